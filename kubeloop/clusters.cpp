@@ -27,7 +27,8 @@ nlohmann::ordered_json cluster_json(const simulator::ClusterRecord& record) {
                                     {"server", simulator::server_url(record)},
                                     {"context", simulator::context_of(record.name)},
                                     {"store", record.store},
-                                    {"data", record.data_dir}};
+                                    {"data", record.data_dir},
+                                    {"kubernetesVersion", release_of(record).text()}};
   if (record.is_kubeadm) cluster["kubeadm"] = true;
   if (!record.plane.has_etcd) return cluster;
   for (const auto& name : simulator::apiserver_names(record.plane)) {
@@ -40,7 +41,7 @@ nlohmann::ordered_json cluster_json(const simulator::ClusterRecord& record) {
 int run_list(const ListCommand& command) {
   Terminal terminal;
   const std::string current = simulator::cluster_of_context(current_kubectl_context());
-  lab::Table table = {{"CURRENT", "NAME", "STATE", "NODES", "SERVER"}};
+  lab::Table table = {{"CURRENT", "NAME", "STATE", "NODES", "VERSION", "SERVER"}};
   auto clusters = nlohmann::ordered_json::array();
   int code = 0;
   for (const auto& name : simulator::cluster_names()) {
@@ -52,7 +53,7 @@ int run_list(const ListCommand& command) {
     clusters.push_back(cluster_json(*record));
     clusters.back()["current"] = name == current;
     table.push_back({name == current ? "*" : "", name, cluster_state(*record), std::to_string(all_nodes(*record)),
-                     simulator::server_url(*record)});
+                     release_of(*record).text(), simulator::server_url(*record)});
   }
   if (command.output == "json") {
     print_json({{"clusters", clusters}});

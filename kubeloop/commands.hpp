@@ -16,7 +16,7 @@ namespace kubeloop::cli {
 struct UpCommand {
   std::string name;
   std::optional<int> nodes;  // default 3
-  std::string kubernetes_version;
+  std::optional<KubernetesRelease> release;
   std::string cluster_file;
   std::vector<std::string> without;  // components that are not started
   std::string data_dir;
@@ -119,6 +119,7 @@ struct RunCommand {
   bool keeps_cluster = false;        // real time: do not stop the cluster after the run
   std::string on;                    // real time: the name of a running cluster to use instead of a new one
   simulator::StoreOptions store;     // replaces what the scenarios say
+  std::optional<KubernetesRelease> release;  // likewise
   std::vector<std::string> reports;  // as given to --report
   std::string scheduler_config;      // a file that replaces the scenarios' own
   std::string output = "text";
@@ -286,6 +287,7 @@ struct LabCommand {
   int number = 0, minutes = 0, tasks = 0, jobs = 4;  // minutes and tasks: 0 = the default of the exam
   bool opens_shell = false, is_watching = false, is_for_all = false, is_static = false, is_verbose = false;
   bool shows_coverage = false;
+  std::optional<KubernetesRelease> release;  // for the labs that name none
 };
 
 }  // namespace kubeloop::cli

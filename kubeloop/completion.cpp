@@ -148,6 +148,9 @@ class Finder {
     if (name == "NODE" || name == "--node") return objects("nodes", "");
     if (name == "POD" || name == "--pod" || name == "OBJECT") return pods_or_others(name == "OBJECT");
     CompletionWords values = option.choices;
+    if (name == "--kubernetes-version") {
+      for (const auto release : kReleases) values.push_back(release.text());
+    }
     if (name == "--explain") {
       for (const auto& code : simulator::lint_codes()) values.emplace_back(code.code);
     }

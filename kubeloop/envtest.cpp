@@ -15,6 +15,7 @@
 #include "clusters/launcher/cluster_up.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
+#include "kubeloop/version_option.hpp"
 #include "libs/base/version.hpp"
 
 namespace kubeloop::cli {
@@ -87,7 +88,13 @@ awaitable<int> prepare_or_supervise(const Env& env, boost::asio::io_context& con
 }
 
 int run_as_apiserver(const std::string& link, api::GivenFlags flags) {
+  const KubernetesRelease release = simulator::release_beside(link);
+  if (release != KubernetesRelease() && asks_for(flags, "version")) {
+    print_text(fmt::format("Kubernetes {}\n", release.build()));
+    return 0;
+  }
   if (asks_for(flags, "help") || asks_for(flags, "version")) return become_apiserver(flags);
+  if (release != KubernetesRelease()) flags.insert(flags.begin(), {"kubernetes-version", release.text()});
   const auto parts = simulator::parts_beside(link);
   if (!parts) return Terminal().fail(parts.error());
   for (const auto& warning : simulator::drop_missing_features(flags)) Terminal().line("warning: " + warning);
@@ -112,13 +119,15 @@ void define_envtest(CommandLine& line, EnvtestCommand& command) {
   };
   envtest.add("--with", command.with, "also run controllers, scheduler, kubelets, or single controllers by name")
       .checked(check, "PART,...");
+  add_version_option(envtest, command.release, "the version of Kubernetes");
   envtest.add("--dir", command.folder, "create the links here (default: in kubeloop's state directory)").named("DIR");
 }
 
 int run_envtest(const EnvtestCommand& command) {
   std::error_code ignored;
   const auto program = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  const auto folder = simulator::make_envtest_assets({program.string(), command.with, command.folder});
+  const auto folder = simulator::make_envtest_assets(
+      {program.string(), command.with, command.folder, command.release.value_or(KubernetesRelease())});
   if (!folder) return Terminal().fail(folder.error());
   fmt::print("{}\n", *folder);  // a path, which must not be escaped
   return 0;

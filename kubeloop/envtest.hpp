@@ -5,11 +5,13 @@
 #include <string>
 
 #include "libs/base/command_line.hpp"
+#include "libs/base/kubernetes_release.hpp"
 
 namespace kubeloop::cli {
 
 struct EnvtestCommand {
   std::string with, folder;
+  std::optional<KubernetesRelease> release;
 };
 
 void define_envtest(CommandLine& line, EnvtestCommand& command);

@@ -33,6 +33,7 @@ struct Exam {
   std::int64_t started = 0, ends = 0;
   std::vector<ExamTask> tasks;
   std::vector<double> weights;  // of a full exam: for each task, its percentage of the score
+  std::optional<KubernetesRelease> release;  // for the labs that name none
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Exam, track, title, pass_percent, seed, started, ends, tasks)
 
@@ -46,6 +47,7 @@ Result<void> save_exam(const Exam& exam) {
   nlohmann::json file = exam;
   file["format"] = exam.weights.empty() ? 1 : kExamFormat;
   if (!exam.weights.empty()) file["weights"] = exam.weights;
+  if (exam.release) file["kubernetesVersion"] = exam.release->text();
   return simulator::write_file(exam_file(), file.dump(2) + "\n");
 }
 
@@ -59,6 +61,7 @@ Result<Exam> load_exam(int number = 1) {
     Exam exam = file;
     exam.weights = file.value("weights", std::vector<double>());
     if (!exam.weights.empty()) exam.weights.resize(exam.tasks.size());
+    if (const auto release = parse_release(file.value("kubernetesVersion", ""))) exam.release = *release;
     if (number >= 1 && number <= std::ssize(exam.tasks)) return exam;
     return failure(400, "BadRequest", fmt::format("the exam has the tasks 1 to {}", exam.tasks.size()));
   } catch (const nlohmann::json::exception&) {
@@ -92,8 +95,10 @@ awaitable<Result<void>> end_exam_clusters(LabCall& call) {
 Result<lab::Attempt> attempt_of_task(const Exam& exam, int number) {
   const std::string cluster = cluster_of_task(number);
   if (lab::is_attempt(cluster)) return lab::load_attempt(cluster);
-  return lab::plan_attempt(cluster, exam.tasks[static_cast<std::size_t>(number - 1)].folder,
-                           exam.seed + static_cast<std::uint64_t>(number));
+  auto attempt = lab::plan_attempt(cluster, exam.tasks[static_cast<std::size_t>(number - 1)].folder,
+                                   exam.seed + static_cast<std::uint64_t>(number));
+  if (attempt) attempt->lab.choose_release(exam.release);
+  return attempt;
 }
 
 bool is_passing_error(const Status& error) {
@@ -158,6 +163,7 @@ awaitable<Result<int>> exam_start(LabCall& call) {
   const auto now = seconds_now(call);
   Exam exam{command.track, track.title, track.pass_percent, seed, now, now + std::int64_t{chosen->minutes} * 60};
   for (const auto& id : chosen->ids) exam.tasks.push_back(task_of_lab(catalogue->labs.at(id), track, exam.track));
+  exam.release = command.release;
   if (command.is_full) exam.weights = lab::task_weights(*catalogue, exam.track, chosen->ids);
   auto begun = co_await end_exam_clusters(call);
   if (begun) begun = save_exam(exam);

@@ -331,7 +331,12 @@ awaitable<Result<int>> lab_start(LabCall& call) {
   if (!attempt) co_return failure(attempt.error());
   for (const auto& warning : attempt->lab.warnings) call.terminal.line("warning: " + warning);
   recall_help(call, *attempt);
-  call.terminal.begin(fmt::format("Starting {} with seed {}", id, attempt->progress.seed));
+  attempt->lab.choose_release(call.command.release);
+  const KubernetesRelease release = attempt->lab.release.value_or(KubernetesRelease());
+  if (call.command.release.value_or(release) != release)
+    call.terminal.line(fmt::format("note: this lab is written for Kubernetes {}, and runs on that", release.text()));
+  const std::string version = release == KubernetesRelease() ? "" : " on Kubernetes " + release.text();
+  call.terminal.begin(fmt::format("Starting {} with seed {}{}", id, attempt->progress.seed, version));
   const auto begun = co_await lab::begin_attempt(call.host, *attempt);
   if (!begun) co_return failure(begun.error());
   call.terminal.done();

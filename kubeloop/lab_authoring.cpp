@@ -106,8 +106,9 @@ Result<lab::killercoda::Proof> prove_in_virtual_time(const lab::Lab& read, const
 }
 
 awaitable<Result<Linted>> lint_killercoda(LabCall& call, std::string folder) {
-  const auto read = lab::killercoda::load(folder);
+  auto read = lab::killercoda::load(folder);
   if (!read) co_return failure(read.error());
+  read->choose_release(call.command.release);
   lab::killercoda::Reporter reporter;
   reporter.warn = [&call](const std::string& line) { call.terminal.line("warning: " + line); };
   reporter.note = [&call](const std::string& line) {
@@ -139,8 +140,11 @@ awaitable<Result<Linted>> lint_one_lab(LabCall& call, std::string folder) {
   plan.seed = call.command.seed.value_or(1);
   plan.jobs = call.command.jobs;
   plan.breaks_constraints = call.command.only.empty() || std::filesystem::path(call.command.only).stem() == "solution";
-  const auto read = lab::load_lab(folder, plan.seed, &catalogue->tracks);
+  auto read = lab::load_lab(folder, plan.seed, &catalogue->tracks);
   if (!read) co_return failure(read.error());
+  read->choose_release(call.command.release);
+  if (call.command.release && read->release != call.command.release)
+    call.terminal.line(fmt::format("note: {} is tried on the kubernetesVersion of its lab.yaml", read->folder));
   if (auto linted = lab::lint_scenarios(*read); !linted) co_return failure(linted.error());
   auto solutions = lab::solutions_to_try(*read, call.command.tries_mutants ? "" : call.command.only);
   if (!solutions) co_return failure(solutions.error());

@@ -7,6 +7,7 @@
 #include "kubeloop/lab_history.hpp"
 #include "kubeloop/lab_steps.hpp"
 #include "kubeloop/options.hpp"
+#include "kubeloop/version_option.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::cli {
@@ -35,8 +36,8 @@ constexpr VerbRow kLabVerbs[] = {
     {"lab", "list", "--track --domain --coverage --labs --output", "list the labs, with your best results", lab_list,
      "--track ckad"},
     {"lab", "next", "--track --labs --output", "propose a lab from your weakest objective", lab_next, "--track cka"},
-    {"lab", "start", "ID --seed --shell --labs", "start a lab on a cluster of its own, and print the task", lab_start,
-     "services-do-not-answer --seed 1"},
+    {"lab", "start", "ID --seed --shell --labs --kubernetes-version",
+     "start a lab on a cluster of its own, and print the task", lab_start, "services-do-not-answer --seed 1"},
     {"lab", "task", "[ID] --shell", "print the task again", on_attempt<lab_task, true>},
     {"lab", "hint", "[ID]", "take the next hint; it costs points", on_attempt<lab_hint>},
     {"lab", "answer", "N CHOICE [ID]", "answer a question of the task", on_attempt<lab_answer, true>, "1 b"},
@@ -49,14 +50,14 @@ constexpr VerbRow kLabVerbs[] = {
     {"lab", "solution", "[ID]", "show the solution; then this attempt sets no record", on_attempt<lab_solution>},
     {"lab", "stop", "[ID] --all", "end the lab, and remove its cluster and its work folder", lab_stop},
     {"lab", "new", "FOLDER", "make the folder of a new lab", lab_new, "my-lab"},
-    {"lab", "lint", "FOLDER --seed --static --only --labs --output",
+    {"lab", "lint", "FOLDER --seed --static --only --labs --kubernetes-version --output",
      "find what is wrong with a lab, or with each in a folder", lab_lint, "my-lab"},
     {"lab", "pack", "FOLDER ARCHIVE", "pack a lab, or all in a folder, into one archive for --labs", lab_pack,
      "my-labs week-1.zip"},
     {"lab", "results", "FOLDER --table --labs", "make a table of the JSON results in a folder", lab_results,
      "handed-in -o csv"},
-    {"exam", "start", "[IDS] --track! --full --minutes --seed --labs", "draw tasks, and start the clock", exam_start,
-     "--track ckad --full"},
+    {"exam", "start", "[IDS] --track! --full --minutes --seed --labs --kubernetes-version",
+     "draw tasks, and start the clock", exam_start, "--track ckad --full"},
     {"exam", "task", "N --shell", "open a task, on a cluster of its own", exam_task, "1"},
     {"exam", "answer", "N CHOICE", "answer question N of the open task", on_attempt<lab_answer, true>, "1 b"},
     {"exam", "flag", "N", "mark a task for later, or remove the mark", exam_flag, "1"},
@@ -92,6 +93,7 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
   if (name == "--labs") verb.add("--labs", to.labs, "a further folder or archive of labs").named("FOLDER").repeatable();
   if (name == "--seed")
     verb.add("--seed", to.seed, "the same seed draws the same names, numbers and tasks").named("SEED");
+  if (name == "--kubernetes-version") add_version_option(verb, to.release, "for the labs that name no version");
   if (name == "--shell") verb.add("--shell", to.opens_shell, "open a shell in the work folder, with KUBECONFIG set");
   if (name == "--watch") verb.add("--watch", to.is_watching, "grade again at each change, until all is right");
   if (name == "--all") verb.add("--all", to.is_for_all, "all labs that run");

@@ -9,6 +9,7 @@
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/manual_pages.hpp"
 #include "kubeloop/options.hpp"
+#include "kubeloop/version_option.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/version.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
@@ -196,9 +197,12 @@ int run_help(const CommandHelp& program, const HelpCommand& command) {
 
 int run_version(const VersionCommand& command) {
   if (command.output == "json") {
-    print_json({{"version", release_version()}, {"commit", release_commit()}, {"kubernetes", kKubernetesVersion}});
+    nlohmann::ordered_json versions = {
+        {"version", release_version()}, {"commit", release_commit()}, {"kubernetes", kKubernetesVersion}};
+    for (const auto release : kReleases) versions["kubernetesVersions"].push_back(release.text());
+    print_json(versions);
   } else {
-    fmt::print("{}\n", version_line());
+    fmt::print("{}\nKubernetes versions: {}\n", version_line(), known_versions_text());
   }
   return 0;
 }

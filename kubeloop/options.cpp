@@ -6,6 +6,7 @@
 #include "kubeloop/editor_schemas.hpp"
 #include "kubeloop/habits.hpp"
 #include "kubeloop/play.hpp"
+#include "kubeloop/version_option.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/version.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
@@ -89,9 +90,7 @@ void define_up(CommandLine& line, UpCommand& up) {
                    .in_range(0, 5000);
   command.add("--config", up.cluster_file, "a cluster file, with the same fields as `cluster:` in a scenario")
       .excludes(nodes);
-  command.add("--kubernetes-version", up.kubernetes_version, "1.35 (default) or 1.36")
-      .checked(release_problem)
-      .named("VERSION");
+  add_version_option(command, up.release, "the version of a new cluster, or to which one is upgraded or downgraded");
   command.add("--kubeadm", up.is_kubeadm,
               "a kubeadm cluster: a control-plane node with static pods, and --nodes workers (default: 2)");
   command.add("--without", up.without, "do not start this component, so that you can run your own")
@@ -210,6 +209,7 @@ void define_run(CommandLine& line, RunCommand& run) {
   auto on = command.add("--on,--name", run.on, "real time: use this running cluster instead of a new one")
                 .named("NAME")
                 .excludes(keep);
+  add_version_option(command, run.release, "the version of Kubernetes, instead of the scenario's own").excludes(on);
   command.add("--scheduler-config", run.scheduler_config, "a KubeSchedulerConfiguration, instead of the scenario's own")
       .named("FILE")
       .excludes(on);

@@ -41,6 +41,11 @@ RunReport run_virtual(const RunCommand& command, const Scenario& scenario, Detai
 // Tells the user which settings of the scenario a running cluster ignores.
 void report_ignored_settings(const RunCommand& command, const Scenario& scenario, Terminal& terminal) {
   if (command.on.empty()) return;
+  if (const auto record = read_cluster(command.on);
+      record && scenario.release && *scenario.release != release_of(*record)) {
+    terminal.line(fmt::format("warning: {} is for Kubernetes {}, but the cluster {} has {}", scenario.name,
+                              scenario.release->text(), command.on, release_of(*record).text()));
+  }
   std::string ignored;
   auto add = [&ignored](bool is_there, const char* what) {
     if (is_there) ignored += (ignored.empty() ? "" : ", ") + std::string(what);

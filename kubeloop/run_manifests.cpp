@@ -25,7 +25,7 @@ class ManifestRun {
  public:
   ManifestRun(const ManifestOptions& options, Terminal& terminal) : options_(options), terminal_(terminal) {}
 
-  Result<void> set_cluster() {
+  Result<void> set_cluster(std::optional<KubernetesRelease> release) {
     json cluster = {{"nodes", options_.nodes.value_or(scenario_.nodes)}};
     if (const std::string& file = options_.cluster_file; !file.empty()) {
       if (const auto checked = load_cluster_file(file); !checked) return failure(checked.error());
@@ -33,6 +33,7 @@ class ManifestRun {
       cluster = written.value("spec", written).value("cluster", written);
       cluster.erase("podPorts");
     }
+    if (release) cluster["kubernetesVersion"] = release->text();
     for (const auto& image : options_.images) cluster["behaviours"].push_back({{"image", image}, {"pull", "2s"}});
     const api::YamlDocument document{cluster};
     Source source(options_.cluster_file, document);
@@ -134,7 +135,7 @@ class ManifestRun {
 Result<Scenario> scenario_of_manifests(const RunCommand& command, Terminal& terminal) {
   const auto& next = command.manifests.next;
   ManifestRun run(command.manifests, terminal);
-  auto done = run.set_cluster();
+  auto done = run.set_cluster(command.release);
   if (done) done = run.add_version(command.files, next.empty());
   for (std::size_t i = 0; done && i < next.size(); ++i) done = run.add_version({next[i]}, i + 1 == next.size());
   if (!done) return failure(done.error());

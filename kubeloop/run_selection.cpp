@@ -121,6 +121,9 @@ int adapt_clusters(const RunCommand& command, std::vector<SelectedRun>& runs, Te
     if (!config) return terminal.fail(config.error());
     for (auto& run : runs) run.scenario.components["scheduler"].config = *config;
   }
+  for (auto& run : runs) {
+    if (command.release) run.scenario.release = command.release;
+  }
   if (auto replaced = replace_control_planes(command, runs); !replaced) {
     terminal.error(replaced.error().message);
     return kUsage;

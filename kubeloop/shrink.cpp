@@ -34,6 +34,7 @@ Result<void> shrink_failure(const RunCommand& command, const SelectedRun& run, c
                             const RunReport& failed, Terminal& terminal) {
   auto document = document_of(run);
   if (!document) return std::unexpected(document.error());
+  if (command.release) (*document)["spec"]["cluster"]["kubernetesVersion"] = command.release->text();
   terminal.begin("shrinking " + run.scenario.name);
   ShrinkOptions shrinking;
   shrinking.progress = [&terminal](std::size_t runs, std::size_t steps, std::size_t faults) {

@@ -16,6 +16,7 @@
 #include "clusters/spec/component_options.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
+#include "kubeloop/kubeadm_upgrade.hpp"
 #include "kubeloop/run.hpp"
 #include "lab-runner/attempt.hpp"
 
@@ -53,7 +54,7 @@ Result<UpOptions> describe_cluster(const UpCommand& command) {
     options = up_options_of(*scenario);
     options.store = with_control_plane(command.store, scenario->control_plane);
   }
-  if (const auto release = parse_release(command.kubernetes_version)) options.release = *release;
+  if (command.release) options.release = command.release;
   options.is_kubeadm |= command.is_kubeadm;
   options.apiserver_flags = command.apiserver_flags;
   for (const auto& name : command.without) options.components[name].is_off = true;
@@ -206,6 +207,10 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   if (auto told = tell_unsaved_files(*directory, terminal); !told) co_return terminal.fail(told.error());
   Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
   auto record = co_await start_cluster(env, context, *directory, options, progress);
+  if (record && record->is_kubeadm && options.release.value_or(release_of(*record)) != release_of(*record)) {
+    const ClusterStart change{env, context, *directory, options, progress, false};
+    record = co_await change_release_with_kubeadm(change, *record);
+  }
   if (!record) co_return terminal.fail(record.error());
   auto published = co_await publish_context(env, command, *directory, *record, *files, *current_context);
   if (!published) {

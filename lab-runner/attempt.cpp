@@ -110,6 +110,7 @@ bool Attempt::has_begun() const {
 Result<void> Attempt::save() const {
   nlohmann::json file = progress;
   file["format"] = kAttemptFormat;
+  if (lab.release) file["kubernetesVersion"] = lab.release->text();
   if (!lab.steps.empty()) file["steps"] = progress.steps;
   return simulator::write_file(directory.file("attempt.json"), file.dump(2) + "\n");
 }
@@ -148,6 +149,7 @@ Result<Attempt> load_attempt(const std::string& cluster) {
   auto attempt = plan_attempt(cluster, progress->folder, progress->seed);
   if (attempt && progress->steps.present() >= std::max<std::size_t>(attempt->lab.steps.size(), 1))
     return failure(409, "Conflict", "the lab no longer has your step; run `kubeloop lab stop`, and start it again");
+  if (attempt) attempt->lab.choose_release(progress->release);
   if (attempt) attempt->progress = std::move(*progress);
   return attempt;
 }
@@ -159,6 +161,7 @@ Result<Progress> load_progress(const ClusterDirectory& directory) {
     if (auto known = api::check_format_mark(file, path, kAttemptFormat); !known) return failure(known.error());
     auto progress = file.get<Progress>();
     progress.steps = file.value("steps", StepProgress());
+    if (const auto release = parse_release(file.value("kubernetesVersion", ""))) progress.release = *release;
     return progress;
   } catch (const nlohmann::json::exception&) {
     return failure(500, "InternalError", path + " is damaged; run `kubeloop lab stop`, and start the lab again");

@@ -46,6 +46,7 @@ struct Progress {
   bool saw_solution = false, saw_play = false;
   std::map<std::string, std::string> answers;  // by the number of the question
   StepProgress steps;                          // only the files of labs with steps have it
+  std::optional<KubernetesRelease> release;    // as it was read; Attempt::save() writes that of the lab
 };
 
 struct Attempt {

@@ -62,13 +62,14 @@ Result<std::string> DaemonLab::read_work_file(const std::string& name) {
   return simulator::read_referenced_file(work_folder() + "/" + name);
 }
 
-awaitable<Result<simulator::CommandEnd>> DaemonLab::run_on_node(std::string node, const CommandCall& call) {
-  auto record = attempt_.directory.read();
+awaitable<Result<simulator::CommandEnd>> run_on_daemon_node(Host host, simulator::ClusterDirectory directory,
+                                                            std::string node, const CommandCall& call) {
+  auto record = directory.read();
   if (!record) co_return failure(record.error());
   const simulator::Daemon& daemon = record->daemons["kubelet-sim"];
   if (simulator::state_of(daemon.process) != simulator::ProcessState::kRunning)
     co_return failure(503, "ServiceUnavailable", "kubelet-sim, which simulates the nodes, does not run");
-  const auto transport = simulator::connect_to_daemon(env(), host_.context, daemon.port);
+  const auto transport = simulator::connect_to_daemon(host.env, host.context, daemon.port);
   if (!transport) co_return failure(transport.error());
   simulator::CommandEnd end;
   std::string_view unsent = call.input;
@@ -79,13 +80,17 @@ awaitable<Result<simulator::CommandEnd>> DaemonLab::run_on_node(std::string node
     if (end.out.size() + end.err.size() <= kMaxNodeOutput) return {};
     return failure(413, "RequestEntityTooLarge", fmt::format("it prints more than {} MiB", kMaxNodeOutput >> 20));
   };
-  const std::string path = simulator::node_control_path(attempt_.directory, daemon.port, node);
+  const std::string path = simulator::node_control_path(directory, daemon.port, node);
   const auto request = simulator::exec_request(path + "/console?input=1&output=1&error=1", call.command);
-  const auto code = co_await with_deadline(env(), call.within, run_exec(env(), **transport, request, streams));
+  const auto code = co_await with_deadline(host.env, call.within, run_exec(host.env, **transport, request, streams));
   if (!code) co_return failure(504, "Timeout", "it does not end within " + format_duration(call.within));
   if (!*code) co_return failure(code->error());
   end.exit_code = **code;
   co_return end;
+}
+
+awaitable<Result<simulator::CommandEnd>> DaemonLab::run_on_node(std::string node, const CommandCall& call) {
+  return run_on_daemon_node(host_, attempt_.directory, std::move(node), call);
 }
 
 awaitable<Result<simulator::CommandEnd>> DaemonLab::run_as_learner(std::string script, Duration within) {

@@ -5,6 +5,10 @@
 
 namespace kubeloop::lab {
 
+// LabCluster::run_on_node() for any cluster of daemons. `call` must outlive the call.
+awaitable<Result<simulator::CommandEnd>> run_on_daemon_node(Host host, simulator::ClusterDirectory directory,
+                                                            std::string node, const CommandCall& call);
+
 class DaemonLab final : public LabCluster {
  public:
   // `attempt` must outlive this.

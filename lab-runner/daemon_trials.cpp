@@ -67,6 +67,7 @@ class Trials {
     auto prepared = attempt->directory.create();
     if (prepared) prepared = simulator::write_file(attempt->directory.file("pki/sa.key"), token_key_);
     if (!prepared) co_return prepared;
+    attempt->lab.choose_release(lab_.release);
     attempt->lab = with_details(std::move(attempt->lab));
     auto tried = co_await begin_attempt(host_, *attempt, situation);
     DaemonLab daemons(host_, *attempt);

@@ -90,15 +90,26 @@ Situation take_situation(const simulator::Scenario& scenario, simulator::Virtual
     change.object = std::move(object);
   }
   situation.cluster.is_kubeadm = scenario.is_kubeadm;
+  situation.cluster.release = scenario.release;
   situation.cluster.has_objects = true;
   keep_expiring_objects(situation.cluster);
   situation.cluster.nodes = ready - (scenario.is_kubeadm ? 1 : 0);
   return situation;
 }
 
+// A scenario repeats the lab's version if it has kinds or fields that need it.
+Result<simulator::Scenario> parse_lab_scenario(const Lab& lab, const std::string& path, const std::string& text) {
+  auto scenario = simulator::parse_scenario(path, text);
+  if (!scenario) return scenario;
+  if (scenario->release && scenario->release != lab.release)
+    return failure(400, "BadRequest", path + ":1: lab.yaml must have the same kubernetesVersion");
+  scenario->release = lab.release;
+  return scenario;
+}
+
 Result<simulator::Scenario> parse_setup(const Lab& lab) {
   const std::string path = lab.folder + "/setup.yaml";
-  auto scenario = simulator::parse_scenario(path, lab.setup);
+  auto scenario = parse_lab_scenario(lab, path, lab.setup);
   if (!scenario || scenario->is_kubeadm == lab.is_kubeadm) return scenario;
   if (!lab.is_kubeadm) return failure(400, "BadRequest", path + ":1: `kubeadm: true` belongs in lab.yaml");
   if (!scenario->components.empty() || !scenario->state.path.empty() || scenario->starts_cold) {
@@ -127,7 +138,7 @@ Result<void> check_report(const std::string& path, const simulator::RunReport& r
 
 Result<Play> run_play(const Lab& lab, std::uint64_t seed) {
   const std::string path = lab.folder + "/play.yaml";
-  const auto scenario = simulator::parse_scenario(path, lab.play);
+  const auto scenario = parse_lab_scenario(lab, path, lab.play);
   if (!scenario) return failure(scenario.error());
   auto report = simulator::run_in_virtual_time(
       *scenario, {.seed = seed, .has_checkers = false, .detail = simulator::Detail::kObjects});

@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "libs/base/kubernetes_release.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/rng.hpp"
 #include "scenario-runner/language/check.hpp"
@@ -167,6 +168,7 @@ struct LabInfo {
   std::string id, folder, title, level;
   int minutes = 0, points = 0;
   bool is_kubeadm = false;
+  std::optional<KubernetesRelease> release;  // if lab.yaml names none, the learner may choose
   bool has_steps = false;
   bool is_killercoda = false;      // it has an index.json in place of lab.yaml, and may lack a level and minutes
   std::vector<std::string> needs;  // programs on the learner's machine
@@ -186,6 +188,7 @@ struct Lab : LabInfo {
   std::vector<std::string> warnings;  // for the learner, before the start
 
   std::vector<const Question*> questions() const;
+  void choose_release(std::optional<KubernetesRelease> wanted) { release = release ? release : wanted; }
 };
 
 // The labs of some folders. Of two with the same id, the later folder's counts.

@@ -13,6 +13,7 @@
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/parse.hpp"
+#include "scenario-runner/language/release_key.hpp"
 
 namespace kubeloop::lab {
 namespace {
@@ -130,6 +131,7 @@ void parse_info(Source& source, LabInfo& info, const Rng& rng, const Tracks* tra
   info.minutes = required_number(root, "minutes", 1, 600);
   info.points = required_number(root, "points", 1, 1000);
   info.is_kubeadm = root.boolean("kubeadm");
+  info.release = simulator::parse_release_key(source, root);
   info.needs = parse_words(source, root, "needs");
   if (std::ranges::any_of(info.needs, [](const std::string& name) { return name.empty() || name.contains('/'); }))
     source.fail("/needs", "\"needs\" lists the names of programs, without a path");

@@ -9,6 +9,7 @@
 
 #include "clusters/launcher/cluster_directory.hpp"
 #include "controller-manager/framework/controller.hpp"
+#include "kubelet-sim/programs/control-plane/release_mark.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 
@@ -42,9 +43,10 @@ Result<void> place_link(const std::filesystem::path& link, const std::filesystem
 
 std::string default_assets_folder(const AssetsRequest& request) {
   constexpr std::size_t kHashDigits = 12;
+  const std::string version = request.release == KubernetesRelease() ? "" : "\n" + request.release.text();
   // With the dot, it is no name of a cluster.
   return clusters_root() + "/.envtest/" +
-         crypto::sha256_hex(request.program + "\n" + request.with).substr(0, kHashDigits);
+         crypto::sha256_hex(request.program + "\n" + request.with + version).substr(0, kHashDigits);
 }
 
 }  // namespace
@@ -87,6 +89,7 @@ Result<std::string> make_envtest_assets(const AssetsRequest& request) {
     return failure(409, "Conflict", (folder / name).string() + " exists, and is not a link; choose another --dir");
   }
   auto made = write_file(folder / kPartsFile, request.with, 0644, Durability::kNone);
+  if (made) made = kubelet_sim::set_release_of_data(folder, request.release);
   for (const auto& [name, target] : links) {
     if (made && target != folder / name) made = place_link(folder / name, target);
   }
@@ -96,6 +99,10 @@ Result<std::string> make_envtest_assets(const AssetsRequest& request) {
 
 Result<EnvtestParts> parts_beside(const std::string& link) {
   return parse_envtest_parts(read_file(std::filesystem::path(link).parent_path() / kPartsFile).value_or(""));
+}
+
+KubernetesRelease release_beside(const std::string& link) {
+  return kubelet_sim::release_of_data(std::filesystem::absolute(link).parent_path());
 }
 
 }  // namespace kubeloop::simulator

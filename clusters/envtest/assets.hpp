@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "libs/base/kubernetes_release.hpp"
 #include "libs/base/result.hpp"
 
 namespace kubeloop::simulator {
@@ -27,11 +28,13 @@ struct AssetsRequest {
   std::string program;  // the absolute path of kubeloop
   std::string with;     // valid for parse_envtest_parts()
   std::string folder;   // "": one for this program and these parts, below clusters_root()
+  KubernetesRelease release;
 };
 
 // Makes or renews the folder, and returns its absolute path. 409 if it has a program that is not a link.
 Result<std::string> make_envtest_assets(const AssetsRequest& request);
 // The parts of the folder that holds this link; none for any other folder.
 Result<EnvtestParts> parts_beside(const std::string& link);
+KubernetesRelease release_beside(const std::string& link);
 
 }  // namespace kubeloop::simulator

@@ -10,11 +10,14 @@
 namespace kubeloop::simulator {
 namespace {
 
-// What api/alpha and api/beta turn on in Kubernetes v1.35. Source: pkg/controlplane/instance.go, without the versions
-// whose kinds are all removed.
-constexpr std::string_view kAlphaApis =
-    "admissionregistration.k8s.io/v1alpha1, certificates.k8s.io/v1alpha1, coordination.k8s.io/v1alpha2, "
-    "internal.apiserver.k8s.io/v1alpha1, resource.k8s.io/v1alpha3, scheduling.k8s.io/v1alpha1";
+// What api/alpha and api/beta turn on in Kubernetes. Source: pkg/controlplane/instance.go, without the versions whose
+// kinds are all removed.
+std::string alpha_apis(KubernetesRelease release) {
+  return fmt::format(
+      "admissionregistration.k8s.io/v1alpha1, certificates.k8s.io/v1alpha1, coordination.k8s.io/v1alpha2, "
+      "internal.apiserver.k8s.io/v1alpha1, resource.k8s.io/v1alpha3, scheduling.k8s.io/{}",
+      api::FeatureGates(release).is_on("SchedulingV1alpha2") ? "v1alpha2" : "v1alpha1");
+}
 constexpr std::string_view kBetaApis =
     "admissionregistration.k8s.io/v1beta1, certificates.k8s.io/v1beta1, coordination.k8s.io/v1beta1, "
     "networking.k8s.io/v1beta1, resource.k8s.io/v1beta1, resource.k8s.io/v1beta2, storage.k8s.io/v1beta1, "
@@ -31,19 +34,20 @@ FeatureSetting split_feature_setting(std::string_view text) {
 }
 
 // This and the next return what is missing for a well-formed setting, or "".
-std::string missing_gate(std::string_view text) {
+std::string missing_gate(std::string_view text, KubernetesRelease release) {
   if (!api::parse_go_bool(split_feature_setting(text).value)) return "";
-  const auto gates = api::FeatureGates::parse(text, {});
+  const auto gates = api::FeatureGates::parse(text, release);
   return gates ? "" : gates.error().message + "; the setting is ignored";
 }
 
-std::string missing_apis(std::string_view text) {
+std::string missing_apis(std::string_view text, KubernetesRelease release) {
   const auto [name, value] = split_feature_setting(text);
   if (!value.empty() && api::parse_go_bool(value) != true) return "";
-  if (name == "api/all") return fmt::format("these APIs are not served: {}, {}", kAlphaApis, kBetaApis);
-  if (name == "api/alpha") return fmt::format("these APIs are not served: {}", kAlphaApis);
+  if (name == "api/all") return fmt::format("these APIs are not served: {}, {}", alpha_apis(release), kBetaApis);
+  if (name == "api/alpha") return fmt::format("these APIs are not served: {}", alpha_apis(release));
   if (name == "api/beta") return fmt::format("these APIs are not served: {}", kBetaApis);
-  return apiserver::schema_with_flags({.runtime_config = text}) ? "" : fmt::format("{} is not served", name);
+  const auto schema = apiserver::schema_with_flags({.runtime_config = text, .release = release});
+  return schema ? "" : fmt::format("{} is not served", name);
 }
 
 }  // namespace
@@ -51,12 +55,13 @@ std::string missing_apis(std::string_view text) {
 std::vector<std::string> drop_missing_features(api::GivenFlags& flags) {
   std::vector<std::string> warnings;
   bool wants_all = false;
+  const auto release = parse_release(api::last_value(flags, "kubernetes-version")).value_or(KubernetesRelease());
   for (auto& [name, value] : flags) {
     const bool has_gates = name == "feature-gates";
     if (!value || (!has_gates && name != "runtime-config")) continue;
     std::vector<std::string_view> kept;
     for (const auto setting : split(*value, ',')) {
-      const std::string missing = has_gates ? missing_gate(setting) : missing_apis(setting);
+      const std::string missing = has_gates ? missing_gate(setting, release) : missing_apis(setting, release);
       if (!missing.empty()) warnings.push_back(fmt::format("--{}={}: {}", name, trim(setting), missing));
       // It also turns on stable APIs that an earlier setting has turned off.
       const bool is_all = !missing.empty() && !has_gates && split_feature_setting(setting).name == "api/all";

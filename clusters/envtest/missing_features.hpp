@@ -9,7 +9,7 @@
 namespace kubeloop::simulator {
 
 // Takes those settings out of --runtime-config and --feature-gates, and returns a warning for each. Malformed settings
-// stay, for the API server to refuse.
+// stay, for the API server to refuse. The flag --kubernetes-version says for which release.
 std::vector<std::string> drop_missing_features(api::GivenFlags& flags);
 
 }  // namespace kubeloop::simulator

@@ -111,7 +111,10 @@ class EnvtestSupervisor {
       }
     }
     ++starts_[name];
-    return start(name, envtest_component_flags(name, plane_.hub, plane_.parts, folder_, find_free_port()));
+    auto flags = envtest_component_flags(name, plane_.hub, plane_.parts, folder_, find_free_port());
+    const std::string version = api::last_value(plane_.hub, "kubernetes-version");
+    if (!version.empty()) flags.push_back("--kubernetes-version=" + version);
+    return start(name, flags);
   }
 
   const Env& env_;

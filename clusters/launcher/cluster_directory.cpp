@@ -14,6 +14,8 @@
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/programs/control-plane/local_daemons.hpp"
+#include "kubelet-sim/programs/control-plane/release_mark.hpp"
+#include "libs/base/printable.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -25,6 +27,8 @@ constexpr int kFormat = 1;
 // A kubeloop that knows only the first format would leave etcd and further API servers running.
 constexpr int kFormatWithEtcd = 2;
 constexpr int kFormatWithKubeadm = 3;
+// One that knows only the default release of Kubernetes would drop the fields of another.
+constexpr int kFormatWithRelease = 4;
 constexpr const char* kRecordCopy = "cluster.json.copy";
 
 bool is_dns_label(const std::string& name) {
@@ -63,6 +67,10 @@ json record_json(const ClusterRecord& record) {
                 {"previousContexts", record.previous_contexts},
                 {"daemons", daemons}};
   if (record.is_kubeadm) value["format"] = kFormatWithKubeadm;
+  if (release_of(record) != KubernetesRelease()) {
+    value["format"] = kFormatWithRelease;
+    value["kubeadm"] = record.is_kubeadm;
+  }
   if (!record.plane.has_etcd) return value;
   value["apiservers"] = record.plane.apiservers;
   value["etcd"] = {{"members", record.plane.etcd_members}, {"servers", record.etcd.servers},
@@ -111,7 +119,8 @@ ClusterRecord record_from(const json& value) {
   const std::string latest_context = value.value("previousContext", "");
   if (!latest_context.empty()) record.previous_contexts = {latest_context};
   record.previous_contexts = value.value("previousContexts", record.previous_contexts);
-  record.is_kubeadm = value.at("format") == kFormatWithKubeadm;
+  record.is_kubeadm = value.value("kubeadm", value.at("format") == kFormatWithKubeadm);
+  if (value.at("format") != kFormatWithRelease) record.version = KubernetesRelease().build();
   add_daemons(value.at("daemons"), record);
   return record;
 }
@@ -178,14 +187,19 @@ Result<ClusterRecord> ClusterDirectory::read() const {
   std::string path = file("cluster.json");
   if (!value.is_object()) return damaged_record(*this, "");
   if (!value["format"].is_number()) return damaged_record(*this, "");
-  if (const int format = value["format"]; format < kFormat || format > kFormatWithKubeadm) {
+  if (const int format = value["format"]; format < kFormat || format > kFormatWithRelease) {
     return failure(500, "InternalError",
                    path + " has format " + value.value("format", json()).dump() + "; this kubeloop reads " +
-                       std::to_string(kFormat) + " to " + std::to_string(kFormatWithKubeadm));
+                       std::to_string(kFormat) + " to " + std::to_string(kFormatWithRelease));
   }
   try {
     ClusterRecord record = record_from(value);
+    if (!parse_release(record.version.substr(0, record.version.find('+')))) {
+      return failure(500, "InternalError",
+                     path + " is of Kubernetes " + printable_line(record.version) + ", which needs a newer kubeloop");
+    }
     if (!record.is_kubeadm) return record;
+    record.version = kubelet_sim::release_of_data(record.data_dir).build();  // `kubeadm upgrade` may have changed it
     std::erase_if(record.daemons, [](const auto& one) { return one.first != "kubelet-sim"; });
     const auto running = json::parse(read_file(file(kubelet_sim::kRunningDaemonsFile)).value_or(""), nullptr, false);
     if (running.is_object()) add_daemons(running, record);

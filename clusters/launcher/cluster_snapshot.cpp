@@ -1,6 +1,7 @@
 // Opens the store of a cluster for a snapshot, and stops and starts the daemons around that.
 #include "clusters/launcher/cluster_snapshot.hpp"
 
+#include <fmt/format.h>
 #include <signal.h>
 
 #include <boost/asio/this_coro.hpp>
@@ -11,6 +12,7 @@
 #include "apiserver/storage/sqlite_head.hpp"
 #include "apiserver/storage/sqlite_state.hpp"
 #include "apiserver/storage/sqlite_store.hpp"
+#include "apiserver/system/newer_fields.hpp"
 #include "apiserver/system/snapshot.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/etcd_members.hpp"
@@ -18,7 +20,9 @@
 #include "clusters/launcher/restore_journal.hpp"
 #include "clusters/launcher/snapshot_files.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
+#include "kubelet-sim/programs/control-plane/release_mark.hpp"
 #include "kubelet-sim/runtime/saved_records.hpp"
+#include "libs/api/flags/given_flags.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 
@@ -29,16 +33,12 @@ namespace fs = std::filesystem;
 using apiserver::EncryptionConfiguration;
 using apiserver::SnapshotSummary;
 
-Result<EncryptionConfiguration> encryption_of(ClusterRecord record) {
-  constexpr std::string_view kFlag = "--encryption-provider-config=";
-  for (const auto& flag : record.flags["apiserver"]) {
-    if (!flag.starts_with(kFlag)) continue;
-    const std::string path = flag.substr(kFlag.size());
-    const auto text = read_user_file(path);
-    if (!text) return failure(text.error());
-    return apiserver::parse_encryption_configuration(*text, path);
-  }
-  return EncryptionConfiguration();
+Result<EncryptionConfiguration> encryption_of(const ClusterRecord& record) {
+  const std::string path = daemon_flag(record, "apiserver", "encryption-provider-config");
+  if (path.empty()) return EncryptionConfiguration();
+  const auto text = read_user_file(path);
+  if (!text) return failure(text.error());
+  return apiserver::parse_encryption_configuration(*text, path);
 }
 
 Result<std::unique_ptr<apiserver::Store>> open_store_of(const Env& env, const ClusterRecord& record,
@@ -56,7 +56,9 @@ Result<std::unique_ptr<apiserver::Store>> open_store_of(const Env& env, const Cl
   apiserver::EtcdStoreOptions options;
   if (!record.etcd.prefix.empty()) options.prefix = record.etcd.prefix;
   options.encryption = keys;
-  return apiserver::make_etcd_store(env.child("store"), std::move(*client), std::move(options));
+  Env own = env.child("store");
+  own.release = release_of(record);  // whose schema reads and writes the values
+  return apiserver::make_etcd_store(std::move(own), std::move(*client), std::move(options));
 }
 
 // Calls `use` with the cluster's store, and closes that again.
@@ -74,8 +76,42 @@ awaitable<Result<void>> check_store_is_empty(const Env& env, const ClusterRecord
   return with_store(env, record, [&env](apiserver::Store& store) { return apiserver::check_empty(env, store); });
 }
 
-bool has_foreign_etcd(const ClusterRecord& record) {
-  return record.plane.has_etcd && record.plane.etcd_members == 0;
+// with_store() for reading, also while an API server has the database open, which only one process can.
+template <class Use>
+std::invoke_result_t<Use, apiserver::Store&> with_readable_store(const Env& env, ClusterDirectory directory,
+                                                                 ClusterRecord record, Use use) {
+  if (record.plane.has_etcd || living_daemons(record).empty()) co_return co_await with_store(env, record, use);
+  const std::string copy = directory.file("credentials/database-copy");  // a private folder that `down` removes
+  std::error_code ignored;
+  fs::create_directories(copy, ignored);
+  const auto copied = apiserver::copy_open_database(std::exchange(record.data_dir, copy), copy);
+  typename std::invoke_result_t<Use, apiserver::Store&>::value_type result;
+  if (copied) result = co_await with_store(env, record, use);
+  fs::remove_all(copy, ignored);
+  if (!copied) co_return failure(copied.error());
+  co_return result;
+}
+
+// Takes the mark out of the files of the snapshot.
+KubernetesRelease take_release_of(apiserver::SnapshotContents& snapshot) {
+  if (!snapshot.files) return {};
+  const auto mark = snapshot.files->extract(kubelet_sim::kReleaseMark);
+  return mark ? nearest_release(mark.mapped()) : KubernetesRelease();
+}
+
+Result<void> check_snapshot_release(const ClusterRecord& record, const apiserver::SnapshotContents& snapshot,
+                                    KubernetesRelease saved_with) {
+  if (saved_with <= release_of(record)) return {};
+  std::vector<api::ObjectPtr> objects;
+  objects.reserve(snapshot.objects.size());
+  for (const auto& write : snapshot.objects) objects.push_back(write.object);
+  auto fits =
+      apiserver::check_objects_fit(objects, release_of(record), daemon_flag(record, "apiserver", "feature-gates"));
+  if (!fits) {
+    fits.error().message +=
+        fmt::format("; first run `kubeloop up --name {} --kubernetes-version {}`", record.name, saved_with.text());
+  }
+  return fits;
 }
 
 awaitable<Result<ClusterRecord>> record_with_data(const SnapshotJob& job) {
@@ -106,19 +142,12 @@ awaitable<void> stop_for_snapshot(const SnapshotJob& job) {
 awaitable<Result<apiserver::PackedObjects>> pack_cluster(const SnapshotJob& job, ClusterRecord record,
                                                          EncryptionConfiguration keys) {
   const bool is_stopped = living_daemons(record).empty();
-  const std::string copy = job.directory.file("credentials/database-copy");  // a private folder that `down` removes
-  std::error_code ignored;
   Result<void> opened;
   if (is_stopped && record.plane.has_etcd) opened = co_await start_for_snapshot(job, true);
   if (opened) job.progress("Saving the objects");
-  if (!is_stopped && !record.plane.has_etcd) {  // only one process can open a database
-    fs::create_directories(copy, ignored);
-    opened = apiserver::copy_open_database(std::exchange(record.data_dir, copy), copy);
-  }
   const auto pack = [&](apiserver::Store& store) { return apiserver::pack_objects(job.env, store, keys); };
   Result<apiserver::PackedObjects> packed;
-  if (opened) packed = co_await with_store(job.env, record, std::cref(pack));
-  fs::remove_all(copy, ignored);
+  if (opened) packed = co_await with_readable_store(job.env, job.directory, record, std::cref(pack));
   if (is_stopped) co_await stop_for_snapshot(job);
   if (!opened) co_return failure(opened.error());
   co_return packed;
@@ -245,6 +274,22 @@ Result<void> publish_credentials(const ClusterDirectory& directory, const Cluste
 
 }  // namespace
 
+bool has_foreign_etcd(const ClusterRecord& record) {
+  return record.plane.has_etcd && record.plane.etcd_members == 0;
+}
+
+std::string daemon_flag(const ClusterRecord& record, const std::string& daemon, const std::string& flag) {
+  const auto given = record.flags.find(daemon);
+  if (given == record.flags.end()) return "";
+  return api::last_value(api::split_flags(given->second), flag);
+}
+
+awaitable<Result<std::vector<api::ObjectPtr>>> read_cluster_objects(const Env& env, ClusterDirectory directory,
+                                                                    ClusterRecord record) {
+  const auto read = [&env](apiserver::Store& store) { return apiserver::read_objects(env, store); };
+  co_return co_await with_readable_store(env, directory, record, std::cref(read));
+}
+
 awaitable<Result<void>> undo_unfinished_restore(const Env& env, ClusterDirectory directory, Progress progress) {
   const auto record = directory.exists() ? directory.read() : failure(Status());
   if (!record || !RestoreJournal(record->data_dir).is_open()) co_return Result<void>();
@@ -284,6 +329,7 @@ awaitable<Result<std::size_t>> save_cluster(SnapshotJob job) {
     done = {};
   }
   if (done) done = add_disk_files(*record, files);
+  if (release_of(*record) != KubernetesRelease()) files[kubelet_sim::kReleaseMark] = release_of(*record).version();
   if (done) done = apiserver::write_snapshot(job.file, packed->bytes, files, *keys);
   if (!done) co_return failure(done.error());
   co_return packed->summary.objects;
@@ -296,6 +342,8 @@ awaitable<Result<std::size_t>> restore_cluster(SnapshotJob job) {
   job.progress("Checking " + job.file);
   auto snapshot = apiserver::read_snapshot(job.file, *keys);
   if (!snapshot) co_return failure(snapshot.error());
+  const KubernetesRelease saved_with = take_release_of(*snapshot);
+  if (auto fits = check_snapshot_release(*record, *snapshot, saved_with); !fits) co_return failure(fits.error());
   Restorer restorer(job, *record, std::move(*snapshot));
   if (auto fits = restorer.check(); !fits) co_return failure(fits.error());
   // If the restore fails, the cluster goes on with these files.
@@ -309,6 +357,7 @@ awaitable<Result<std::size_t>> restore_cluster(SnapshotJob job) {
   auto count = co_await restorer.run();
   if (!count) job.progress = [](const std::string&) {};  // so that the step that has failed stays the last
   Result<void> started = count && record->is_kubeadm ? publish_credentials(job.directory, *record) : Result<void>();
+  if (started && count && record->is_kubeadm) started = kubelet_sim::set_release_of_data(record->data_dir, saved_with);
   if (started && has_run) started = co_await start_for_snapshot(job, false);
   if (started || !count) co_return count;
   started.error().message.insert(0, "the snapshot is restored, but the cluster is not ready: ");

@@ -16,10 +16,12 @@
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/etcd_members.hpp"
 #include "clusters/launcher/kubeadm_up.hpp"
+#include "clusters/launcher/release_change.hpp"
 #include "clusters/launcher/running_cluster.hpp"
 #include "clusters/launcher/several_hubs.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/program_launch.hpp"
+#include "kubelet-sim/programs/control-plane/release_mark.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -48,12 +50,14 @@ class ClusterStarter {
     if (!options_.starts_only_etcd) undone = co_await undo_unfinished_restore(env_, directory_, progress_);
     if (!undone) co_return undone;
     if (auto prepared = prepare(); !prepared) co_return prepared;
-    if (record.is_kubeadm) {
-      const KubeadmStart start{env_, context_, directory_, options_, progress_, is_new_};
-      co_return co_await start_kubeadm_cluster(start, record, started);
-    }
+    const ClusterStart job{env_, context_, directory_, options_, progress_, is_new_};
+    if (record.is_kubeadm) co_return co_await start_kubeadm_cluster(job, record, started);
     if (options_.starts_only_etcd) co_return co_await start_etcd();
     auto configured = co_await load_imported_objects_into_etcd();
+    if (configured && needs_release_change(job, record)) {
+      configured = co_await start_etcd();
+      if (configured) configured = co_await change_release(job, record);
+    }
     if (configured) configured = co_await configure_scheduler();
     if (configured) configured = co_await configure_hub();
     if (configured && options_.nodes.value_or(0) > record.nodes) {
@@ -124,11 +128,11 @@ class ClusterStarter {
     has_found_data_ = path_exists(directory_.file("data"));
     if (is_new_) {
       record.name = directory_.name();
-      record.version = options_.release.value_or(KubernetesRelease()).build();
       if (auto chosen = choose_store(options_.store, record); !chosen) return chosen;
       record.is_data_ours = options_.data_dir.empty();
       record.data_dir =
           record.is_data_ours ? directory_.file("data") : std::filesystem::absolute(options_.data_dir).string();
+      record.version = first_release(options_, record.data_dir).build();
       record.is_insecure = options_.is_insecure;
       record.is_kubeadm = options_.is_kubeadm;
       record.nodes = options_.nodes.value_or(record.is_kubeadm ? 2 : 3);
@@ -160,6 +164,7 @@ class ClusterStarter {
     if (is_new_ && !options_.state.path.empty()) {
       if (auto written = write_imported_objects(); !written) return written;
     }
+    if (auto marked = kubelet_sim::set_release_of_data(record.data_dir, release_of(record)); !marked) return marked;
     if (is_new_ && !record.is_insecure) progress_("Creating certificates");
     if (is_new_ && record.plane.etcd_members > 0) {
       if (auto prepared = prepare_etcd_members(directory_, record, env_.clock.wall()); !prepared) return prepared;

@@ -53,6 +53,16 @@ UpOptions up_options_of(const ClusterSpec& spec);
 // Called with one line per step, for people: "Starting the API server".
 using Progress = std::function<void(const std::string&)>;
 
+// What the parts of start_cluster() share.
+struct ClusterStart {
+  const Env& env;
+  boost::asio::io_context& context;
+  const ClusterDirectory& directory;
+  const UpOptions& options;
+  const Progress& progress;
+  bool is_new;
+};
+
 inline constexpr const char* kMachinesFile = "machines.json";  // in the directory of the cluster
 inline constexpr const char* kBalancer = "balancer";           // the daemon in front of several API servers
 inline constexpr const char* kSchedulerFile = "scheduler-config.yaml";

@@ -167,8 +167,8 @@ Result<void> change_apiserver_flags(std::vector<std::string>& flags, const UpOpt
       if (!wanted.back().starts_with(own)) continue;
       return failure(400, "BadRequest", flag + ": use --port, --store, --data or --insecure of `kubeloop up` instead");
     }
-    for (const char* own :
-         {"--etcd-servers=", "--etcd-cafile=", "--etcd-certfile=", "--etcd-keyfile=", "--etcd-prefix="}) {
+    for (const char* own : {"--etcd-servers=", "--etcd-cafile=", "--etcd-certfile=", "--etcd-keyfile=",
+                            "--etcd-prefix=", "--kubernetes-version="}) {
       if (wanted.back().starts_with(own))
         return failure(400, "BadRequest", flag + ": this is an option of `kubeloop up`");
     }

@@ -19,7 +19,7 @@ constexpr Duration kKubeadmPoll = 15ms;
 
 class KubeadmStarter {
  public:
-  KubeadmStarter(const KubeadmStart& start, ClusterRecord& record) : start_(start), record_(record) {}
+  KubeadmStarter(const ClusterStart& start, ClusterRecord& record) : start_(start), record_(record) {}
 
   awaitable<Result<void>> run() {
     if (is_daemon_alive(record_, kKubelets)) co_return co_await wait_until_ready();
@@ -111,6 +111,7 @@ class KubeadmStarter {
 
   awaitable<Result<void>> add_objects(client::ApiClient client) {
     kubelet_sim::kubeadm::ClusterPlan plan;
+    plan.release = release_of(record_);
     plan.ca.certificate_pem = read_file(start_.directory.file("pki/ca.crt")).value_or("");
     plan.ca.key_pem = read_file(start_.directory.file("pki/ca.key")).value_or("");
     if (start_.options.has_objects) co_return co_await renew_cluster_info(client, plan);
@@ -122,7 +123,7 @@ class KubeadmStarter {
     return "\nThe nodes run. " + kubeadm_advice(record_);
   }
 
-  const KubeadmStart& start_;
+  const ClusterStart& start_;
   ClusterRecord& record_;
   WallTime began_ = start_.env.clock.wall();
   bool is_first_start_ = start_.is_new || path_exists(start_.directory.file(kUnfinishedMark));
@@ -156,7 +157,7 @@ Result<void> check_kubeadm_options(const UpOptions& options, const ClusterRecord
                  fmt::format("a cluster with --kubeadm has at most {} workers", kubelet_sim::kMaxKubeadmWorkers));
 }
 
-awaitable<Result<void>> start_kubeadm_cluster(KubeadmStart start, ClusterRecord& record,
+awaitable<Result<void>> start_kubeadm_cluster(ClusterStart start, ClusterRecord& record,
                                               std::set<std::string>& started) {
   KubeadmStarter starter(start, record);
   Result<void> up;

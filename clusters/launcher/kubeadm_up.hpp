@@ -12,18 +12,9 @@ Result<void> check_kubeadm_options(const UpOptions& options, const ClusterRecord
 // Where to look when one of its daemons does not run, which `kubeloop up` cannot start.
 std::string kubeadm_advice(const ClusterRecord& record);
 
-struct KubeadmStart {
-  const Env& env;
-  boost::asio::io_context& context;
-  const ClusterDirectory& directory;
-  const UpOptions& options;
-  const Progress& progress;
-  bool is_new;
-};
-
 // `started` gets the daemons that are to be stopped after an error. A cluster that existed before keeps running,
 // because its nodes are where it is mended.
-awaitable<Result<void>> start_kubeadm_cluster(KubeadmStart start, ClusterRecord& record,
+awaitable<Result<void>> start_kubeadm_cluster(ClusterStart start, ClusterRecord& record,
                                               std::set<std::string>& started);
 
 }  // namespace kubeloop::simulator

@@ -127,6 +127,7 @@ awaitable<Result<Proof>> try_on_daemons(Host host, const Lab& lab, const Reporte
   const std::string name = fmt::format("lint-{}-0", getpid());
   auto attempt = plan_attempt(name, lab.folder, 1);
   if (!attempt) co_return failure(attempt.error());
+  attempt->lab.choose_release(lab.release);
   const auto begun = co_await begin_attempt(host, *attempt);
   DaemonLab cluster(host, *attempt);
   Result<Proof> proof;

@@ -242,7 +242,8 @@ Result<void> run_virtual_lab(const LabStart& start, const std::function<awaitabl
   NoFaults no_faults;
   note_seed(start.seed);
   // Other random numbers than those of the setup, or new pods would get the names and uids of old ones.
-  const Env env(loop.executor(), loop, Rng(start.seed).fork("attempt"), Log(), no_faults);
+  const Env env(loop.executor(), loop, Rng(start.seed).fork("attempt"), Log(), no_faults,
+                start.lab.release.value_or(KubernetesRelease()));
   VirtualLab lab(loop, env.child("lab"), start);
   Result<void> result = failure(500, "InternalError", "the lab has failed, or has not ended within a virtual day");
   const auto run = [&](awaitable<void> task) {

@@ -12,6 +12,7 @@
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
+#include "scenario-runner/language/release_key.hpp"
 #include "scheduler/config/configuration.hpp"
 
 namespace kubeloop::simulator {
@@ -215,11 +216,7 @@ void parse_state_file(Source& source, Fields& cluster, StateFile& state) {
 
 void parse_cluster(Source& source, const json& value, const std::string& pointer, Scenario& scenario) {
   Fields cluster(source, value, pointer, "cluster");
-  if (const json* version = cluster.get("kubernetesVersion")) {
-    const auto release = parse_release(version->is_string() ? version->get<std::string>() : version->dump());
-    if (release) scenario.release = *release;
-    if (!release) source.fail("KL103", cluster.pointer("kubernetesVersion"), release.error().message);
-  }
+  scenario.release = parse_release_key(source, cluster);
   scenario.starts_cold = cluster.boolean("coldStart");
   scenario.control_plane = parse_control_plane(cluster);
   const json* pools = cluster.get("nodePools");

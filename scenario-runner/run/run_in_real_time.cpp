@@ -104,6 +104,7 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
     report.message = admin.error().message;
     co_return result;
   }
+  report.release = release_of(started->record);
   bool owns = options.on.empty() && !options.keeps_cluster;
   ProcessCluster cluster(env, context, started->directory, started->record, std::move(*admin), owns);
   WallTime since = options.on.empty() ? WallTime{} : report.began;  // a running cluster has a history before this run

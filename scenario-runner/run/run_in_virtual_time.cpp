@@ -133,6 +133,7 @@ RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptio
   Rng rng(options.seed);
   Env env(loop.executor(), loop, rng, Log(), no_faults, scenario.release.value_or(KubernetesRelease()));
   report.began = loop.wall();
+  report.release = env.release;
   Checkers checkers(loop.wall(), scenario.control_plane.has_etcd);
   Recording recording;
   SizeGuard size(kMaxRunPods, kMaxRunObjects);

@@ -35,10 +35,11 @@ bool runs_controller(const Scenario& scenario, const std::string& name) {
 }
 
 // A real cluster has them already.
-awaitable<Result<void>> create_kubeadm_objects_once(client::ApiClient client) {
+awaitable<Result<void>> create_kubeadm_objects_once(client::ApiClient client, KubernetesRelease release) {
   const auto found = co_await client.get(api::kConfigMaps, "kube-system", "kubeadm-config", client::Cause());
   if (found) co_return Result<void>();
-  const kubelet_sim::kubeadm::ClusterPlan plan;
+  kubelet_sim::kubeadm::ClusterPlan plan;
+  plan.release = release;
   co_return co_await create_kubeadm_objects(client, plan);
 }
 
@@ -62,7 +63,8 @@ awaitable<std::string> find_lack(client::ApiClient client, const Scenario& scena
     if (ready && ready->status == "True" && !(is_tainted && are_taints_lifted)) missing.erase(node.metadata.name);
   }
   if (missing.empty() && scenario.is_kubeadm) {
-    const auto created = co_await create_kubeadm_objects_once(client);
+    const KubernetesRelease release = scenario.release.value_or(KubernetesRelease());
+    const auto created = co_await create_kubeadm_objects_once(client, release);
     if (!created) co_return created.error().message;
     co_return co_await find_missing_addon(client);
   }

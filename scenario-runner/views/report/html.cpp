@@ -37,6 +37,7 @@ std::string fact(const std::string& name, const std::string& value) {
 std::string facts(const RunReport& report) {
   std::string out = "<dl class=\"facts\">\n";
   out += fact("Time", report.is_virtual ? "virtual" : "real");
+  if (report.release != KubernetesRelease()) out += fact("Kubernetes", report.release.text());
   out += fact("Seed", std::to_string(report.seed));
   if (report.shuffle_seed) out += fact("Shuffle", std::to_string(*report.shuffle_seed));
   out += fact(report.is_virtual ? "Took (virtual)" : "Took", shown_seconds(report.duration()));

@@ -107,6 +107,7 @@ std::string suite_text(const RunReport& report, TestCounts& total) {
                                 escape_markup(report.scenario), began, counts.attributes(true));
   out += property("time", report.is_virtual ? "virtual" : "real") + property("seed", std::to_string(report.seed));
   if (report.shuffle_seed) out += property("shuffle", std::to_string(*report.shuffle_seed));
+  if (report.release != KubernetesRelease()) out += property("kubernetesVersion", report.release.text());
   if (!report.command.empty()) out += property("command", report.command);
   return out + "    </properties>\n" + cases + "  </testsuite>\n";
 }

@@ -158,6 +158,7 @@ ordered report_json(const RunReport& report) {
                  {"time", report.is_virtual ? "virtual" : "real"},
                  {"seed", report.seed}};
   if (report.shuffle_seed) out["shuffle"] = *report.shuffle_seed;
+  if (report.release != KubernetesRelease()) out["kubernetesVersion"] = report.release.text();
   out["verdict"] = verdict_name(report.verdict);
   if (!report.message.empty()) out["message"] = report.message;
   if (!report.history.empty()) out["history"] = report.history;
@@ -190,6 +191,7 @@ std::string verdict_without_message(const RunReport& report) {
   std::string mode = report.is_virtual ? "virtual time" : "real time";
   if (report.is_virtual) mode += fmt::format(", seed {}", report.seed);
   if (report.shuffle_seed) mode += fmt::format(", shuffle {}", *report.shuffle_seed);
+  if (report.release != KubernetesRelease()) mode += ", Kubernetes " + report.release.text();
   std::string text = fmt::format("{} ({}): {}, {} step{}", report.scenario, mode, verdict_name(report.verdict),
                                  report.steps.size(), report.steps.size() == 1 ? "" : "s");
   if (report.skipped_steps() > 0) text += fmt::format(" ({} skipped under faults)", report.skipped_steps());

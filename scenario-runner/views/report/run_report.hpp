@@ -36,6 +36,7 @@ struct ReportedFault {
 struct RunReport {
   std::string scenario, description;
   bool is_virtual = false;
+  KubernetesRelease release;  // reports name it unless it is the default
   std::uint64_t seed = 0;
   std::optional<std::uint64_t> shuffle_seed;
   Verdict verdict = Verdict::kPassed;
