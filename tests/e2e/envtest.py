@@ -219,6 +219,18 @@ class WithComponents(WithPlanes):
         self.assertEqual([plane.send("GET", f"/apis/{group}/v1")[0] for group in ("apps", "batch")], [200, 404])
         self.assertIn('{name="MaxUnavailableStatefulSet",stage="BETA"} 1', plane.must("GET", "/metrics"))
 
+    def test_the_version_is_that_of_the_folder(self):
+        folder = assets("--kubernetes-version", "1.36", "--with", "kubelets")
+        self.assertNotEqual(assets("--with", "kubelets"), folder)
+        self.assertIn("v1.36", run(f"{folder}/kube-apiserver", "--version").stdout)
+        plane = self.started(folder, "--runtime-config=api/alpha=true", "--feature-gates=DRADeviceTaints=true")
+        log = (plane.data / "kube-apiserver.log").read_text()
+        self.assertIn("scheduling.k8s.io/v1alpha2", log)
+        self.assertNotIn("DRADeviceTaints", log)
+        self.assertEqual(plane.must("GET", "/version")["minor"], "36")
+        node = until("a node exists", lambda: plane.must("GET", "/api/v1/nodes")["items"])
+        self.assertEqual(node[0]["status"]["nodeInfo"]["kubeletVersion"], "v1.36.0+kubeloop")
+
     def test_a_refused_flag_ends_it_at_once(self):
         plane = self.plane(assets("--with", EVERYTHING))
         plane.start_etcd()

@@ -125,6 +125,25 @@ TEST_CASE("the folder of a released cluster starts again after its daemons were 
   }
 }
 
+TEST_CASE("each released cluster upgrades to Kubernetes 1.36 with all objects") {
+  for (const std::string commit : {"377f91a", "74e0bea"}) {
+    INFO(commit);
+    const Released released(commit);
+    const auto upgrade = [&released](const std::string& name) {
+      released.succeed({"up", "--name", name, "--kubernetes-version", "1.36"});
+      released.wait_for(name, json::parse(R"([{"object": "node/node-1", "shows": {"VERSION": "v1.36.0+kubeloop"}}])"));
+    };
+    upgrade("killed");
+    released.find_all("killed", "killed.json");
+    released.start_own_cluster("--data", "data");
+    upgrade("own");
+    released.find_all("own", "stopped.json");
+    if (commit != "74e0bea") continue;
+    upgrade("lab-small");
+    CHECK(contains(released.succeed({"lab", "check", "small", "--watch"}), "9 of 10 points"));
+  }
+}
+
 TEST_CASE("a released data folder has all objects in a new cluster") {
   for (const char* commit : {"377f91a", "74e0bea"}) {
     INFO(std::string(commit));

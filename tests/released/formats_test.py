@@ -186,6 +186,54 @@ class Clusters(Released):
         self.assert_shop("kubeadm")
 
 
+@needs_openssl
+class Upgrades(Released):
+    def upgrade(self, cluster):
+        self.home.kubeloop("up", "--name", cluster, "--kubernetes-version", "1.36")
+        self.assertEqual(self.home.request(cluster, "/version")["emulationMinor"], "36")
+        self.assertEqual(self.home.read(f"state/{cluster}/cluster.json")["format"], 4)
+        wait_until("the kubelets report 1.36", lambda: all(
+            node["status"]["nodeInfo"]["kubeletVersion"].startswith("v1.36.0")
+            for node in self.home.request(cluster, "/api/v1/nodes")["items"]))
+
+    def assert_objects_beside_kubeadm(self, cluster):
+        """`kubeadm upgrade` replaces the pods of kube-system, and changes what they are made from."""
+        released = stored_content(self.home.read(f"expected/{cluster}.json"))
+        for key, item in list(released.items()):
+            if key.startswith("Pod/kube-system/"):
+                del released[key]
+            elif "/kube-system/" in key:
+                released[key] = {"metadata": {"uid": item["metadata"]["uid"]}}
+        self.assert_kept(released, stored_content(self.home.objects(cluster)))
+
+    def test_plain_cluster(self):
+        self.unpack("state/plain")
+        self.upgrade("plain")
+        self.assert_shop("plain")
+        self.wait_for_pods("plain", "shop")
+
+    @needs_etcd
+    def test_etcd_cluster(self):
+        self.unpack("state/etcd")
+        self.upgrade("etcd")
+        self.assert_shop("etcd")
+        self.wait_for_pods("etcd", "shop")
+
+    def test_kubeadm_cluster(self):
+        self.unpack("state/kubeadm")
+        self.upgrade("kubeadm")
+        self.assert_objects_beside_kubeadm("kubeadm")
+        self.wait_for_pods("kubeadm", "shop")
+
+    def test_clusters_of_a_lab_and_of_an_exam(self):
+        self.unpack("state/lab-small", "labs", "state/exam*", "state/built-in.*")
+        self.upgrade("lab-small")
+        self.assert_objects_beside_kubeadm("lab-small")
+        for cluster in ("exam-1", "exam-2"):
+            self.upgrade(cluster)
+            self.assert_objects(cluster)
+
+
 class Snapshots(Released):
     def restore_into(self, store):
         home = self.unpack("plain.snapshot")

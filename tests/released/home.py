@@ -40,16 +40,16 @@ class Home:
         self.environment.update(KUBELOOP_HOME=f"{root}/state", KUBECONFIG=f"{root}/config",
                                 KUBECACHEDIR=f"{root}/cache", PATH=f"{root}/bin:{os.environ['PATH']}")
 
-    def run(self, *words, code=0, stdin=""):
-        """Returns stdout. Raises AssertionError for another exit code than `code`."""
+    def run(self, *words, code=0, stdin="", with_stderr=False):
+        """Returns stdout, and then perhaps stderr. Raises AssertionError for another exit code than `code`."""
         ended = subprocess.run(list(map(str, words)), env=self.environment, cwd=self.root, input=stdin,
                                capture_output=True, encoding="utf-8", timeout=TIMEOUT_SECONDS, check=False)
         if ended.returncode != code:
             raise AssertionError(f"{words} exited with code {ended.returncode}:\n{ended.stdout}{ended.stderr}")
-        return ended.stdout
+        return ended.stdout + ended.stderr if with_stderr else ended.stdout
 
-    def kubeloop(self, *words, code=0):
-        return self.run(self.root / "bin/kubeloop", *words, code=code)
+    def kubeloop(self, *words, code=0, with_stderr=False):
+        return self.run(self.root / "bin/kubeloop", *words, code=code, with_stderr=with_stderr)
 
     def kubeloop_json(self, *words, code=0):
         return json.loads(self.kubeloop(*words, "-o", "json", code=code))
@@ -66,8 +66,8 @@ class Home:
     def write(self, name, value):
         (self.root / name).write_text(json.dumps(value))
 
-    def request(self, cluster, path, body=None, parse=json.loads):
-        """Sends a GET, or a POST of `body`, as the administrator. Returns the response, which may be a Status."""
+    def request(self, cluster, path, body=None, parse=json.loads, method="GET"):
+        """Sends `method`, or a POST of `body`, as the administrator. Returns the response, which may be a Status."""
         pki = self.root / "state" / cluster / "pki"
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.load_verify_locations(pki / "ca.crt")
@@ -75,7 +75,7 @@ class Home:
         port = self.read(f"state/{cluster}/cluster.json")["port"]
         connection = http.client.HTTPSConnection("127.0.0.1", port, context=context, timeout=TIMEOUT_SECONDS)
         with contextlib.closing(connection):
-            connection.request("POST" if body else "GET", path, body and json.dumps(body).encode(),
+            connection.request("POST" if body else method, path, body and json.dumps(body).encode(),
                                {"Content-Type": "application/json"})
             return parse(connection.getresponse().read())
 

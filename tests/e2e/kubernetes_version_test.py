@@ -1,0 +1,150 @@
+"""Chooses and changes the Kubernetes version of clusters, scenarios and labs. KUBELOOP names the program."""
+import os
+import pathlib
+import sys
+import tempfile
+import unittest
+
+sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ("released", "tools")]
+import suite  # noqa: E402
+from home import Home, wait_until  # noqa: E402
+
+CLASSES = "/apis/resource.k8s.io/v1/deviceclasses"
+PODS = "/api/v1/namespaces/default/pods"
+# Kubernetes 1.35 drops this field, because its feature gate is off.
+GPU_CLASS = {"apiVersion": "resource.k8s.io/v1", "kind": "DeviceClass", "metadata": {"name": "gpu"},
+             "spec": {"extendedResourceName": "example.com/gpu"}}
+LOSS = "Kubernetes 1.35 would lose spec.extendedResourceName of the DeviceClass gpu"
+OLD, NEW = "--kubernetes-version=1.35", "--kubernetes-version=1.36"
+
+
+class WithHome(unittest.TestCase):
+    def setUp(self):
+        root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (root / "bin").symlink_to(pathlib.Path(os.environ["KUBELOOP"]).resolve().parent)
+        self.home = Home(root)
+        self.addCleanup(self.home.remove_clusters)
+
+    def output(self, *words, code=0):
+        return self.home.kubeloop(*words, code=code, with_stderr=True)
+
+    def assert_version(self, cluster, version):
+        self.assertEqual("1." + self.home.request(cluster, "/version")["emulationMinor"], version)
+        self.assertEqual(self.home.kubeloop_json("status", "--name", cluster)["kubernetesVersion"], version)
+
+    def assert_has_class(self, cluster):
+        self.assertEqual(self.home.request(cluster, CLASSES + "/gpu")["spec"], GPU_CLASS["spec"])
+
+
+class Clusters(WithHome):
+    def containers_of_web(self):
+        return self.home.request("one", PODS + "/web")["status"].get("containerStatuses", [{}])[0]
+
+    def test_a_pod_keeps_running_through_an_upgrade_and_a_downgrade(self):
+        home = self.home
+        home.create_cluster("one", "--nodes=1")
+        pod = {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "web", "image": "nginx:1.27"}]}}
+        wait_until("the pod is accepted", lambda: home.request("one", PODS, pod)["kind"] == "Pod")
+        wait_until("it is ready", lambda: self.containers_of_web().get("ready"))
+        before = self.containers_of_web()
+        home.kubeloop("up", "--name=one", NEW)
+        self.assert_version("one", "1.36")
+        self.assertEqual(home.read("state/one/cluster.json")["format"], 4)
+        self.assertRegex(home.kubeloop("list"), r"one +running +1 +1\.36 ")
+
+        home.request("one", CLASSES, GPU_CLASS)
+        daemons = home.kubeloop_json("status", "--name=one")["daemons"]
+        self.assertIn(LOSS, self.output("up", "--name=one", OLD, code=1))
+        self.assertEqual(home.kubeloop_json("status", "--name=one")["daemons"], daemons)
+        self.assert_has_class("one")
+
+        home.request("one", CLASSES + "/gpu", method="DELETE")
+        home.kubeloop("up", "--name=one", OLD)
+        self.assert_version("one", "1.35")
+        self.assertEqual(home.read("state/one/cluster.json")["format"], 1)
+        for field in ("containerID", "restartCount", "state"):
+            self.assertEqual(self.containers_of_web()[field], before[field])
+
+    def test_snapshots_and_data_directories_remember_their_version(self):
+        home = self.home
+        home.create_cluster("one", "--nodes=0", "--data=data", NEW)
+        home.request("one", CLASSES, GPU_CLASS)
+        home.kubeloop("snapshot", "save", "new.snapshot", "--name=one")
+        home.kubeloop("down", "--name=one")
+        self.assertIn(LOSS, self.output("up", "--name=one", "--data=data", OLD, code=1))
+        home.create_cluster("one", "--nodes=0", "--data=data")
+        self.assert_version("one", "1.36")
+        self.assert_has_class("one")
+
+        home.create_cluster("two", "--nodes=0")
+        self.assertIn(LOSS, self.output("snapshot", "restore", "new.snapshot", "--name=two", code=1))
+        home.kubeloop("up", "--name=two", NEW)
+        home.kubeloop("snapshot", "restore", "new.snapshot", "--name=two")
+        self.assert_has_class("two")
+
+    def test_a_store_in_memory_is_not_upgraded(self):
+        self.home.create_cluster("one", "--nodes=0", "--store=memory")
+        self.assertIn("would lose all objects", self.output("up", "--name=one", NEW, code=1))
+        self.assert_version("one", "1.35")
+
+    def test_a_manifest_that_goes_back_loses_nothing(self):
+        home = self.home
+        home.create_cluster("one", "--kubeadm", "--nodes=0", NEW)
+        self.assert_version("one", "1.36")
+        images = home.ssh("one", "controlplane", "kubectl get pods -A -o yaml | grep image:")
+        for image in ("kube-proxy:v1.36.0", "etcd:3.6.8-0", "coredns:v1.14.2"):
+            self.assertIn(image, images)
+        home.request("one", CLASSES, GPU_CLASS)
+        self.assertIn(LOSS, self.output("up", "--name=one", OLD, code=1))
+        manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml"
+        home.ssh("one", "controlplane", f"sed -i s/:v1.36.0/:v1.35.0/ {manifest}")
+        wait_until("the API server refuses", lambda: LOSS in home.kubeloop("logs", "apiserver", "--name=one"))
+        home.ssh("one", "controlplane", f"sed -i s/:v1.35.0/:v1.36.0/ {manifest}")
+        home.kubeloop("up", "--name=one")
+        self.assert_has_class("one")
+
+
+class Scenarios(WithHome):
+    def write_scenario(self, cluster, steps):
+        spec = {"cluster": cluster, "steps": steps}
+        self.home.write("scenario.yaml", {"apiVersion": "kubeloop.dev/v1", "kind": "Scenario",
+                                          "metadata": {"name": "version"}, "spec": spec})
+
+    def test_the_option_replaces_the_key(self):
+        kept = {"object": "deviceclass/gpu", "matches": {"spec": GPU_CLASS["spec"]}}
+        self.write_scenario({"kubernetesVersion": 1.36}, [{"apply": GPU_CLASS}, {"assert": kept}])
+        run = ("run", "scenario.yaml", "--time=virtual")
+        self.assertIn("(virtual time, seed 1, Kubernetes 1.36): passed", self.output(*run))
+        report = self.home.kubeloop_json(*run, OLD, code=4)["scenarios"][0]
+        self.assertNotIn("kubernetesVersion", report)
+        self.assertIn("--kubernetes-version 1.35", report["command"])
+
+    def test_an_unknown_version_is_an_error(self):
+        self.write_scenario({"kubernetesVersion": "1.20"}, [{"sleep": "1s"}])
+        self.assertIn("use 1.35 or 1.36", self.output("lint", "scenario.yaml", code=1))
+
+    def test_a_running_cluster_of_another_version_is_named(self):
+        self.write_scenario({"kubernetesVersion": "1.36"}, [{"assert": {"object": "namespace/default"}}])
+        self.home.create_cluster("one", "--nodes=0")
+        self.assertIn("is for Kubernetes 1.36, but the cluster one has 1.35",
+                      self.output("run", "scenario.yaml", "--on=one"))
+
+
+class Labs(WithHome):
+    def test_an_attempt_keeps_its_version_after_a_reset(self):
+        self.home.kubeloop("lab", "start", "services-do-not-answer", "--seed=1", NEW)
+        self.home.kubeloop("lab", "reset")
+        self.assert_version("lab-services-do-not-answer", "1.36")
+
+    def test_the_tasks_of_an_exam_have_its_version(self):
+        self.home.kubeloop("exam", "start", "services-do-not-answer", "--track=cka", NEW)
+        self.home.kubeloop("exam", "task", "1")
+        self.assert_version("exam-1", "1.36")
+
+    def test_kubeadm_upgrades_the_api_in_virtual_time(self):
+        lab = suite.ROOT / "tests/e2e/upgrade-to-1-36"
+        self.assertIn(": ok, 0 % before its solution, 100 % after it", self.output("lab", "lint", "--virtual", lab))
+
+
+if __name__ == "__main__":
+    suite.main()
