@@ -34,4 +34,17 @@ std::string zone_key(const Node& node) {
   return region + std::string(":\0:", 3) + zone;
 }
 
+bool may_restart_all(const PodSpec& spec) {
+  const auto has_rule = [](const Container& container) {
+    return std::ranges::any_of(container.restartPolicyRules,
+                               [](const auto& rule) { return rule.action == "RestartAllContainers"; });
+  };
+  return std::ranges::any_of(spec.containers, has_rule) || std::ranges::any_of(spec.initContainers, has_rule);
+}
+
+std::vector<std::string> required_node_features(const PodSpec& spec) {
+  if (may_restart_all(spec)) return {"RestartAllContainersOnContainerExits"};
+  return {};
+}
+
 }  // namespace kubeloop::api

@@ -38,4 +38,10 @@ const Taint* find_untolerated(const std::vector<Taint>& taints, const std::vecto
 // Source: GetZoneKey in Kubernetes' component-helpers.
 std::string zone_key(const Node& node);
 
+// Whether a container has a restart rule with the action RestartAllContainers.
+bool may_restart_all(const PodSpec& spec);
+
+// What a node must have in status.declaredFeatures to run the pod.
+std::vector<std::string> required_node_features(const PodSpec& spec);
+
 }  // namespace kubeloop::api

@@ -1,7 +1,8 @@
 // NodeDeclaredFeatures: keeps a pod off the nodes whose kubelet lacks a feature that the pod needs
-// (status.declaredFeatures). The only such feature that a valid pod can need is the restart of all its containers.
+// (status.declaredFeatures).
 #include <algorithm>
 
+#include "libs/api/node_rules.hpp"
 #include "scheduler/framework/profile.hpp"
 
 namespace kubeloop::scheduler {
@@ -11,16 +12,18 @@ class NodeDeclaredFeatures final : public Plugin, public PreFilterPlugin, public
   std::string_view name() const override { return "NodeDeclaredFeatures"; }
 
   PreFilterResult pre_filter(CycleState& state, const PodInfo& pod, const Snapshot&) const override {
-    const auto& spec = pod.pod->spec;
-    if (!restarts_all(spec.containers) && !restarts_all(spec.initContainers)) return PluginStatus::skip();
-    state.put(NeededFeature{"RestartAllContainersOnContainerExits"});
+    NeededFeatures needed{api::required_node_features(pod.pod->spec)};
+    if (needed.names.empty()) return PluginStatus::skip();
+    state.put(std::move(needed));
     return PluginStatus::success();
   }
 
   PluginStatus filter(const CycleState& state, const PodInfo&, const NodeInfo& node) const override {
-    const auto* needed = state.find<NeededFeature>();
+    const auto* needed = state.find<NeededFeatures>();
     if (needed == nullptr) return missing_state("PreFilter", name());
-    if (std::ranges::count(node.node->status.declaredFeatures, needed->name) == 0) return rejection_;
+    for (const auto& feature : needed->names) {
+      if (std::ranges::count(node.node->status.declaredFeatures, feature) == 0) return rejection_;
+    }
     return PluginStatus::success();
   }
 
@@ -32,16 +35,9 @@ class NodeDeclaredFeatures final : public Plugin, public PreFilterPlugin, public
   bool is_worth_retrying(const PodInfo&, const ClusterEvent&) const override { return true; }
 
  private:
-  struct NeededFeature {
-    std::string_view name;
+  struct NeededFeatures {
+    std::vector<std::string> names;
   };
-
-  static bool restarts_all(const std::vector<api::Container>& containers) {
-    return std::ranges::any_of(containers, [](const api::Container& container) {
-      const auto& rules = container.restartPolicyRules;
-      return std::ranges::count(rules, "RestartAllContainers", &api::ContainerRestartRule::action) > 0;
-    });
-  }
 
   const PluginStatus rejection_ = PluginStatus::unresolvable("node(s) didn't match Pod's required features");
 };

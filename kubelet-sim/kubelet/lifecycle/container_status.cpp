@@ -180,14 +180,6 @@ bool restarts_all(const api::Container& container, std::int64_t exit_code) {
   return rule && rule->action == "RestartAllContainers";
 }
 
-bool may_restart_all(const api::PodSpec& spec) {
-  const auto has_rule = [](const api::Container& container) {
-    return std::ranges::any_of(container.restartPolicyRules,
-                               [](const auto& rule) { return rule.action == "RestartAllContainers"; });
-  };
-  return std::ranges::any_of(spec.containers, has_rule) || std::ranges::any_of(spec.initContainers, has_rule);
-}
-
 bool must_restart_all(const Observation& observed) {
   const auto has_triggered = [&](const api::Container& container) {
     if (container.restartPolicyRules.empty()) return false;

@@ -25,8 +25,6 @@ bool is_restarted(const api::PodSpec& spec, const api::Container& container, std
 
 // Whether the first of its rules that matches `exit_code` has the action RestartAllContainers.
 bool restarts_all(const api::Container& container, std::int64_t exit_code);
-// Whether any container has a rule with that action.
-bool may_restart_all(const api::PodSpec& spec);
 // Whether a container has ended by such a rule, and has not been removed yet.
 bool must_restart_all(const Observation& observed);
 // The condition that says so.

@@ -1,5 +1,6 @@
 // Computes the phase and the conditions of a pod from the statuses of its containers.
 #include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
+#include "libs/api/node_rules.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -101,7 +102,7 @@ api::Condition initialized(const ConditionInput& input) {
   // If a regular container has started, initialization was complete once.
   if (has_started) return condition("Initialized", true);
   const auto* before = api::find_condition(input.previous, "Initialized");
-  if (before && before->status == "True" && may_restart_all(spec)) return condition("Initialized", true);
+  if (before && before->status == "True" && api::may_restart_all(spec)) return condition("Initialized", true);
   auto text = incomplete_text(unknown, unready, "incomplete");
   return text.empty() ? condition("Initialized", true)
                       : condition("Initialized", false, "ContainersNotInitialized", text);
@@ -184,7 +185,7 @@ std::vector<api::Condition> pod_conditions(const ConditionInput& input) {
   result.push_back(ready(input, containers));
   result.push_back(std::move(containers));
   result.push_back(condition("PodScheduled", true));
-  if (may_restart_all(input.pod.spec)) result.push_back(all_restarting(input));
+  if (api::may_restart_all(input.pod.spec)) result.push_back(all_restarting(input));
   for (auto& one : result) {
     const auto* before = api::find_condition(input.previous, one.type);
     one.lastTransitionTime = before && before->status == one.status ? before->lastTransitionTime.str() : input.now;

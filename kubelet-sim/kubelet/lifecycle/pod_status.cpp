@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "kubelet-sim/kubelet/lifecycle/pod_resources.hpp"
+#include "libs/api/node_rules.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -46,7 +47,8 @@ void set_phase(api::PodStatus& status, const PodState& state, const Observation&
     status.phase = "Failed";
     status.reason = "DeadlineExceeded";
     status.message = "Pod was active on the node longer than the specified deadline";
-  } else if (status.phase == "Pending" && state.published->phase == "Running" && !may_restart_all(observed.pod->spec)) {
+  } else if (status.phase == "Pending" && state.published->phase == "Running" &&
+             !api::may_restart_all(observed.pod->spec)) {
     status.phase = "Running";  // a kubelet that has died had started containers that this one does not know
   }
 }

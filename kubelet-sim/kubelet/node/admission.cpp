@@ -228,13 +228,6 @@ std::optional<Rejection> check_health(const api::Pod& pod, const NodeHealth& hea
   return std::nullopt;
 }
 
-// The features that a node must declare to run the pod, sorted.
-std::vector<std::string> required_node_features(const api::PodSpec& spec) {
-  std::vector<std::string> features;
-  if (may_restart_all(spec)) features.emplace_back("RestartAllContainersOnContainerExits");
-  return features;
-}
-
 std::optional<Rejection> check_feasibility(const api::Pod& pod, const api::StringMap& allocatable) {
   for (const auto& [resource, amount] : requested_by(pod)) {
     auto capacity = allocatable.find(resource);
@@ -249,7 +242,7 @@ std::optional<Rejection> check_feasibility(const api::Pod& pod, const api::Strin
 
 std::optional<Rejection> check_declared_features(const api::Pod& pod, const std::vector<std::string>& declared) {
   if (declared.empty()) return std::nullopt;
-  auto missing = required_node_features(pod.spec);
+  auto missing = api::required_node_features(pod.spec);
   for (const auto& feature : declared) std::erase(missing, feature);
   if (missing.empty()) return std::nullopt;
   return rejection("PodFeatureUnsupported",
