@@ -143,7 +143,7 @@ struct ImportCommand {
   std::string folder = "imported";
   bool redacts = false, follows_watch = false;
   std::vector<std::string> configs, kept_annotations;
-  std::string kubernetes_version;  // "" = that of the dump
+  std::optional<KubernetesRelease> release;  // absent: that of the dump
   std::string output = "text";
 };
 int run_import(const ImportCommand& command);
@@ -152,7 +152,7 @@ struct GenerateCommand {
   std::string folder = "generated";
   std::uint64_t seed = 1;
   int nodes = 24, pods = 0;
-  std::string kubernetes_version;
+  std::optional<KubernetesRelease> release;
 };
 int run_sched_generate(const GenerateCommand& command);
 
@@ -163,7 +163,8 @@ struct SchedCommand {
   Duration scheduler_timeout = std::chrono::seconds(30);
   int own_queue = 20;
   // record
-  std::string file = "-", config, against, kubernetes_version;
+  std::string file = "-", config, against;
+  std::optional<KubernetesRelease> release;
   // diff
   std::vector<std::string> configs, builds, kubernetes_versions, reports, limits;
   std::string format = "text", shrunk;
@@ -180,7 +181,8 @@ struct WhatIfCommand {
   PageOptions page;
   std::vector<std::string> dumps, removed_nodes, removed_zones, additions, manifests;
   bool wants_fewest_nodes = false, lists_all = false;
-  std::string config, kubernetes_version, output = "text";
+  std::string config, output = "text";
+  std::optional<KubernetesRelease> release;
 };
 // Returns 4 when a workload does not survive the change, or a drain does not finish.
 int run_what_if(const WhatIfCommand& command);

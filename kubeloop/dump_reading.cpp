@@ -42,8 +42,8 @@ Status interrupted_after(std::size_t objects) {
   return {500, kInterruptedReason, fmt::format("interrupted after reading {} objects; nothing was written", objects)};
 }
 
-Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch, const std::string& version,
-                        simulator::Dump& dump, Terminal& terminal) {
+Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch,
+                        std::optional<KubernetesRelease> release, simulator::Dump& dump, Terminal& terminal) {
   constexpr std::size_t kMegabyte = 1'000'000;
   simulator::WatchHistory history;
   for (const auto& path : paths) {
@@ -63,7 +63,7 @@ Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watc
   history.move_into(dump);
   dump.header.format = simulator::kStateFormat;
   dump.header.is_one_by_one = true;
-  dump.header.release = parse_release(version).value_or(dump.header.release);
+  dump.header.release = release.value_or(dump.header.release);
   begin_dump_phase(dump, terminal, "Checking", 1, "objects");
   if (auto settled = simulator::settle_dump(dump); !settled) return settled;
   if (auto checked = check_dumped_objects(dump, terminal); !checked) return checked;

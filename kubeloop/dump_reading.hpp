@@ -9,10 +9,10 @@
 
 namespace kubeloop::cli {
 
-// Leaves the dump settled, and with its gaps. `version` is that of --kubernetes-version, or "". An Interruption must be
+// Leaves the dump settled, and with its gaps. `release` replaces that of the dump. An Interruption must be
 // alive, and `terminal` must outlive the dump.
-Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch, const std::string& version,
-                        simulator::Dump& dump, Terminal& terminal);
+Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch,
+                        std::optional<KubernetesRelease> release, simulator::Dump& dump, Terminal& terminal);
 
 Status interrupted_after(std::size_t objects);
 

@@ -102,7 +102,7 @@ int run_import(const ImportCommand& command) {
   if (!configurations) return terminal.fail(configurations.error());
   Dump dump;
   dump.header.kept_annotations.insert(command.kept_annotations.begin(), command.kept_annotations.end());
-  const auto read = read_dumps(command.files, command.follows_watch, command.kubernetes_version, dump, terminal);
+  const auto read = read_dumps(command.files, command.follows_watch, command.release, dump, terminal);
   if (!read) return terminal.fail(read.error());
   if (command.redacts) redact(dump, *configurations);
   // The codes sort differently.
@@ -155,7 +155,7 @@ int run_sched_generate(const GenerateCommand& command) {
   Dump dump{.header = {.format = kStateFormat, .is_one_by_one = true}};
   auto done = check_has_no_state(command.folder);
   if (done) done = parse_dump(nlohmann::json(generate_cluster(command.seed, command.nodes, pods)).dump(), "", dump);
-  dump.header.release = parse_release(command.kubernetes_version).value_or(KubernetesRelease());
+  dump.header.release = command.release.value_or(KubernetesRelease());
   if (done) done = settle_dump(dump);
   if (done) done = write_imported(command.folder, state_text(dump));
   if (!done) return terminal.fail(done.error());

@@ -203,8 +203,8 @@ int run_sched_record(const SchedCommand& command) {
   if (command.schedulers.size() > 1) return refuse_usage(terminal, "sched record takes one --scheduler");
   const auto runs = select_recorded(command.selection, terminal);
   if (!runs) return runs.error();
-  const Side side = side_with(command, command.schedulers.empty() ? "" : command.schedulers[0], command.config,
-                              command.kubernetes_version);
+  const Side side =
+      side_with(command, command.schedulers.empty() ? "" : command.schedulers[0], command.config, command.release);
   const auto other = command.against.empty() ? SchedRecording() : load_recording(command.against);
   const auto recording = other ? record_here(*runs, side, {.other = &*other}, terminal) : other;
   if (!recording) return terminal.fail(recording.error());

@@ -94,9 +94,9 @@ std::string Side::name() const {
 }
 
 Side side_with(const SchedCommand& command, const std::string& line, const std::string& config,
-               const std::string& version) {
+               std::optional<KubernetesRelease> release) {
   Side side{.config = config, .own_queue = command.own_queue, .is_ours = line == kOurScheduler};
-  if (const auto release = parse_release(version)) side.release = *release;
+  side.release = release;
   if (side.is_ours) return side;
   side.program.line = line;
   side.program.names.insert(command.scheduler_names.begin(), command.scheduler_names.end());
@@ -125,7 +125,8 @@ std::optional<std::array<Side, 2>> choose_sides(SchedCommand& command) {
   }
   std::array<Side, 2> sides;
   for (std::size_t i = 0; i < sides.size(); ++i) {
-    sides.at(i) = side_with(command, command.schedulers[i], command.configs[i], versions[i]);
+    const auto release = versions[i].empty() ? std::nullopt : std::optional(parse_release(versions[i]).value());
+    sides.at(i) = side_with(command, command.schedulers[i], command.configs[i], release);
     sides.at(i).recording = recordings[i];
     sides.at(i).build = command.builds[i];
     if (!sides.at(i).build.empty() && !sides.at(i).program.line.empty()) return std::nullopt;

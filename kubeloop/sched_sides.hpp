@@ -22,9 +22,9 @@ struct Side {
   std::string name() const;
 };
 
-// `line`, `config` and `version` are the values of --scheduler, --config and --kubernetes-version, or "".
+// `line` and `config` are the values of --scheduler and --config, or "".
 Side side_with(const SchedCommand& command, const std::string& line, const std::string& config,
-               const std::string& version);
+               std::optional<KubernetesRelease> release);
 // Takes the recordings out of the files. They come first; a single --config, --build or --scheduler belongs to B.
 // So does a single version, unless one of these makes the sides. Nothing if that does not make two sides.
 std::optional<std::array<Side, 2>> choose_sides(SchedCommand& command);

@@ -6,6 +6,7 @@
 
 #include "kubeloop/options.hpp"
 #include "kubeloop/ui.hpp"
+#include "kubeloop/version_option.hpp"
 #include "scenario-runner/scheduling/regression/outcome.hpp"
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 
@@ -21,11 +22,6 @@ std::string problem_in(const Result<T>& parsed) {
   return parsed ? "" : parsed.error().message;
 }
 
-void add_version_option(CommandLine& command, std::string& version, const char* whose) {
-  const auto help = fmt::format("simulate this version of Kubernetes (default: {})", whose);
-  command.add("--kubernetes-version", version, help).checked(release_problem).named("VERSION");
-}
-
 void define_import(CommandLine& line, ImportCommand& import) {
   auto command =
       line.add_command("import", "convert a dump of a real cluster for scheduling tests; Secrets are left out");
@@ -35,7 +31,7 @@ void define_import(CommandLine& line, ImportCommand& import) {
       .named("DIR")
       .shows_default();
   command.add("--output", import.output, "output format").one_of({"text", "json"}).shows_default();
-  add_version_option(command, import.kubernetes_version, "that of the dump's newest node");
+  add_version_option(command, import.release, "the version, instead of that of the newest node");
   command.add("--redact", import.redacts, "anonymize names, labels, taints and images; selectors still match");
   command
       .add("--config", import.configs,
@@ -115,7 +111,7 @@ void define_sched(CommandLine& line, SchedCommand& sched) {
   define_selection(record, sched.selection).required();
   record.add("-o,--out", sched.file, "file for the recording (default: stdout)").named("FILE");
   record.add("--config", sched.config, "a KubeSchedulerConfiguration");
-  add_version_option(record, sched.kubernetes_version, "that of the scenario or its import");
+  add_version_option(record, sched.release, "the version, instead of the scenario's own");
   record.add("--against", sched.against, "also score the nodes that this recording selected, for an exact diff")
       .named("FILE");
   add_program_options(record, sched, "use this scheduler program: \"./my-scheduler --config c.yaml\"");
@@ -129,7 +125,7 @@ void define_sched(CommandLine& line, SchedCommand& sched) {
   generate.add("--seed", sched.generate.seed, "the same seed gives the same cluster").shows_default();
   generate.add("--nodes", sched.generate.nodes, "number of nodes").in_range(1, 5000).shows_default();
   generate.add("--pods", sched.generate.pods, "number of pods (default: 10 per node)").in_range(1, 150'000);
-  add_version_option(generate, sched.generate.kubernetes_version, KubernetesRelease().text().c_str());
+  add_version_option(generate, sched.generate.release, "the version of Kubernetes");
 }
 
 void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
@@ -170,7 +166,7 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
            "number of runs with different tie-breaks and timing (default: 16, fewer for large clusters)")
       .in_range(1, 1000);
   command.add("--config", what_if.config, "a KubeSchedulerConfiguration").named("FILE");
-  add_version_option(command, what_if.kubernetes_version, "that of the dump");
+  add_version_option(command, what_if.release, "the version, instead of the dump's own");
   add_output_option(command, what_if.output);
   command.add("--all", what_if.lists_all, "list all pods, not only the first");
 }

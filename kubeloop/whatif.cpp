@@ -74,7 +74,7 @@ int run_what_if(const WhatIfCommand& command) {
   }
   const Interruption interruption;
   simulator::Dump dump;
-  if (auto read = read_dumps(paths, false, command.kubernetes_version, dump, terminal); !read) {
+  if (auto read = read_dumps(paths, false, command.release, dump, terminal); !read) {
     return terminal.fail(read.error());
   }
   const KubernetesRelease release = dump.header.release;

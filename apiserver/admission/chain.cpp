@@ -15,8 +15,6 @@
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
-std::unique_ptr<AdmissionPlugin> make_node_declared_feature_validator();
-std::unique_ptr<AdmissionPlugin> make_pod_resize_validator();
 namespace {
 
 // In Kubernetes' order (AllOrderedPlugins). Made once, because the plugins have no state.

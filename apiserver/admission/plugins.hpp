@@ -135,6 +135,8 @@ std::unique_ptr<AdmissionPlugin> make_certificate_approval();
 std::unique_ptr<AdmissionPlugin> make_certificate_signing();
 std::unique_ptr<AdmissionPlugin> make_certificate_subject_restriction();
 std::unique_ptr<AdmissionPlugin> make_pod_topology_labels();
+std::unique_ptr<AdmissionPlugin> make_node_declared_feature_validator();
+std::unique_ptr<AdmissionPlugin> make_pod_resize_validator();
 std::unique_ptr<AdmissionPlugin> make_pod_security();
 std::unique_ptr<AdmissionPlugin> make_mutating_webhooks();
 std::unique_ptr<AdmissionPlugin> make_validating_webhooks();

@@ -69,11 +69,6 @@ Value make_patch_value(std::string_view type, std::span<const MessageField> fiel
   return unless_too_deep(std::move(made));
 }
 
-std::string_view patch_type_of(const Value& value) {
-  if (!value.is(Kind::kMap) || Representation::json(value) || Representation::lazy(value)) return "";
-  return Representation::map(value).patch_type;
-}
-
 std::optional<Value> unset_patch_field(const Value& owner, const Value& field) {
   const std::string_view type = patch_type_of(owner);
   if (type.empty() || !field.is(Kind::kString)) return std::nullopt;

@@ -22,8 +22,6 @@ TypePtr patch_field_type(std::string_view type, std::string_view field);
 
 // The result points into `type` and into the names of the fields.
 Value make_patch_value(std::string_view type, std::span<const MessageField> fields, Meter& meter);
-// "" for a value of another type.
-std::string_view patch_type_of(const Value& value);
 // What selecting a field that is not set gives; nothing if `owner` is of another type.
 std::optional<Value> unset_patch_field(const Value& owner, const Value& field);
 

@@ -4,7 +4,6 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "libs/cel/library/patch_types.hpp"
 #include "libs/cel/values/representation.hpp"
 
 namespace kubeloop::cel {

@@ -82,4 +82,10 @@ Value json_value(const nlohmann::json& json, const Type* type);
 // The member of a JSON object whose type is `type` (null for dyn), by its name in JSON.
 std::optional<Value> json_member(const nlohmann::json& object, const Type* type, const std::string& name);
 
+// See ComputedMap::patch_type; "" for any other value.
+inline std::string_view patch_type_of(const Value& value) {
+  if (!value.is(Kind::kMap) || Representation::json(value) || Representation::lazy(value)) return "";
+  return Representation::map(value).patch_type;
+}
+
 }  // namespace kubeloop::cel

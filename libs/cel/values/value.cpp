@@ -1,7 +1,6 @@
 // Makes values, and reads those that are not collections.
 #include "libs/cel/value.hpp"
 
-#include "libs/cel/library/patch_types.hpp"
 #include "libs/cel/values/representation.hpp"
 
 namespace kubeloop::cel {

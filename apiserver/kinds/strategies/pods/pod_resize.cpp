@@ -1,4 +1,4 @@
-// The strategy of the subresource `resize` of pods, which changes only cpu and memory. Source: ValidatePodResize in
+// Validates the subresource `resize` of pods, which changes only cpu and memory. Source: ValidatePodResize in
 // k8s.io/kubernetes/pkg/apis/core/validation.
 #include <fmt/format.h>
 
@@ -7,6 +7,7 @@
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/pods/pods.hpp"
+#include "apiserver/kinds/strategies/validation.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -17,35 +18,6 @@ constexpr const char* kLists[] = {"initContainers", "containers"};
 constexpr const char* kNoPodLevelResize =
     "resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature "
     "gate is disabled";
-
-bool has_same_names(const Json& now, const Json& before) {
-  return std::ranges::equal(
-      now, before, {}, [](const Json& one) { return text_at(one, "name"); },
-      [](const Json& one) { return text_at(one, "name"); });
-}
-
-// Validation refuses a pod whose containers are others than before, so that is left as it is.
-template <bool kResizesPod>
-void prepare_for_resize(Json& pod, const Json& old) {
-  const Json& before = member(old, "spec");
-  Json wanted = member(pod, "spec");
-  for (const char* list : kLists) {
-    if (member(wanted, list).size() != member(before, list).size()) return;
-  }
-  keep_metadata(pod, old);
-  Json spec = before;
-  if (kResizesPod) take_member(spec, wanted, "resources");
-  for (const char* list : kLists) {
-    if (!has_same_names(member(wanted, list), member(before, list))) {
-      take_member(spec, wanted, list);
-      continue;
-    }
-    for (std::size_t i = 0; i < member(before, list).size(); ++i) {
-      for (const char* name : {"resources", "resizePolicy"}) take_member(spec[list][i], wanted[list][i], name);
-    }
-  }
-  pod["spec"] = std::move(spec);
-}
 
 bool has_same_order(const Json& spec, const Json& before, FieldErrors& errors) {
   const auto known = errors.size();
@@ -164,8 +136,11 @@ void check_container_resizes(const Json& spec, const Json& before, bool resizes_
   }
 }
 
-template <bool kResizesPod, bool kResizesInit>
-void validate_resize(const Json& pod, const Json& old, FieldErrors& errors) {
+}  // namespace
+
+void validate_pod_resize(const ObjectWrite& write, FieldErrors& errors) {
+  const Json &pod = write.object, &old = *write.old;
+  const api::FeatureGates& gates = write.kind.gates;
   validate_pod_spec(pod, errors);
   const Json &spec = member(pod, "spec"), &before = member(old, "spec");
   if (is_static_pod(old)) return refuse_pod_change("static pods cannot be resized", errors);
@@ -179,27 +154,12 @@ void validate_resize(const Json& pod, const Json& old, FieldErrors& errors) {
     errors.push_back(field::forbidden("spec", "Pod running on node without support for resize"));
   }
   if (has_pod_resources(before) || has_pod_resources(spec)) {
-    if (!kResizesPod) return errors.push_back(field::forbidden("[]", kNoPodLevelResize));
+    if (!gates.is_on("InPlacePodLevelResourcesVerticalScaling"))
+      return errors.push_back(field::forbidden("[]", kNoPodLevelResize));
     check_pod_level_resize(spec, before, errors);
   }
-  if (has_same_order(spec, before, errors)) check_container_resizes(spec, before, kResizesInit, errors);
-}
-
-template <bool kResizesPod, bool kResizesInit>
-const Strategy& resize_strategy() {
-  static const auto kStrategy =
-      pod_part_strategy(prepare_for_resize<kResizesPod>, validate_resize<kResizesPod, kResizesInit>);
-  return kStrategy;
-}
-
-}  // namespace
-
-const Strategy& pod_resize_strategy(const api::FeatureGates& gates) {
-  const bool resizes_pod = gates.is_on("InPlacePodLevelResourcesVerticalScaling");
-  if (gates.is_on("InPlacePodVerticalScalingInitContainers")) {
-    return resizes_pod ? resize_strategy<true, true>() : resize_strategy<false, true>();
-  }
-  return resizes_pod ? resize_strategy<true, false>() : resize_strategy<false, false>();
+  if (!has_same_order(spec, before, errors)) return;
+  check_container_resizes(spec, before, gates.is_on("InPlacePodVerticalScalingInitContainers"), errors);
 }
 
 }  // namespace kubeloop::apiserver

@@ -92,6 +92,7 @@ inline constexpr std::string_view kSeccompOfPod = "seccomp.security.alpha.kubern
 // A strategy like that of pods, with another preparation and validation of updates.
 Strategy pod_part_strategy(void (*prepare)(Json& pod, const Json& old),
                            void (*validate)(const Json& pod, const Json& old, FieldErrors& errors));
+void validate_pod_resize(const ObjectWrite& write, FieldErrors& errors);
 // A static pod comes from a file on its node.
 bool is_static_pod(const Json& pod);
 // Replaces all errors, as Kubernetes does, by one about the whole pod.
