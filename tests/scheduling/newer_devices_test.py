@@ -1,10 +1,32 @@
-"""Devices with Kubernetes 1.36, in whole clusters. device_cases.py compares the decisions with kube-scheduler."""
+"""Devices with Kubernetes 1.36: the recorded decisions of kube-scheduler, and whole clusters.
+
+`newer_devices_test.py --record COMMAND` records those decisions again.
+"""
+import gzip
+import json
+import sys
+
+import clusters
 import device_cases
 from clusters import DRIVER, GPU, kubeloop, thing
 from device_cases import VERSION
 from small_cases import Case, main, pod
 
+GOLDEN = clusters.CHECKOUT / "tests/golden/scheduler/devices-1.36.json.gz"
+CASES = 200
 READY, FAILED = "example.com/ready", "example.com/failed"
+
+
+class Recorded(Case):
+    def decisions(self, seed, command=None):
+        found = self.recorded(*device_cases.write_case(self.folder, seed, command))
+        return {name: [entry.get("node"), entry.get("devices")] for name, entry in found.items()}
+
+    def test_the_same_nodes_and_devices_as_kube_scheduler(self):
+        cases = json.loads(gzip.decompress(GOLDEN.read_bytes()))
+        self.assertEqual(len(cases), CASES)
+        for seed, expected in enumerate(cases):
+            self.assertEqual(self.decisions(seed), expected, f"seed {seed}")
 
 
 def plain_pod(name, **spec):
@@ -85,8 +107,9 @@ class InACluster(Case):
 
     def test_a_pod_waits_for_binding_conditions(self):
         def failed_with(name, text):
-            return {"wait": {"objects": "events", "namespace": "default", "within": "2m", "count": {"$gt": 0}, "matches": {
-                "involvedObject": {"name": name}, "message": f'running PreBind plugin "DynamicResources": {text}'}}}
+            # Not by its Event: that of an attempt on the same revision of the pod only counts in a series.
+            condition = {"type": "PodScheduled", "message": f'running PreBind plugin "DynamicResources": {text}'}
+            return {"wait": {"object": f"pod/default/{name}", "within": "2m", "matches": {"status": {"conditions": [condition]}}}}
         config = {**device_cases.CONFIG, "profiles": [{"pluginConfig": [{"name": "DynamicResources", "args": {"bindingTimeout": "1m"}}]}]}
         self.run_steps(
             [{"bindsToNode": True, "bindingConditions": [READY], "bindingFailureConditions": [FAILED]}],
@@ -128,7 +151,7 @@ class InACluster(Case):
 
     def test_1_35_has_none_of_this(self):
         tainted = self.write_scenario([{"taints": []}], [{"sleep": "1s"}], kubernetesVersion="1.35")
-        self.assertIn("needs the feature DRADeviceTaints", kubeloop("run", tainted, "--time", "virtual", codes=(2,)))
+        self.assertIn("needs the feature DRADeviceTaints", kubeloop("run", tainted, "--time", "virtual", codes=(1,)))
         selector = {"cel": {"expression": "device.allowMultipleAllocations"}}
         self.run_steps(
             [{}], gpu_user("implicit", 1, f"deviceclass.resource.kubernetes.io/{DRIVER}"), *waits("implicit", "Insufficient"),
@@ -137,5 +160,16 @@ class InACluster(Case):
             kubernetesVersion="1.35")
 
 
+def record(command):
+    case = Recorded()
+    case.setUp()
+    cases = [case.decisions(seed, command) for seed in range(CASES)]
+    case.doCleanups()
+    GOLDEN.write_bytes(gzip.compress(json.dumps(cases).encode(), mtime=0))
+
+
 if __name__ == "__main__":
-    main()
+    if sys.argv[1:2] == ["--record"]:
+        record(sys.argv[2])
+    else:
+        main()
