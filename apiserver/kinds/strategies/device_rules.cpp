@@ -145,6 +145,11 @@ void check_pool_name(const FieldValue& pool, Findings& findings) {
   }
 }
 
+void check_extended_resource_name(const FieldValue& name, Findings& findings) {
+  if (name.value->is_null() || api::is_extended_resource(name.value->get_ref<const std::string&>())) return;
+  findings.errors.push_back(field::invalid(name.path(), *name.value, "must be a valid extended resource name"));
+}
+
 void check_one_node_term(const FieldValue& selector, Findings& findings) {
   const Json& terms = member(*selector.value, "nodeSelectorTerms");
   if (selector.value->is_null() || terms.size() == 1) return;

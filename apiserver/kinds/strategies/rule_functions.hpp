@@ -15,7 +15,7 @@ std::span<const api::RuleFunction> rule_functions();
 #define KUBELOOP_RULE_FUNCTIONS(X) \
   X(access_modes) X(account_namespace) X(affinity_namespaces) X(allocated_names) X(allowed_topologies)                 \
   X(api_service_name) X(api_versions) X(attachment_source) X(attribute_names) X(attribute_value)                       \
-  X(attribute_count) X(binding_conditions) X(counter_names) X(device_count) X(device_nodes) X(extended_claim_status)   \
+  X(attribute_count) X(binding_conditions) X(counter_names) X(device_count) X(device_nodes)                            \
   X(driver_capitals) X(extended_resource_name) X(per_device_selection) X(request_policy) X(share_id) X(unique_items)   \
   X(attributes_need_csi) X(audit_key) X(azure_disk_uri) X(backend_port) X(budget_bounds) X(certificate_request)        \
   X(added_ips) X(block_network) X(most_replicas) X(service_warnings) X(subset_ip)                                      \
