@@ -191,7 +191,7 @@ class MutatingPolicies(unittest.TestCase):
     def start(self, *flags):
         self.folder = self.enterContext(tempfile.TemporaryDirectory())
         write_credentials(self.folder)
-        return self.enterContext(Server("kubeloop", os.environ["APISERVER"], self.folder, *flags))
+        return self.enterContext(Server("kubeloop", os.environ["APISERVER"], self.folder, "--store=memory", *flags))
 
     def test_all_cases_are_answered_as_by_kube_apiserver(self):
         ours = play_all(self.start("--kubernetes-version=1.36"), self.folder, CASES)
