@@ -5,7 +5,6 @@ usage: mutating_policies_test.py                                     ($APISERVER
        mutating_policies_test.py --record KUBE_APISERVER [CASE...]   (needs etcd, unshare and ip)
 tests/golden/mutating-policies/README.md explains the cases.
 """
-import base64
 import contextlib
 import copy
 import http.client
@@ -22,7 +21,7 @@ import unittest
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "etcd-store"))
 from both_servers import Server, differences, enter_own_network, write_credentials  # noqa: E402
-from processes import Etcd, eventually, main  # noqa: E402
+from processes import Etcd, encoded, eventually, main  # noqa: E402
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[1] / "golden/mutating-policies/cases.jsonl"
 LINES = [json.loads(line) for line in GOLDEN.read_text().splitlines()]
@@ -30,6 +29,8 @@ TARGETS = {line["target"]: line for line in LINES if "target" in line}
 CASES = {line["case"]: line for line in LINES if "case" in line}
 REGISTRATION = "/apis/admissionregistration.k8s.io/v1"
 POLICIES, BINDINGS = f"{REGISTRATION}/mutatingadmissionpolicies", f"{REGISTRATION}/mutatingadmissionpolicybindings"
+VARYING = re.compile(r"\.(metadata|details)\.(.*name|uid|creationTimestamp|resourceVersion|managedFields|generation)")
+TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io"
 
 
 class Appender(http.server.BaseHTTPRequestHandler):
@@ -41,7 +42,7 @@ class Appender(http.server.BaseHTTPRequestHandler):
         review["response"] = {"uid": request["uid"], "allowed": True}
         if mark != "idle":
             patch = [{"op": "add", "path": "/data/log", "value": request["object"]["data"]["log"] + mark}]
-            review["response"].update(patchType="JSONPatch", patch=base64.b64encode(json.dumps(patch).encode()).decode())
+            review["response"].update(patchType="JSONPatch", patch=encoded(json.dumps(patch)))
         text = json.dumps(review).encode()
         self.send_response(200)
         self.send_header("Content-Type", "application/json")
@@ -62,7 +63,7 @@ def webhook(folder):
         server.socket = context.wrap_socket(server.socket, server_side=True)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield {"url": f"https://localhost:{server.server_port}",
-               "caBundle": base64.b64encode(pathlib.Path(folder, "certificate").read_bytes()).decode()}
+               "caBundle": encoded(pathlib.Path(folder, "certificate").read_bytes())}
         server.shutdown()
 
 
@@ -85,7 +86,7 @@ def refusal(status):
 
 def lines_of(value, path=""):
     """Each scalar and each empty collection with its path, but for what differs between two requests."""
-    if re.fullmatch(r"\.(metadata|details)\.(.*name|uid|creationTimestamp|resourceVersion|managedFields|generation)", path):
+    if VARYING.fullmatch(path):
         return set()
     if value and isinstance(value, dict | list):
         parts = value.items() if isinstance(value, dict) else enumerate(value)
@@ -113,15 +114,17 @@ class Case:
 
     def write(self, collection, name, spec):
         user = {"Impersonate-User": self.given["as"]} if "as" in self.given else {}
-        code, made, warnings = exchange(self.server, "POST", collection, {"metadata": {"name": name}, "spec": spec}, **user)
+        body = {"metadata": {"name": name}, "spec": spec}
+        code, made, warnings = exchange(self.server, "POST", collection, body, **user)
         if code != 201:
             self.answer.setdefault("refused", []).append(refusal(made))
         if warnings:
             self.answer.setdefault("warnings", []).extend(warnings)
         if self.given.get("show") and code == 201:
-            table = exchange(self.server, "GET", f"{collection}/{name}", Accept="application/json;as=Table;v=v1;g=meta.k8s.io")[1]
+            table = exchange(self.server, "GET", f"{collection}/{name}", Accept=TABLE)[1]
             self.answer.setdefault("shown", []).append({
-                "spec": made["spec"], "generation": made["metadata"]["generation"], "cells": table["rows"][0]["cells"][:-1],
+                "spec": made["spec"], "generation": made["metadata"]["generation"],
+                "cells": table["rows"][0]["cells"][:-1],
                 "columns": [column["name"] for column in table["columnDefinitions"]]})
 
     def install(self, hook):
@@ -169,7 +172,7 @@ def play_all(server, folder, names):
         for case in cases:
             case.install(hook)
         # kube-apiserver needs some seconds until it knows all policies, and the schemas of custom resources.
-        eventually(lambda: cases[-1].request(cases[-1].name)[1].get("spec", {}).get("ready"), "the policies take effect")
+        eventually(lambda: cases[-1].request("ready")[1].get("spec", {}).get("ready"), "the policies take effect")
         return {case.name: case.play() for case in cases}
 
 
