@@ -22,6 +22,7 @@ GATE_USES = {
     "": "",
     "switch": "either value is simulated",
     "free": "either value is accepted, without effect",
+    "missing": "not simulated",
     "inert": "cannot matter in a simulation",
 }
 COMPONENTS = {
