@@ -4,6 +4,7 @@ KUBE_SCHEDULER=PATH records tests/golden/scheduler-1.36.json again, with that ku
 """
 import json
 import os
+import subprocess
 import sys
 
 import clusters
@@ -118,8 +119,8 @@ class Imports(Case):
 
     def test_whatif_takes_it_too(self):
         words = ("whatif", self.dump(unbalanced("v1.36.4")), "--add-nodes", "1:cpu=1,memory=1Mi", "--plays=1")
-        self.assertIn("cache: Pending -> uneven", kubeloop(*words))
-        older = kubeloop(*words, OLD)
+        self.assertIn("cache: Pending -> uneven", kubeloop(*words, codes=(4,)))  # the new node is too small
+        older = kubeloop(*words, OLD, codes=(4,))
         self.assertIn("cache: Pending -> even", older)
         self.assertIn("Kubernetes v1.36, which nodes of the dump run; v1.35 is simulated", older)
 
@@ -131,7 +132,9 @@ class Imports(Case):
         for sides in ([OLD, NEW], [NEW, OLD], [NEW, OLD, "--lockstep"]):
             self.assertIn(taints, " ".join(self.diff(replay, *sides)["notTested"]))
         older = self.scenario({"state": "state.json", "kubernetesVersion": "1.35"}, {"sleep": "1s"})
-        self.assertIn(taints, kubeloop("run", older, codes=(1,)))
+        refused = subprocess.run([clusters.KUBELOOP, "run", older], capture_output=True, text=True, check=False)
+        self.assertEqual(refused.returncode, 1)
+        self.assertIn(taints, refused.stdout)
         self.replay(objects, OLD)
         self.assertNotIn("acme.io/broken", str(self.state()["items"]))
         self.assertIn(f"not understood: the field {taints}", self.state()["gaps"])
