@@ -150,6 +150,26 @@ class Imports(Case):
         for kept in ("'1Gi'", "'3Gi'", RESTART_ALL):
             self.assertIn(kept, text)
 
+    def test_a_replayed_pod_gives_back_the_device_of_its_extended_resource(self):
+        version, gpu = "resource.k8s.io/v1", {clusters.GPU: "1"}
+        devices = tainted_slice()
+        devices["spec"]["devices"] = [{"name": "g0"}]
+        first, second = pod("first", nodeName="a"), pod("second", second=1)
+        for one in (first, second):
+            one["spec"]["containers"][0]["resources"] = {"requests": gpu, "limits": gpu}
+        first["status"] = {"extendedResourceClaimStatus": {"resourceClaimName": "made", "requestMappings": [
+            {"containerName": "main", "resourceName": clusters.GPU, "requestName": "gpu"}]}}
+        result = {"request": "gpu", "driver": clusters.DRIVER, "pool": "a", "device": "g0"}
+        claim = thing(version, "ResourceClaim", "made", "default",
+                      spec={"devices": {"requests": [{"name": "gpu", "exactly": {"deviceClassName": "gpu"}}]}},
+                      status={"reservedFor": [{"resource": "pods", "name": "first", "uid": "1"}],
+                              "allocation": {"devices": {"results": [result]}}})
+        claim["metadata"]["annotations"] = {"resource.kubernetes.io/extended-resource-claim": "true"}
+        replay = self.replay([of_version(node("a")), devices, first, second, owned(claim, "Pod", "v1", "first"),
+                              thing(version, "DeviceClass", "gpu", spec={"extendedResourceName": clusters.GPU})])
+        self.assertEqual(self.nodes(replay), {"first": "a", "second": None})
+        self.assertEqual(self.nodes(self.scenario({"state": "state.json"}, {"sleep": "5s"})), {"second": None})
+
     def test_a_state_of_an_unknown_version_is_refused(self):
         replay = self.replay(unbalanced("v1.36.4"))
         self.write("state.json", (self.folder / "state.json").read_text().replace('"1.36"', '"1.99"'))
