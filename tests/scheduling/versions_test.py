@@ -4,6 +4,7 @@ KUBE_SCHEDULER=PATH records tests/golden/scheduler-1.36.json again, with that ku
 """
 import json
 import os
+import subprocess
 import sys
 
 import clusters
@@ -118,8 +119,8 @@ class Imports(Case):
 
     def test_whatif_takes_it_too(self):
         words = ("whatif", self.dump(unbalanced("v1.36.4")), "--add-nodes", "1:cpu=1,memory=1Mi", "--plays=1")
-        self.assertIn("cache: Pending -> uneven", kubeloop(*words))
-        older = kubeloop(*words, OLD)
+        self.assertIn("cache: Pending -> uneven", kubeloop(*words, codes=(4,)))  # the new node is too small
+        older = kubeloop(*words, OLD, codes=(4,))
         self.assertIn("cache: Pending -> even", older)
         self.assertIn("Kubernetes v1.36, which nodes of the dump run; v1.35 is simulated", older)
 
@@ -131,7 +132,9 @@ class Imports(Case):
         for sides in ([OLD, NEW], [NEW, OLD], [NEW, OLD, "--lockstep"]):
             self.assertIn(taints, " ".join(self.diff(replay, *sides)["notTested"]))
         older = self.scenario({"state": "state.json", "kubernetesVersion": "1.35"}, {"sleep": "1s"})
-        self.assertIn(taints, kubeloop("run", older, codes=(1,)))
+        refused = subprocess.run([clusters.KUBELOOP, "run", older], capture_output=True, text=True, check=False)
+        self.assertEqual(refused.returncode, 1)
+        self.assertIn(taints, refused.stdout)
         self.replay(objects, OLD)
         self.assertNotIn("acme.io/broken", str(self.state()["items"]))
         self.assertIn(f"not understood: the field {taints}", self.state()["gaps"])
@@ -146,6 +149,26 @@ class Imports(Case):
         self.assertNotIn("acme", text)
         for kept in ("'1Gi'", "'3Gi'", RESTART_ALL):
             self.assertIn(kept, text)
+
+    def test_a_replayed_pod_gives_back_the_device_of_its_extended_resource(self):
+        version, gpu = "resource.k8s.io/v1", {clusters.GPU: "1"}
+        devices = tainted_slice()
+        devices["spec"]["devices"] = [{"name": "g0"}]
+        first, second = pod("first", nodeName="a"), pod("second", second=1)
+        for one in (first, second):
+            one["spec"]["containers"][0]["resources"] = {"requests": gpu, "limits": gpu}
+        first["status"] = {"extendedResourceClaimStatus": {"resourceClaimName": "made", "requestMappings": [
+            {"containerName": "main", "resourceName": clusters.GPU, "requestName": "gpu"}]}}
+        result = {"request": "gpu", "driver": clusters.DRIVER, "pool": "a", "device": "g0"}
+        claim = thing(version, "ResourceClaim", "made", "default",
+                      spec={"devices": {"requests": [{"name": "gpu", "exactly": {"deviceClassName": "gpu"}}]}},
+                      status={"reservedFor": [{"resource": "pods", "name": "first", "uid": "1"}],
+                              "allocation": {"devices": {"results": [result]}}})
+        claim["metadata"]["annotations"] = {"resource.kubernetes.io/extended-resource-claim": "true"}
+        replay = self.replay([of_version(node("a")), devices, first, second, owned(claim, "Pod", "v1", "first"),
+                              thing(version, "DeviceClass", "gpu", spec={"extendedResourceName": clusters.GPU})])
+        self.assertEqual(self.nodes(replay), {"first": "a", "second": None})
+        self.assertEqual(self.nodes(self.scenario({"state": "state.json"}, {"sleep": "5s"})), {"second": None})
 
     def test_a_state_of_an_unknown_version_is_refused(self):
         replay = self.replay(unbalanced("v1.36.4"))
