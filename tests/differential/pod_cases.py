@@ -20,6 +20,19 @@ def node_requests():
             for name, system, features in nodes]
 
 
+def refusal_in_order(details):
+    """Kubernetes lists the errors about a map in any order."""
+    return {"code": 422, "causes": sorted(details["causes"], key=lambda cause: (cause["field"], cause["message"]))}
+
+
+def is_known_difference(request, their_answer):
+    """A patch that removes an absent limit leaves an empty map, which Kubernetes takes for a resize of that init
+    container. We see no change."""
+    inits = request[2].get("spec", {}).get("initContainers", [{}])
+    is_empty = inits[0].get("resources") == {"limits": {"memory": None}}
+    return is_empty and FEATURES[1] in their_answer.get("message", "")
+
+
 def answer_to(server, request):
     """The part of the response that is compared."""
     method, path, body = request
@@ -28,6 +41,8 @@ def answer_to(server, request):
         connection.request(method, path, json.dumps(body), {"Content-Type": kind})
         response = connection.getresponse()
         code, answer = response.status, json.load(response)
+    if code == 422:
+        return refusal_in_order(answer["details"])
     if code >= 300:
         return {"code": code, "message": answer["message"], "details": answer.get("details")}
     if answer["kind"] == "Node":
