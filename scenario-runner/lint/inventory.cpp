@@ -75,7 +75,9 @@ class InventoryBuilder {
     auto slash = api_version.find('/');
     std::string group = slash == std::string::npos ? "" : api_version.substr(0, slash);
     std::string version = slash == std::string::npos ? api_version : api_version.substr(slash + 1);
-    const auto* kind = api::Schema::newest().find_kind(group, version, api::text_at(manifest, "kind"));
+    // From the same schema as find_served_kind() takes it, so that the two can be compared.
+    const auto* kind = api::Schema::builtin().find_kind(group, version, api::text_at(manifest, "kind"));
+    if (!kind) kind = api::Schema::newest().find_kind(group, version, api::text_at(manifest, "kind"));
     const auto custom = source_.definitions.find(api_version, api::text_at(manifest, "kind"), step);
     if (custom) kind = &custom->info;
     if (!kind) return;
