@@ -117,7 +117,7 @@ class Scenarios(WithHome):
         self.assertIn("(virtual time, seed 1, Kubernetes 1.36): passed", self.output(*run))
         report = self.home.kubeloop_json(*run, OLD, code=4)["scenarios"][0]
         self.assertNotIn("kubernetesVersion", report)
-        self.assertIn("--kubernetes-version 1.35", report["command"])
+        self.assertRegex(self.output(*run, OLD, code=4), "kubeloop run .* --kubernetes-version 1.35")
 
     def test_an_unknown_version_is_an_error(self):
         self.write_scenario({"kubernetesVersion": "1.20"}, [{"sleep": "1s"}])
