@@ -117,7 +117,9 @@ class Scenarios(WithHome):
         self.assertIn("(virtual time, seed 1, Kubernetes 1.36): passed", self.output(*run))
         report = self.home.kubeloop_json(*run, OLD, code=4)["scenarios"][0]
         self.assertNotIn("kubernetesVersion", report)
-        self.assertRegex(self.output(*run, OLD, code=4), "kubeloop run .* --kubernetes-version 1.35")
+        junit = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "junit.xml")
+        self.output(*run, OLD, f"--report=junit={junit}", code=4)
+        self.assertRegex(junit.read_text(), 'name="command" value="kubeloop run .* --kubernetes-version 1.35"')
 
     def test_an_unknown_version_is_an_error(self):
         self.write_scenario({"kubernetesVersion": "1.20"}, [{"sleep": "1s"}])
