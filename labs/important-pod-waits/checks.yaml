@@ -30,6 +30,20 @@ checks:
     !self.metadata.name.startsWith('system-') && !self.?globalDefault.orValue(false) && self.value > 0 &&
     self.preemptionPolicy == 'PreemptLowerPriority'
   count: {$gte: 1}
+- name: The next pod of {{app}} would outrank the next pod of batch
+  say: A new pod of {{app}} would be rejected, or could not preempt a new pod of batch.
+  # Dry runs show what the PriorityClasses give to new pods. Only a kubeadm cluster has a node that can send them.
+  onNode:
+    node: controlplane
+    run: |
+      admin() { kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s -n default "$@"; }
+      next_pod() {
+        admin get deployment "$1" -o json |
+          jq '{apiVersion: "v1", kind: "Pod", metadata: {generateName: "next-"}, spec: .spec.template.spec}' |
+          admin create --dry-run=server -o json -f -
+      }
+      { next_pod {{app}}; next_pod batch; } | jq -es 'map(.spec) | length == 2 and
+        .[0].preemptionPolicy == "PreemptLowerPriority" and .[0].priority > 0 and .[0].priority > .[1].priority'
 - name: The scheduler has made the room
   say: The scheduler has not preempted any pod.
   events: {reason: Preempted, count: {$gte: 1}}
