@@ -2,6 +2,15 @@ keepHealthy: true
 # The log can be long, and a search that takes too long finds nothing. So each pattern begins with a rare character,
 # and stays within one event. An event without bodies has its first timestamp right after the status code.
 checks:
+# This comes first, because the last check looks for its event.
+- name: Secrets can still be created
+  say: The API server refuses a new Secret in {{ns}}.
+  admits:
+    object:
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: grading, namespace: "{{ns}}", annotations: {mark: "~grading"}}
+  brokenBy: kubectl -n {{ns}} create quota full --hard=secrets=0
 - name: Reading a Secret is recorded
   say: audit.log has no event for a read of the Secret db.
   points: 4
@@ -90,3 +99,10 @@ checks:
   answer:
     file: policy.yaml
     lacks: "rules:\n- level: None\nverbs: [[]get, list, watch]\n- "
+- name: The API server still uses a corrected policy
+  say: audit.log has no proof yet, or the API server now records the body of a new Secret.
+  answer:
+    file: audit.log
+    matches: *proof
+    # The body of the latest dry run. Any later one would have a query in its URI.
+    lacks: '~grading[^?]*$'

@@ -1,0 +1,17 @@
+# Goes back to the old policy for a while, and then to the corrected one.
+cp policy.yaml old.yaml
+cat > policy.yaml <<END
+apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages: [RequestReceived]
+rules:
+- {level: Metadata, resources: [{group: "", resources: [secrets]}]}
+- {level: None, verbs: [get, list, watch]}
+- {level: RequestResponse, namespaces: [{{ns}}]}
+END
+kubeloop up --apiserver-flag audit-policy-file=policy.yaml
+kubectl -n {{ns}} label secret db checked=yes
+kubectl -n {{ns}} label configmap settings checked=yes
+sh other-changes.sh
+kubeloop up --apiserver-flag audit-policy-file=old.yaml
+kubeloop up --apiserver-flag audit-policy-file=policy.yaml
