@@ -18,9 +18,15 @@ checks:
 - name: Replicas and version come from the overlay
   say: What was applied for prod-{{app}} does not have {{replicas}} replicas of nginx:1.27.
   object: "deployment/production/prod-{{app}}"
+  # Only an export from the cluster has a uid. Without the annotation, the managers of the fields show who set them.
   expr: >-
-    self.metadata.annotations.all(key, !key.endsWith('last-applied-configuration') ||
-      ['"replicas":{{replicas}},', 'nginx:1.27"'].all(part, self.metadata.annotations[key].contains(part)))
+    [self.metadata.annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')].all(applied,
+      applied != ''
+      ? !applied.contains('"uid":') && ['"replicas":{{replicas}},', 'nginx:1.27"'].all(part, applied.contains(part))
+      : [self.metadata.managedFields.filter(m, !has(m.subresource) && 'f:spec' in m.fieldsV1 &&
+          !(m.manager in ['kubectl-edit', 'kubectl-patch', 'kubectl-set'])).map(m, m.fieldsV1['f:spec'])].all(specs,
+        specs.exists(spec, 'f:replicas' in spec) &&
+        specs.exists(spec, [spec['f:template']['f:spec']['f:containers']].all(cs, cs.exists(c, 'f:image' in cs[c])))))
 - name: The generated ConfigMap has all settings
   say: No generated ConfigMap in production has the new log level together with the other settings.
   objects: configmaps
@@ -28,8 +34,11 @@ checks:
   matches: {metadata: {name: {$regex: "^prod-settings"}}, data: {LOG_LEVEL: "{{level}}", LANGUAGE: en}}
   # The level was applied, and not set afterwards.
   expr: >-
-    self.metadata.?annotations.orValue({}).all(key, !key.endsWith('last-applied-configuration') ||
-      self.metadata.annotations[key].contains('"LOG_LEVEL":"{{level}}"'))
+    [self.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')].all(applied,
+      applied != ''
+      ? !applied.contains('"uid":') && applied.contains('"LOG_LEVEL":"{{level}}"')
+      : self.metadata.managedFields.exists(m,
+          !(m.manager in ['kubectl-edit', 'kubectl-patch']) && 'f:LOG_LEVEL' in m.fieldsV1['f:data']))
   count: {$gte: 1}
 - name: The pods see the settings
   say: The pods do not have the new log level together with the other settings.
