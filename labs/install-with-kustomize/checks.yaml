@@ -25,11 +25,16 @@ checks:
 - name: The changes come from the manifests
   say: The DaemonSet in {{ns}} does not exist, or has changes that were not applied from manifests.
   object: "daemonset/{{ns}}/node-agent"
-  # A direct change does no harm if the applied manifest has it too.
+  # Only an export from the cluster has a uid. A direct change does no harm if the applied manifest has it too,
+  # which shows in the annotation or, after a server-side apply, in the managed fields.
   expr: >-
-    self.metadata.managedFields.all(m, !(m.manager in ['kubectl-edit', 'kubectl-patch', 'kubectl-set'])) ||
-    ['mirror.example.com', '--interval={{interval}}', 'tolerations'].all(text,
-      self.metadata.annotations['kubectl.kubernetes.io/last-applied-configuration'].contains(text))
+    [self.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')].all(applied,
+      !applied.contains('"uid":') && (
+        self.metadata.managedFields.all(m, !(m.manager in ['kubectl-edit', 'kubectl-patch', 'kubectl-set'])) ||
+        ['mirror.example.com', '--interval={{interval}}', 'tolerations'].all(text, applied.contains(text)) ||
+        self.metadata.managedFields.exists(m, m.operation == 'Apply' &&
+          [m.fieldsV1['f:spec']['f:template']['f:spec']].all(pod, 'f:tolerations' in pod &&
+            ['f:image', 'f:args'].all(field, field in pod['f:containers']['k:{"name":"agent"}'])))))
 - name: The agent has no other permissions
   say: The ServiceAccount node-agent in {{ns}} has more permissions than the vendor gives it.
   explain: true
