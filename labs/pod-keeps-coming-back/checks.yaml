@@ -1,14 +1,20 @@
 keepHealthy: true
 checks:
 - name: The old pod is gone permanently
-  say: The kubelet of node-1 still runs the pod {{old}}, or is not running.
+  say: The kubelet of node-1 still has the pod {{old}}, or is not running.
   points: 2
   onNode:
     node: node-1
     # A kubelet that still has the manifest starts a removed pod again at once.
     run: |
       is_gone() { ! crictl pods | grep -q ' {{old}}-node-1 '; }
-      systemctl is-active kubelet && is_gone && sleep 0.5 && is_gone
+      # A manifest for a namespace that does not exist runs no pod until somebody creates the namespace.
+      is_waiting() {
+        for file in "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/*; do
+          yq 'select(.metadata.name == "{{old}}") | .metadata.namespace' "$file" 2> /dev/null
+        done | grep -qvE '^(default|null|)$'
+      }
+      systemctl is-active kubelet && ! is_waiting && is_gone && sleep 0.5 && is_gone
 - name: The new pod runs
   say: The kubelet of node-2 runs no ready static pod {{new}} with nginx:1.27.
   points: 3
