@@ -20,6 +20,17 @@ checks:
   expr: >-
     self.spec.template.spec.containers.exists(c,
       has(c.readinessProbe) && c.readinessProbe.periodSeconds * c.readinessProbe.failureThreshold <= 120)
+- name: A pod leaves the Service before it is restarted
+  say: A pod that stops answering would be restarted before it is taken out of the Service, or at the same time.
+  object: deployment/{{ns}}/{{app}}
+  expr: >-
+    self.spec.template.spec.containers.all(c, !has(c.livenessProbe) || !has(c.readinessProbe) ||
+      has(c.livenessProbe.tcpSocket) ||
+      c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold >
+        c.readinessProbe.periodSeconds * c.readinessProbe.failureThreshold)
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment {{app}} -p '
+    spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80}, periodSeconds: 1}}]}}}'
 - name: The Service delivers the page
   say: A request to the Service {{app}} does not get the page at /.
   exec-in:
