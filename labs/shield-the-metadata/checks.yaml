@@ -59,6 +59,10 @@ checks:
   say: Not every pod reaches the package mirror at 172.18.0.1.
   reaches: {namespace: "{{ns}}", selector: role, to: "172.18.0.1:80"}
   brokenBy: kubectl -n data-centre delete pod mirror
+- name: Pods still reach the machine after the metadata server
+  say: Not every pod reaches the package mirror at 172.18.0.3.
+  reaches: {namespace: "{{ns}}", selector: role, to: "172.18.0.3:80"}
+  brokenBy: kubectl -n data-centre delete pod second-mirror
 - name: The pods are unchanged
   say: A pod of {{ns}} was changed or deleted.
   untouched: {objects: pods, namespace: "{{ns}}", allow: [spec.ephemeralContainers]}

@@ -4,12 +4,13 @@ metadata:
   name: shield-the-metadata
   description: A pod on the address of the second node plays a metadata server.
 spec:
-  cluster: {nodes: 2}
+  cluster: {nodes: 3}
   steps:
   - apply:
     - {apiVersion: v1, kind: Namespace, metadata: {name: "{{ns}}"}}
     - {apiVersion: v1, kind: Namespace, metadata: {name: data-centre}}
   - patch: {object: node/node-2, with: {spec: {taints: [{key: metadata-server, effect: NoSchedule}]}}}
+  - patch: {object: node/node-3, with: {spec: {taints: [{key: mirror, effect: NoSchedule}]}}}
   - sleep: 10s
   - apply:
     - apiVersion: v1
@@ -30,6 +31,10 @@ spec:
       kind: Pod
       metadata: {name: mirror, namespace: data-centre}
       spec: {nodeName: node-1, hostNetwork: true, containers: [{name: server, image: "nginx:1.27"}]}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: second-mirror, namespace: data-centre}
+      spec: {nodeName: node-3, hostNetwork: true, containers: [{name: server, image: "nginx:1.27"}]}
     - apiVersion: v1
       kind: Pod
       metadata: {name: web, namespace: "{{ns}}", labels: {role: web}}
