@@ -11,6 +11,9 @@ checks:
 - name: The kubeconfig has no other credentials
   say: ci.conf does not exist, or has the key of another user in it.
   answer: {file: ci.conf, lacks: "client-key"}
+- name: The kubeconfig needs no other file
+  say: ci.conf does not exist, or does not hold the certificate authority of the cluster.
+  answer: {file: ci.conf, matches: 'certificate-authority-data|insecure-skip-tls-verify"?: *true'}
 - name: The ServiceAccount can change only web
   say: The ServiceAccount deployer can create or delete objects, or change more than the Deployment web.
   explain: true
