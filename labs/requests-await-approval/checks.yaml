@@ -28,5 +28,9 @@ checks:
   brokenBy: kubectl get csr -o json | kubectl replace --force -f - && kubectl certificate deny ada ben dev
 - name: The bindings are unchanged
   say: A ClusterRoleBinding was changed or deleted.
-  untouched: {object: clusterrolebinding/monitoring}
+  untouched: {objects: clusterrolebindings}
   brokenBy: kubectl delete clusterrolebinding monitoring
+- name: Interns can still look at the namespace
+  say: The group interns can no longer look at the namespace {{ns}}.
+  can: {user: ben, groups: interns, verb: [get, list], resource: [pods, deployments], namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} delete rolebinding interns
