@@ -16,8 +16,9 @@ checks:
   say: The user of the finished image is not {{uid}}, or a step that needs root runs as that user.
   answer:
     file: Dockerfile
-    # No line after it begins with USER or FROM.
-    matches: "\n(USER|user) +({{uid}}|app)(:[a-z0-9]+)?(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*$"
+    # A name needs the line that creates the user. No line after it begins with USER or FROM.
+    matches: "(\n(USER|user) +{{uid}}|\n[^#\n]*adduser [^\n]*{{uid}}.*\n(USER|user) +app)\
+      (:[a-z0-9]+)?(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*$"
     # apk and adduser follow the switch to that user, without another USER line in between.
     lacks: "\n(USER|user) +({{uid}}|app)[^\n]*(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*\
       \n[^#\n]*(apk +[^\n]*add|adduser) "
