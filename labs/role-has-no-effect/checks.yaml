@@ -27,6 +27,14 @@ checks:
   explain: true
   canOnly: {serviceAccount: default/scaler, rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding other --role scaler --serviceaccount default:scaler
+- name: No further account is bound
+  say: A RoleBinding names a service account other than the tool's.
+  # The name scaler is left to the previous constraint, because the first binding has no effect.
+  objects: rolebindings
+  namespace: "{{ns}}"
+  expr: self.?subjects.orValue([]).exists(s, s.kind == 'ServiceAccount' && s.name != 'scaler')
+  count: 0
+  brokenBy: kubectl -n {{ns}} create rolebinding further --role scaler --serviceaccount default:default
 - name: It reads no Secrets
   say: The account scaler can read Secrets.
   cannot: {serviceAccount: "{{ns}}/scaler", verb: [get, list, watch], resource: secrets, namespace: "{{ns}}"}
