@@ -17,9 +17,11 @@ checks:
             - {readinessProbe: {httpGet: {$exists: true}}, command: {$exists: true}}
             - {readinessProbe: {httpGet: {$exists: true}}, args: {$exists: true}}
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
+  # If the server hangs, each probe lasts until its timeout, and the next one waits for it.
   expr: >-
-    self.spec.template.spec.containers.exists(c,
-      has(c.readinessProbe) && c.readinessProbe.periodSeconds * c.readinessProbe.failureThreshold <= 120)
+    self.spec.template.spec.containers.exists(c, has(c.readinessProbe) &&
+      [c.readinessProbe.periodSeconds, c.readinessProbe.timeoutSeconds].max() *
+        c.readinessProbe.failureThreshold <= 120)
 - name: A pod leaves the Service before it is restarted
   say: A pod that stops answering would be restarted before it is taken out of the Service, or at the same time.
   object: deployment/{{ns}}/{{app}}
