@@ -16,6 +16,8 @@ checks:
   say: The CronJob does not wait for a running backup, or keeps another number of Jobs.
   object: cronjob/{{ns}}/backup
   matches: {spec: {concurrencyPolicy: Forbid, successfulJobsHistoryLimit: {{kept}}}}
+  # A time to live deletes Jobs regardless of that limit.
+  expr: self.spec.jobTemplate.spec.?ttlSecondsAfterFinished.orValue({{kept}} * 86400) >= {{kept}} * 86400
 - name: The trial has completed
   say: No Job trial that was created from the CronJob has completed with busybox:1.36.
   object: job/{{ns}}/trial
