@@ -55,6 +55,17 @@ checks:
     metadata: {name: unlabelled}
     spec: {podSelector: {matchExpressions: [{key: role, operator: DoesNotExist}]}, policyTypes: [Egress]}
     END
+- name: Pods still reach the internet over UDP
+  say: A pod can no longer reach the internet over UDP.
+  reaches: {namespace: "{{ns}}", selector: role, to: "example.com:123/UDP"}
+  brokenBy: |
+    kubectl -n {{ns}} delete networkpolicies --all
+    kubectl -n {{ns}} create -f - <<END
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: tcp}
+    spec: {podSelector: {}, egress: [{ports: [{protocol: TCP}, {protocol: UDP, port: 53}]}]}
+    END
 - name: Pods still reach other machines
   say: Not every pod reaches the package mirror at 172.18.0.1.
   reaches: {namespace: "{{ns}}", selector: role, to: "172.18.0.1:80"}
