@@ -43,7 +43,7 @@ checks:
       test -f $log || exit 1
       kubectl -n {{ns}} get deployment other-$id; kubectl -n {{ns}} create configmap other-$id --dry-run=server
       kubectl -n {{ns}} get deployments -l other-$id; kubectl -n {{ns}} delete statefulset other-$id --dry-run=server
-      kubectl -n default get configmap other-$id
+      kubectl -n default get configmap other-$id; kubectl -n {{ns}} get pod other-$id; kubectl get node other-$id
       key=/etc/kubernetes/pki/apiserver-kubelet-client
       curl -sk -m 2 --cert $key.crt --key $key.key -o /dev/null \
         "https://127.0.0.1:6443/apis/apps/v1/namespaces/{{ns}}/deployments?watch=true&resourceVersion=other-$id"
