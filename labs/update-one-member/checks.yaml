@@ -25,3 +25,7 @@ checks:
       expr: "!self.spec.containers[0].image.endsWith('nginx:1.26')"
       count: {$gte: 1}
   brokenBy: kubectl -n {{ns}} set image pod/{{app}}-0 main=nginx:1.27
+- name: No member was added
+  say: The StatefulSet has had more than three members.
+  history: {never: {objects: statefulsets, namespace: {{ns}}, matches: {spec: {replicas: {$gt: 3}}}, count: {$gte: 1}}}
+  brokenBy: kubectl -n {{ns}} scale statefulset {{app}} --replicas=4
