@@ -31,10 +31,11 @@ checks:
         kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node node-1 -o 'jsonpath={.status.capacity.pods}'
     equals: "110"
 - name: The node is back with the new kubelet
-  say: node-1 does not report the version of the control plane, is not Ready, or is cordoned.
+  say: node-1 does not report the version of the control plane, is not Ready, or takes no pods.
   points: 3
   object: node/node-1
   shows: {STATUS: Ready, VERSION: v1.35.0}
+  expr: self.spec.?taints.orValue([]).all(t, t.effect == 'PreferNoSchedule')
 - name: The Node was kept
   say: The Node node-1 was deleted.
   history: {kept: node/node-1}
