@@ -29,6 +29,6 @@ checks:
   say: Not all of kubeadm, kubelet and kubectl are at {{version}} and on hold.
   onNode: {node: controlplane, run: "dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* {{version}}-'", equals: "3"}
 - name: The worker was left alone
-  say: A Kubernetes package of node-1 was changed.
-  onNode: {node: node-1, run: "dpkg -l kubeadm kubelet kubectl | grep -c ' 1\\.35\\.0-'", equals: "3"}
+  say: A Kubernetes package of node-1 was changed, or is no longer on hold.
+  onNode: {node: node-1, run: "dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* 1\\.35\\.0-'", equals: "3"}
   brokenBy: kubeloop ssh node-1 -- apt-get install -y --allow-change-held-packages kubelet
