@@ -61,3 +61,10 @@ checks:
   explain: true
   canOnly: {user: anybody, rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding all --clusterrole view --group system:authenticated
+- name: No user gets permissions by name
+  say: A RoleBinding gives permissions to a single user.
+  objects: rolebindings
+  namespace: "{{ns}}"
+  expr: self.?subjects.orValue([]).exists(s, s.kind == 'User' && s.name != 'system:serviceaccount:{{ns}}:backup')
+  count: 0
+  brokenBy: kubectl -n {{ns}} create rolebinding single --role backup --user lars
