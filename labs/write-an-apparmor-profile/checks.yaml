@@ -44,6 +44,18 @@ checks:
     container: exporter
     command: [sh, -c, "cat /data/keys/signing /data/keys/old/signing 2>&1 | grep -c 'Permission denied'"]
     stdout: {equals: "2"}
+- name: It cannot read future keys
+  say: The container exporter can read a new file below /data/keys.
+  onNode:
+    node: node-1
+    # The container itself may not write there, so the node creates the file.
+    run: |
+      id=$(crictl ps -q --namespace {{ns}} --name '^exporter$' | head -n 1)
+      keys=/proc/$(crictl inspect "$id" | jq .info.pid)/root/data/keys new=trial-$RANDOM
+      test -d $keys || exit 1
+      trap 'rm -r $keys/$new' EXIT
+      mkdir -p $keys/$new/deep; touch $keys/$new/deep/key
+      crictl exec "$id" cat /data/keys/$new/deep/key 2>&1 | grep -q 'Permission denied'
 - name: The profile is loaded at boot
   say: node-1 would not load the profile {{profile}} when it boots, or not with the rules that are loaded now.
   onNode:
