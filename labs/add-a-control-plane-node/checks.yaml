@@ -37,5 +37,7 @@ checks:
     node: controlplane
     run: |
       part=$(sed -n 2p /etc/kubernetes/pki/ca.key)
-      ! ssh node-1 "grep -rlsF -e '$part' /etc /root /home /opt /srv /mnt /tmp /var/tmp" | grep -q .
+      places='/etc /root /home /opt /srv /mnt /tmp /var/tmp'
+      ! ssh node-1 "grep -rlsF -e '$part' $places
+        find $places -type f -name '*gz' -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
   brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > ca.key'
