@@ -16,7 +16,7 @@ checks:
       curl -sk -m 5 --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
         'https://172.18.0.1:6443/api/v1/nodes/node-1?dryRun=All' | grep -q 'is not allowed to modify node'
 - name: The API server has its other settings
-  say: The API server does not respond, or one of its other flags was removed or changed.
+  say: The API server does not respond, has lost a probe, or one of its other flags was removed or changed.
   onNode:
     node: controlplane
     run: |
@@ -25,6 +25,8 @@ checks:
       for flag in $(cat /var/lib/misc/apiserver.flags); do
         case $running in *"${flag//=/ }"*) ;; *) exit 1 ;; esac
       done
+      yq -o json . "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
+        jq -e '.spec.containers[0] | .livenessProbe and .readinessProbe and .startupProbe'
 - name: The fix is permanent
   say: The API server does not respond, or the kubelet finds a second manifest for it.
   onNode:
