@@ -54,6 +54,16 @@ checks:
   answer:
     file: audit.log
     matches: 'RequestResponse","auditID"[^/]*/[^"]*/roles[^"]*","verb":"create"'
+- name: Changes of workloads are recorded
+  say: audit.log has no creation of a Deployment with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/deployments[^"]*","verb":"create"'
+- name: Watching Secrets is recorded
+  say: audit.log has no event for watching the Secrets of {{ns}}.
+  answer:
+    file: audit.log
+    matches: "/{{ns}}/secrets[^\"]*\",\"verb\":\"watch\""
 - name: Listing Secrets is recorded
   say: audit.log has no event for listing the Secrets of {{ns}}.
   answer:

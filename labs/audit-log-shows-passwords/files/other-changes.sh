@@ -5,12 +5,15 @@ kubectl -n {{ns}} delete configmap trial
 kubectl delete --raw '/api/v1/namespaces/{{ns}}/configmaps?labelSelector=trial' > /dev/null
 kubectl -n {{ns}} create secret generic trial --from-literal=a=b
 kubectl -n {{ns}} get secrets > /dev/null
+kubectl get --raw '/api/v1/namespaces/{{ns}}/secrets?watch=true&timeoutSeconds=1' > /dev/null
 kubectl -n {{ns}} get secret trial -o yaml | kubectl replace -f -
 kubectl -n {{ns}} label secret trial trial=yes
 kubectl -n {{ns}} delete secret trial
 kubectl delete --raw '/api/v1/namespaces/{{ns}}/secrets?labelSelector=trial' > /dev/null
 kubectl -n {{ns}} create role trial --verb=get --resource=pods
 kubectl -n {{ns}} delete role trial
+kubectl -n {{ns}} create deployment trial --image=nginx:1.27 --replicas=0
+kubectl -n {{ns}} delete deployment trial
 kubectl -n default create configmap trial
 kubectl -n default create secret generic trial --from-literal=a=b
 kubectl -n default delete configmap/trial secret/trial
