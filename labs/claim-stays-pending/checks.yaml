@@ -7,11 +7,11 @@ checks:
   matches: {spec: {volumeName: share}, status: {phase: Bound}}
   expr: self.spec.accessModes == ['ReadWriteOnce']
 - name: The pod runs with the PVC
-  say: The Deployment {{app}} has no ready pod that can write to the PVC data in /data.
+  say: The Deployment {{app}} does not have exactly one pod, which is ready and can write to the PVC data in /data.
   points: 2
   object: deployment/{{ns}}/{{app}}
   rolledOut: true
-  matches: {status: {availableReplicas: {$gte: 1}}}
+  matches: {spec: {replicas: 1}, status: {availableReplicas: {$gte: 1}}}
   expr: >-
     [self.spec.template.spec].all(pod, pod.containers.exists(c, c.?volumeMounts.orValue([]).exists(m,
       m.mountPath in ['/data', '/data/'] && !m.?readOnly.orValue(false) &&
