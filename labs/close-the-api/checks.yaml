@@ -59,3 +59,8 @@ checks:
   explain: true
   canOnly: {user: somebody, rules: []}
   brokenBy: kubectl create clusterrolebinding all --clusterrole=view --group=system:authenticated
+- name: ServiceAccounts gain nothing
+  say: A ServiceAccount has new permissions.
+  explain: true
+  canOnly: {serviceAccount: default/default, rules: []}
+  brokenBy: kubectl create clusterrolebinding pods --clusterrole=view --group=system:serviceaccounts
