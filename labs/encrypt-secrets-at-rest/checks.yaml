@@ -20,7 +20,7 @@ checks:
       secrets() { etcdctl --cacert ca.crt --cert server.crt --key server.key get --prefix /registry/secrets/ "$@"; }
       all=$(secrets --keys-only | grep -c ^/registry) && [ "$(secrets | grep -ac ^k8s:enc:aes)" -ge "$all" ]
 - name: Later Secrets are encrypted too
-  say: The API server's configuration would not encrypt a new Secret, or uses a key from a published example.
+  say: The API server's configuration would not encrypt a new Secret, or its key is a phrase or a published example.
   onNode:
     node: controlplane
     # To try it, each run of the check would have to write a Secret to etcd. So this reads the configuration.
@@ -28,10 +28,14 @@ checks:
       pid=$(pidof -s kube-apiserver)
       file=$(tr '\0' '\n' < /proc/$pid/cmdline | grep -A 1 -E -e '^--encryption-provider-config(=|$)' |
         sed 's/^--encryption-provider-config=//' | grep ^/ | tail -n 1)
-      yq -o json . "/proc/$pid/root$file" | jq -e '
+      key=$(yq -o json . "/proc/$pid/root$file" | jq -er '
         [.resources[] | select(any(.resources[]; . == "secrets" or . == "*." or . == "*.*"))][0].providers[0] |
         (.aescbc // .aesgcm).keys[0].secret |
-        . != null and . != "c2VjcmV0IGlzIHNlY3VyZQ==" and . != "dGhpcyBpcyBwYXNzd29yZA=="'
+        select(. != null and . != "c2VjcmV0IGlzIHNlY3VyZQ==" and . != "dGhpcyBpcyBwYXNzd29yZA==")') || exit 1
+      [ -n "$key" ] || exit 1
+      # A random key may be printable, such as hexadecimal digits, but does not consist of separate words.
+      ! echo "$key" | base64 -d | tr '\n_.!-' '     ' | tr -c 'A-Za-z0-9 ' '#' |
+        grep -qE '^[A-Za-z][a-z]*( +[A-Za-z][a-z]*)+[0-9 ]*$'
 - name: Only root has the key
   say: The API server mounts no file with a key, or other users of the node can read or replace it, or read a copy.
   onNode:
