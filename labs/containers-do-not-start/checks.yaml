@@ -13,17 +13,17 @@ checks:
   say: The Deployment api does not have one ready pod that runs its program with the database host from the ConfigMap.
   object: deployment/{{ns}}/api
   matches:
-    spec:
-      template:
-        spec:
-          containers:
-            $any:
-            - env: [{name: DB_HOST, valueFrom: {configMapKeyRef: {name: settings, key: database-host}}}]
-            - {envFrom: [{configMapRef: {name: settings}}], env: [{name: DB_HOST, value: {$regex: '^\$\(.*database-host\)$'}}]}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
+  # DB_HOST refers to the key itself, or expands a variable that comes from it.
   expr: >-
     self.spec.template.spec.containers.exists(c,
-      c.image.matches('(^|/)acme/api:3[.]2(@|$)') && !has(c.command) && !has(c.args))
+      c.image.matches('(^|/)acme/api:3[.]2(@|$)') && !has(c.command) && !has(c.args) &&
+      c.env.exists(host, host.name == 'DB_HOST' && (
+        c.env.exists(e, (e == host || host.?value.orValue('') == '$(' + e.name + ')') &&
+          e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'settings' &&
+          e.valueFrom.configMapKeyRef.key == 'database-host') ||
+        host.?value.orValue('').matches('^[$][(].*database-host[)]$') &&
+          c.?envFrom.orValue([]).exists(source, source.?configMapRef.?name.orValue('') == 'settings'))))
 - name: api has the right database host
   say: In the container of api, DB_HOST is not the database host from the ConfigMap.
   exec-in: {namespace: {{ns}}, selector: app=api, command: [printenv, DB_HOST], stdout: {equals: {{database}}}}
