@@ -19,3 +19,9 @@ checks:
   say: More than the number of replicas was changed.
   untouched: {object: deployment/default/{{app}}, allow: [spec.replicas]}
   brokenBy: kubectl set resources deployment {{app}} --requests=memory=1Gi
+- name: The GPU node keeps its taint
+  say: The GPU node has lost its taint, which changes how many replicas fit.
+  objects: nodes
+  matches: {spec: {taints: {$any: {key: gpu, effect: {$in: [NoSchedule, NoExecute]}}}}}
+  count: {$gte: 1}
+  brokenBy: kubectl taint node gpu-1 gpu-
