@@ -10,9 +10,14 @@ checks:
 - name: It has its own identity
   say: The kubelet of node-2 does not authenticate as system:node:node-2.
   onNode: {node: node-2, run: kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami, matches: "system:node:node-2"}
+- name: It is a worker
+  say: node-2 has not joined, or runs a part of the control plane.
+  onNode:
+    node: node-2
+    run: cd /etc/kubernetes && test -f kubelet.conf -a ! -f manifests/kube-apiserver.yaml -a ! -f manifests/etcd.yaml
 - name: It survives a reboot
-  say: The kubelet of node-2 would not start when the machine boots.
-  onNode: {node: node-2, run: systemctl is-enabled kubelet}
+  say: The kubelet or the container runtime of node-2 would not start when the machine boots.
+  onNode: {node: node-2, run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
 - name: All tokens expire
   say: There is a bootstrap token that never expires.
   onNode: {node: controlplane, run: "! kubeadm token list | grep -q forever"}
