@@ -24,8 +24,26 @@ checks:
     run: kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw /api/v1/nodes/node-1/proxy/configz
     matches: '"systemReserved": *[{][^}]*"memory": *"[1-9]'
 - name: The kubelet starts at boot
-  say: The kubelet of node-1 would not start when the node boots.
-  onNode: {node: node-1, run: systemctl is-enabled kubelet}
+  say: The kubelet of node-1 would not start when the node boots, or would then have another pod limit.
+  onNode:
+    node: node-1
+    # A check cannot reboot the node, so it puts together the command line of the next start.
+    run: |
+      systemctl is-enabled kubelet || exit 1
+      setting() { systemctl cat kubelet | sed -n "s/^$1=-\?//p"; }
+      files=/dev/null
+      for file in $(setting EnvironmentFile | sed 's/^$/reset/'); do
+        if [ $file = reset ]; then files=/dev/null; else files="$files $file"; fi
+      done
+      limit=$(for word in $(setting ExecStart | tail -n 1); do
+        case $word in
+          '$'*) grep -hs "^$(echo $word | tr -d '${}')=" $files | tail -n 1 ;;
+          *) echo "$word" ;;
+        esac
+      done | tr '\n' ' ' | grep -oE -e '--max-pods[= ]+[0-9]+' | tail -n 1 | tr -cd 0-9)
+      # A drop-in's own variable may come later on that line, and override a flag that the running kubelet has too.
+      [ -z "$limit" ] || [ "$limit" = {{pods}} ] ||
+        tr '\0' ' ' < /proc/$(pidof -s kubelet)/cmdline | grep -qE -e "--max-pods[= ]$limit "
 - name: The Node was kept
   say: The Node node-1 was deleted.
   history: {kept: node/node-1}
