@@ -28,8 +28,10 @@ checks:
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u {{operator}} test ! -w "$file" || exit 1; done
       ! sudo -l -U {{operator}} | grep '^ *(' | grep -vE ' !|[):] (/usr)?/bin/systemctl restart kubelet(\.service)?$'
 - name: The admin keeps all permissions
-  say: The user admin can no longer run any command as root.
-  onNode: {node: node-1, run: "sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial"}
+  say: The user admin can no longer run any command as root, or has left the group adm.
+  onNode:
+    node: node-1
+    run: sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial && id -Gn admin | grep -w adm
   brokenBy: kubeloop ssh node-1 -- sed -i /^%sudo/d /etc/sudoers
 - name: "{{operator}} can read logs"
   say: "{{operator}} is no longer in the group adm."
