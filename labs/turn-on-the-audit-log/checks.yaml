@@ -52,6 +52,16 @@ checks:
         if tail -n 200 $log | grep -q last-$id; then ! tail -n 400 $log | grep -q other-$id; exit; fi
         sleep 0.2
       done; exit 1
+- name: The policy is in the right file
+  say: The running API server does not use the policy in /etc/kubernetes/audit/policy.yaml on the node.
+  onNode:
+    node: controlplane
+    # The container may see the file under another path.
+    run: |
+      pid=$(pidof -s kube-apiserver)
+      file=$(tr '\0' '\n' < /proc/$pid/cmdline | grep -A 1 -E -e '^--audit-policy-file(=|$)' |
+        sed 's/^--audit-policy-file=//' | grep -v ^- | tail -n 1)
+      [ -n "$file" ] && cmp "/proc/$pid/root/$file" /etc/kubernetes/audit/policy.yaml
 - name: Old logs are kept for {{days}} days
   say: The running API server does not keep old logs for {{days}} days.
   object: pod/kube-system/kube-apiserver-controlplane
