@@ -17,6 +17,7 @@ struct DropInFlags {
   std::string kubelet_client_certificate;
   bool allows_privileged = true;
   bool skips_fsync = false;
+  bool disables_http2 = true;
 
   void add_to(CommandLine& line);
 };

@@ -299,6 +299,7 @@ Result<void> listen(asio::io_context& context, Program& program, const ServerPro
   server.port = static_cast<std::uint16_t>(options.secure_port);
   server.tls = std::move(*tls);
   if (server.tls) server.tls->client_authorities = ClientAuthorities(program.env.clock, options.authentication.options);
+  server.offers_http2 = !options.drop_in.disables_http2;
   fit_connections(server.limits);
   if (!options.hub.is_insecure) {
     server.check_head = [hub = &program.hub](const http::Request& head) { return hub->refuse(head); };

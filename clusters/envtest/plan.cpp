@@ -42,7 +42,9 @@ bool lacks_node_authorizer(const api::GivenFlags& hub) {
 api::GivenFlags envtest_hub_flags(api::GivenFlags given, const std::optional<EtcdFolder>& etcd,
                                   const EnvtestParts& parts) {
   // Where the defaults of kube-apiserver differ from ours. The suite's flags come later, and so take precedence.
-  api::GivenFlags flags = {{"allow-privileged", "false"}, {"service-cluster-ip-range", kRealServiceRange}};
+  api::GivenFlags flags = {{"allow-privileged", "false"},
+                           {"disable-http2-serving", "false"},
+                           {"service-cluster-ip-range", kRealServiceRange}};
   if (!parts.has_kubelets) flags.push_back({"without-metrics-api", "true"});
   if (etcd) {
     flags.push_back({"data-dir", store_folder(*etcd, given)});

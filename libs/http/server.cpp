@@ -24,6 +24,7 @@ struct HttpServer::State {
         sessions(host->env),
         accepting(host->env) {
     host->look_up_client = options.look_up_client;
+    host->takes_http2 = options.offers_http2;
   }
 
   tcp::acceptor acceptor;
@@ -111,6 +112,7 @@ Result<std::unique_ptr<HttpServer>> HttpServer::listen(asio::io_context& context
     auto tls = make_server_context(*state->options.tls);
     if (!tls) return failure(tls.error());
     state->tls = std::move(*tls);
+    if (state->options.offers_http2) accept_http2_too(state->tls);
   }
   if (const NodeMode* node = node_mode()) {
     state->options.address = "127.0.0.1";

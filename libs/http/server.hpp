@@ -22,6 +22,7 @@ struct ServerOptions {
   SessionLimits limits;
   HeadCheck check_head;  // see session.hpp; null: there are no strangers
   ClientLookup look_up_client;
+  bool offers_http2 = false;  // beside HTTP/1.1, which takes less CPU time
   // If set, the server speaks no HTTP itself: it joins each connection to what this returns, or closes it for null.
   std::function<std::unique_ptr<Duplex>()> relay_to;
 };

@@ -13,6 +13,7 @@
 #include "libs/base/task_group.hpp"
 #include "libs/http/byte_stream.hpp"
 #include "libs/http/connection_input.hpp"
+#include "libs/http/http2_session.hpp"
 #include "libs/http/joined_streams.hpp"
 #include "libs/http/message.hpp"
 #include "libs/http/message_encoding.hpp"
@@ -62,6 +63,7 @@ class Session {
 
  private:
   awaitable<void> serve();
+  awaitable<bool> begins_with_http2();
   awaitable<bool> read_request();
   void recognize_client(const std::string& name);
   awaitable<void> look_up_client(Headers headers);
@@ -131,6 +133,11 @@ awaitable<void> Session::serve() {
   }
   if (!stream_->peer().common_name.empty()) recognize_client(stream_->peer().common_name);
   if (stream_->peer().certificate) co_await look_up_client(Headers());
+  if (co_await begins_with_http2()) {
+    deadline_.clear();
+    slot_.begin_request();
+    co_return co_await serve_http2(host_, *stream_, input_);
+  }
   while (co_await read_request()) {
     if (slot_.is_dropped()) co_return;
     slot_.begin_request();
@@ -149,6 +156,15 @@ awaitable<void> Session::serve() {
     // A client that sends many requests at once takes turns with the others.
     if (!input_.bytes().empty()) co_await asio::post(asio::use_awaitable);
   }
+}
+
+awaitable<bool> Session::begins_with_http2() {
+  if (!host_->takes_http2) co_return false;
+  deadline_.set(limit_for_client(host_->limits.header_read));
+  while (input_.bytes().size() < kHttp2Beginning.size()) {
+    if (!co_await input_.fill()) co_return false;
+  }
+  co_return input_.bytes().starts_with(kHttp2Beginning);
 }
 
 void Session::recognize_client(const std::string& name) {

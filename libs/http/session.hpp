@@ -87,6 +87,7 @@ struct SessionHost {
   OpenConnections connections;
   std::size_t bodies_bytes = 0;  // see SessionLimits::all_bodies_bytes
   int open_streams = 0;
+  bool takes_http2 = false;  // see http2_session.hpp
 };
 
 // Serves `stream` until either side closes it. Errors of the client are answered or end the connection; they never

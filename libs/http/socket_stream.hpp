@@ -24,6 +24,8 @@ Result<TlsContext> make_server_context(const ServerTls& tls);
 Result<TlsContext> make_client_context(const ClientTls& tls);
 // Makes a client offer HTTP/2 by ALPN, and nothing else.
 void offer_only_http2(const TlsContext& context);
+// Makes a server choose HTTP/2 if a client offers it.
+void accept_http2_too(const TlsContext& context);
 
 // Call before the client's handshake: requires the server's certificate to be valid for `name` (a DNS name or IP
 // address).

@@ -156,11 +156,14 @@ Result<void> use_cipher_suites(SSL_CTX* context, const std::string& names) {
   return {};
 }
 
-int select_http_1_1(SSL*, const unsigned char** out, unsigned char* out_size, const unsigned char* offered,
+template <bool kHasHttp2>
+int select_protocol(SSL*, const unsigned char** out, unsigned char* out_size, const unsigned char* offered,
                     unsigned int offered_size, void*) {
-  static constexpr unsigned char kOurs[] = "\x08http/1.1";
+  static constexpr unsigned char kOurs[] = "\x02h2\x08http/1.1";
+  constexpr unsigned int kSkipped = kHasHttp2 ? 0 : 3;
   unsigned char* chosen = nullptr;
-  int result = SSL_select_next_proto(&chosen, out_size, kOurs, sizeof kOurs - 1, offered, offered_size);
+  int result =
+      SSL_select_next_proto(&chosen, out_size, kOurs + kSkipped, sizeof kOurs - 1 - kSkipped, offered, offered_size);
   *out = chosen;
   return result == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_NOACK;
 }
@@ -192,7 +195,7 @@ Result<TlsContext> make_server_context(const ServerTls& tls) {
   // With any other curve, a handshake takes several milliseconds of CPU: a stranger could choose one, and keep the
   // server busy with a few hundred connections each second.
   SSL_CTX_set1_groups_list(native, "X25519:P-256");
-  SSL_CTX_set_alpn_select_cb(native, select_http_1_1, nullptr);
+  SSL_CTX_set_alpn_select_cb(native, select_protocol<false>, nullptr);
   if (tls.requires_tls_1_3) SSL_CTX_set_min_proto_version(native, TLS1_3_VERSION);
   if (auto used = use_cipher_suites(native, tls.cipher_suites); !used) return failure(used.error());
   if (!tls.asks_for_certificate) return context;
@@ -234,6 +237,10 @@ Result<TlsContext> make_client_context(const ClientTls& tls) {
 void offer_only_http2(const TlsContext& context) {
   static constexpr unsigned char kOffer[] = {2, 'h', '2'};
   if (SSL_CTX_set_alpn_protos(context->native_handle(), kOffer, sizeof kOffer) != 0) throw std::bad_alloc();
+}
+
+void accept_http2_too(const TlsContext& context) {
+  SSL_CTX_set_alpn_select_cb(context->native_handle(), select_protocol<true>, nullptr);
 }
 
 void expect_server_name(SSL* ssl, const std::string& name) {

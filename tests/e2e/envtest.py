@@ -161,6 +161,51 @@ class Alone(WithPlanes):
         plane.must("GET", "/apis/apps/v1/deployments")
 
 
+class OverHttp2(WithPlanes):
+    """curl is the client."""
+
+    def command(self, plane, path, *words, is_admin=True):
+        user = ["--cert", FILES / "admin.crt", "--key", FILES / "admin.key"] if is_admin else []
+        return ["curl", "--silent", "--http2", "--noproxy", "*", "--cacert", FILES / "ca.crt", *user, *words,
+                f"https://127.0.0.1:{plane.port}{path}"]
+
+    def ask(self, plane, path, *words, body=None, **options):
+        """Returns the version of HTTP with the status code, and the text."""
+        sent = ["--header", "Content-Type: application/json", "--data-binary", "@-"] if body else []
+        command = self.command(plane, path, "--write-out", "\n%{http_version} %{http_code}", *sent, *words, **options)
+        text, _, outcome = run(*command, input=json.dumps(body)).stdout.rpartition("\n")
+        return outcome, text
+
+    def test_bodies_larger_than_the_windows_and_the_limits_of_a_request(self):
+        plane = self.started(assets())
+        large = {"metadata": {"name": "large"}, "data": {"x": "x" * 900_000}}
+        outcome, text = self.ask(plane, MAPS, body=large)
+        self.assertEqual((outcome, json.loads(text)["data"]), ("2 201", large["data"]))
+        self.assertEqual(self.ask(plane, MAPS, body={**large, "data": {"x": "x" * 4_000_000}})[0], "2 413")
+        self.assertEqual(self.ask(plane, MAPS, body=large, is_admin=False)[0], "2 403")
+        self.assertEqual(self.ask(plane, "/version", "--head")[0], "2 200")
+        self.assertEqual(self.ask(plane, "/version", "--http1.1")[0], "1.1 200")
+
+    def test_a_watch_is_streamed(self):
+        plane = self.started(assets())
+        watching = self.command(plane, MAPS + "?watch=true&fieldSelector=metadata.name=a", "--no-buffer", "--max-time", "60")
+        with subprocess.Popen(watching, stdout=subprocess.PIPE) as watch:
+            self.addCleanup(watch.kill)
+            plane.must("POST", MAPS, {"metadata": {"name": "a"}})
+            self.assertEqual(json.loads(watch.stdout.readline())["type"], "ADDED")
+            plane.must("DELETE", MAPS + "/a")
+            self.assertEqual(json.loads(watch.stdout.readline())["type"], "DELETED")
+            watch.kill()
+
+    def test_requests_share_a_connection(self):
+        many = self.command(self.started(assets()), "/version?n=[1-40]", "--parallel", "--output", os.devnull,
+                            "--write-out", "%{http_code} %{num_connects}\n")
+        self.assertEqual(sorted(run(*many).stdout.splitlines()), ["200 0"] * 39 + ["200 1"])
+
+    def test_a_suite_can_turn_it_off(self):
+        self.assertEqual(self.ask(self.started(assets(), "--disable-http2-serving"), "/version")[0], "1.1 200")
+
+
 class WithComponents(WithPlanes):
     def test_garbage_is_collected_and_namespaces_go_away(self):
         plane = self.started(assets("--with", "garbage-collector-controller,namespace-controller"))

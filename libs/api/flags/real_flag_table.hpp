@@ -24,7 +24,7 @@ struct TuningFlags {
 // Accepted with any value of their type, without effect.
 inline constexpr TuningFlags kTuning[] = {
     {kAll, kSwitch,
-     "profiling contention-profiling disable-http2-serving permit-address-sharing log-json-split-stream "
+     "profiling contention-profiling permit-address-sharing log-json-split-stream "
      "log-text-split-stream"},
     {kAll, kNumber, "http2-max-streams-per-connection"},
     {kAll, kDuration, "log-flush-frequency"},
@@ -49,7 +49,7 @@ inline constexpr TuningFlags kTuning[] = {
      "watch-cache-sizes storage-media-type debug-socket-path tracing-config-file kubelet-certificate-authority "
      "kubelet-client-key kubelet-preferred-address-types peer-advertise-ip peer-advertise-port peer-ca-file"},
 
-    {kComponents, kSwitch, "authentication-tolerate-lookup-failure"},
+    {kComponents, kSwitch, "authentication-tolerate-lookup-failure disable-http2-serving"},
     {kComponents, kDuration,
      "authentication-token-webhook-cache-ttl authorization-webhook-cache-authorized-ttl "
      "authorization-webhook-cache-unauthorized-ttl"},
