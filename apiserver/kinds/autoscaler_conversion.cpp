@@ -101,7 +101,8 @@ json metric_from_v1(const json& metric, std::string_view part) {
 json cpu_utilization(const json& metric, std::string_view part) {
   const auto at = pointer<json>("/resource/@/averageUtilization", part);
   const json::json_pointer name("/resource/name");
-  return metric.contains(name) && metric[name] == "cpu" && metric.contains(at) ? metric[at] : json();
+  const bool is_cpu = metric.contains(name) && metric[name] == "cpu" && metric.value("type", json()) == "Resource";
+  return is_cpu && metric.contains(at) ? metric[at] : json();
 }
 
 json cpu_metric(const json& percent, std::string_view part) {

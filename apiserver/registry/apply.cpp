@@ -83,6 +83,25 @@ bool is_no_op_apply(const Json& live, const Json& applied) {
   return without_records(live) == without_records(applied);
 }
 
+// The labels and annotations whose value is null. Kubernetes turns them into "" only after the conversion to the stored
+// version, so a conversion webhook gets them as they are.
+std::vector<std::pair<const char*, std::string>> nulls_for_conversion(const api::KindInfo& kind, const Json& applied) {
+  std::vector<std::pair<const char*, std::string>> nulls;
+  if (!kind.custom) return nulls;
+  const ServedDefinition& definition = custom_kind(kind).definition();
+  if (definition.outline().spec.conversion.strategy != "Webhook" || &definition.storage() == &custom_kind(kind)) {
+    return nulls;
+  }
+  for (const char* map : {"labels", "annotations"}) {
+    const Json& entries = member(member(applied, "metadata"), map);
+    if (!entries.is_object()) continue;
+    for (const auto& [key, value] : entries.items()) {
+      if (value.is_null()) nulls.emplace_back(map, key);
+    }
+  }
+  return nulls;
+}
+
 Result<Json> make_applied(RequestContext& ctx, const Endpoint& endpoint, const Json& configuration,
                           const api::FieldManager& manager, const Json* stored) {
   Json live = stored ? *stored : Json::object();
@@ -92,6 +111,7 @@ Result<Json> make_applied(RequestContext& ctx, const Endpoint& endpoint, const J
   if (!applied) return applied;
   // A conversion there and back can change an object, such as the order of an HPA's metrics. A no-op avoids it.
   const bool keeps_stored = stored != nullptr && endpoint.is_converted() && is_no_op_apply(live, *applied);
+  const auto nulls = nulls_for_conversion(kind, *applied);
   auto decoded = kind.custom
                      ? decode_custom_object(custom_kind(kind), std::move(*applied), /*is_applied=*/true)
                      : api::decode_document(*ctx.schema, kind, std::move(*applied), api::Wording::kStrategicMerge);
@@ -99,6 +119,7 @@ Result<Json> make_applied(RequestContext& ctx, const Endpoint& endpoint, const J
     return failure(api::plain_error(fmt::format("failed to convert new object ({}) to proper version: {}",
                                                 api::shown_identity(configuration), decoded.error().message)));
   }
+  for (const auto& [map, key] : nulls) decoded->object["metadata"][map][key] = nullptr;
   api::apply_defaults(*kind.type, decoded->object);
   endpoint.to_stored(decoded->object);
   if (endpoint.strategy->set_defaults) endpoint.strategy->set_defaults(decoded->object);

@@ -44,6 +44,16 @@ TEST_CASE("a change through autoscaling/v1 keeps what only autoscaling/v2 can ex
   CHECK(after["spec"] == before);
 }
 
+TEST_CASE("a metric without a type is not the CPU target of autoscaling/v1") {
+  HubFixture hub;
+  REQUIRE(hub.post(kNewAutoscalers, autoscaler("{}")).code == 201);
+  auto object = hub.get(kNewAutoscalers + "/web").json();
+  object["status"]["currentMetrics"] =
+      Json::parse(R"([{"resource":{"name":"cpu","current":{"averageUtilization":1}}}])");
+  REQUIRE(hub.put(kNewAutoscalers + "/web/status", object).code == 200);
+  CHECK_FALSE(hub.get(kOldAutoscalers + "/web").json()["status"].contains("currentCPUUtilizationPercentage"));
+}
+
 TEST_CASE("an annotation of autoscaling/v1 that is not JSON is dropped") {
   HubFixture hub;
   auto object = autoscaler("{}");

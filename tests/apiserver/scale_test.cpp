@@ -116,6 +116,18 @@ TEST_CASE("invalid Scales are refused") {
   CHECK(hub.deployment()["spec"]["replicas"] == 3);
 }
 
+TEST_CASE("an updater of the replicas loses its time when it scales, also to the same number") {
+  ScaleFixture hub;
+  const auto replicas = Json::parse(R"({"spec":{"replicas":8}})");
+  REQUIRE(hub.patch(kWeb + "?fieldManager=one", replicas, "merge-patch").code == 200);
+  REQUIRE(hub.patch(kWeb + "/scale?fieldManager=one", replicas, "merge-patch").code == 200);
+  const Json managers = hub.deployment()["metadata"]["managedFields"];
+  const auto is_one = [](const Json& entry) { return entry["manager"] == "one"; };
+  const auto found = std::find_if(managers.begin(), managers.end(), is_one);
+  REQUIRE(found != managers.end());
+  CHECK_FALSE(found->contains("time"));
+}
+
 TEST_CASE("a dry run scales nothing") {
   ScaleFixture hub;
   auto answer = hub.patch(kWeb + "/scale?dryRun=All", Json::parse(R"({"spec":{"replicas":8}})"), "merge-patch");

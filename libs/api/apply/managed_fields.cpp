@@ -277,7 +277,11 @@ void update_last_apply(json configuration, json& object) {
   constexpr std::size_t kMaxBytes = 256 * 1024;  // of all annotations
   if (last_applied_text(object).empty()) return;
   if (member_of(member_of(configuration, "metadata"), "annotations").is_object()) {
-    configuration["metadata"]["annotations"].erase(kLastApplied);
+    json& given = configuration["metadata"]["annotations"];
+    given.erase(kLastApplied);
+    std::replace(given.begin(), given.end(), json(), json(""));
+  } else if (member_of(configuration, "metadata").is_object()) {
+    configuration["metadata"].erase("annotations");
   }
   json& annotations = object["metadata"]["annotations"];
   annotations[kLastApplied] = json_text(configuration) + "\n";
