@@ -164,6 +164,10 @@ awaitable<http::Response> route(const HubPtr& hub, const RequestPtr& ctx) {
   bool is_read = ctx->request.method == "GET" || ctx->request.method == "HEAD";
   if (!is_read) return answer_with(page_not_found());
   if (path == "/metrics") return answer_with(serve_metrics(*hub));
+  const bool is_about_program = path == "/statusz" || path == "/flagz";
+  if (is_about_program && ctx->schema->gates().is_on(path == "/flagz" ? "ComponentFlagz" : "ComponentStatusz")) {
+    return refuse_with(*ctx, Status(501, "NotImplemented", path + " is not simulated; /version has the version"));
+  }
   if (auto page = serve_fairness_page(*hub->serving.flow_control, hub->env.clock, *ctx)) {
     return answer_with(std::move(*page));
   }

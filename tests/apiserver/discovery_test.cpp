@@ -117,6 +117,15 @@ TEST_CASE("CustomResourceDefinitions can be listed, as Terraform needs, and a ne
   CHECK(hub.request("POST", definitions, R"({"metadata":{"name":"widgets.example.com"}})").code == 422);
 }
 
+TEST_CASE("the debugging pages of 1.36 say that they are not simulated") {
+  HubFixture older, newer(KubernetesRelease{36});
+  for (const std::string path : {"/statusz", "/flagz"}) {
+    CHECK(older.get(path).code == 404);
+    CHECK(newer.get(path).code == 501);
+    CHECK(newer.get(path).body.contains(path + " is not simulated"));
+  }
+}
+
 TEST_CASE("OpenAPI v3: the index, and immutable documents") {
   HubFixture hub;
   auto index = hub.get("/openapi/v3").json();
