@@ -78,6 +78,36 @@ TEST_CASE("an exit code that no rule names ends the pod") {
   CHECK(world.condition(world.pod("p"), "AllContainersRestarting", "reason") == "PodFailed");
 }
 
+TEST_CASE("the rules and the policy of an init container decide whether its failure ends the pod") {
+  NewerWorld world;
+  const std::string init = "initContainers: [{name: i, image: busybox, command: [sh, -c, 'exit 42'], ";
+  const std::string rule =
+      "restartPolicy: Never, restartPolicyRules: [{action: Restart, exitCodes: {operator: In, values: ";
+  world.start("again", "image: nginx", init + rule + "[42]}}]}]");
+  world.start("other", "image: nginx", init + rule + "[7]}}]}]");
+  world.create(api::kPods.path("default", ""),
+               "{metadata: {name: always}, spec: {nodeName: node-1, containers: [{name: c, image: nginx}], " + init +
+                   "restartPolicy: Never}]}}");
+  world.run_for(15s);
+  CHECK(world.has_phase("again", "Pending"));
+  CHECK(world.status("again")["initContainerStatuses"][0]["restartCount"] > 0);
+  CHECK(world.has_phase("other", "Failed"));
+  CHECK(world.has_phase("always", "Failed"));
+}
+
+TEST_CASE("a deferred resize that is taken back is no longer pending") {
+  NewerWorld world;
+  const std::string all = world.node()["status"]["allocatable"]["cpu"];
+  for (const char* name : {"p", "q"}) world.start(name, "image: nginx, resources: {requests: {cpu: 100m}}");
+  const auto asking = [](const std::string& cpu) {
+    return R"({"containers": [{"name": "c", "resources": {"requests": {"cpu": ")" + cpu + R"("}}}]})";
+  };
+  world.resize("p", asking(all));
+  CHECK(world.condition(world.pod("p"), "PodResizePending", "reason") == "Deferred");
+  world.resize("p", asking("100m"));
+  CHECK(world.condition(world.pod("p"), "PodResizePending") == "-");
+}
+
 TEST_CASE("a container without limits follows a resize of its pod, and restarts if its policy says so") {
   NewerWorld world;
   world.start("p", "image: nginx", "resources: {limits: {cpu: 500m, memory: 128Mi}}");

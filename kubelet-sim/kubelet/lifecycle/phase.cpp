@@ -17,7 +17,8 @@ struct Tally {
   bool is_any_restarted = false;  // a container that has ended will be started again
 };
 
-void count_init(Tally& tally, const api::Container& container, const api::ContainerStatus* status) {
+void count_init(Tally& tally, const api::PodSpec& spec, const api::Container& container,
+                const api::ContainerStatus* status) {
   if (!status) {
     ++tally.pending_init;
     return;
@@ -33,7 +34,7 @@ void count_init(Tally& tally, const api::Container& container, const api::Contai
   if (!ended && state.waiting && status->lastState.terminated) ended = &*status->lastState.terminated;
   if (!ended)
     ++tally.pending_init;
-  else if (ended->exitCode != 0 && ended->reason != kRestartingAll && !restarts_all(container, ended->exitCode))
+  else if (ended->exitCode != 0 && ended->reason != kRestartingAll && !is_restarted(spec, container, ended->exitCode))
     ++tally.failed_init;
 }
 
@@ -160,11 +161,12 @@ api::Condition all_restarting(const ConditionInput& input) {
 std::string pod_phase(const api::PodSpec& spec, const std::vector<api::ContainerStatus>& init,
                       const std::vector<api::ContainerStatus>& regular, bool is_terminal) {
   Tally tally;
-  for (const auto& container : spec.initContainers) count_init(tally, container, find_status(init, container.name));
+  for (const auto& container : spec.initContainers)
+    count_init(tally, spec, container, find_status(init, container.name));
   for (const auto& container : spec.containers)
     count_regular(tally, spec, container, find_status(regular, container.name));
 
-  if (tally.failed_init > 0 && spec.restartPolicy == "Never") return "Failed";
+  if (tally.failed_init > 0) return "Failed";
   if ((tally.pending_init > 0 && !tally.has_regular_started) || tally.waiting > 0) return "Pending";
   if (tally.running > 0 && tally.unknown == 0) return "Running";
   if (tally.running == 0 && tally.stopped > 0 && tally.unknown == 0) {

@@ -78,6 +78,8 @@ void Stepper::allocate() {
       has_changed |= !is_new && it->second != container.resources;
     }
   }
+  // The resize that was waiting has been taken back.
+  if (!has_changed && state_.resize && state_.resize->type == "PodResizePending") state_.resize = std::nullopt;
   if (is_first || !has_changed) return;
   api::Condition condition;
   condition.status = "True";
