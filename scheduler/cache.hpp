@@ -72,6 +72,7 @@ class Cache {
   // room.
   void add_object(std::string_view plural, const nlohmann::json& object);
   ClusterObjects& objects() { return snapshot_.objects; }
+  const ClusterObjects& objects() const { return snapshot_.objects; }
   void set_time(WallTime now) { snapshot_.now = now; }
 
   void add_node(std::shared_ptr<const api::Node> node);

@@ -36,8 +36,7 @@ const auto kPublicWords = set_of_words(
     "configmaps count deviceclass devices limits loadbalancers nodeports persistentvolumeclaims replicationcontrollers "
     "requests resource resourceclaims resourcequotas secrets services storageclass "
     "eui https iqn naa subscriptions DaemonSet Job ReplicaSet ReplicationController StatefulSet "
-    "add all asInteger attributes bind capacity cel compareTo contains device driver endsWith exists has in "
-    "isGreaterThan isLessThan lowerAscii major matches minor orValue patch quantity semver size startsWith sub");
+    "allowMultipleAllocations attributes capacity cel device driver in");
 // Fields whose values are times, quantities or words of the API. The strings in all other fields are redacted.
 const auto kPublicFields = set_of_words(
     "accessModes allocatable apiVersion capacity creationTimestamp effect kind limits maxSurge maxUnavailable "
@@ -76,17 +75,38 @@ std::string rewrite_words(const std::string& text, const Rewrite& rewrite, bool 
   return out;
 }
 
-// The arguments of quantity() and semver() stay.
+// The place of the first "(" outside of string literals; npos if there is none.
+std::size_t first_parenthesis(std::string_view text) {
+  char quote = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char c = text[at];
+    if (quote == 0 && c == '(') return at;
+    if (c == '\\') {
+      ++at;
+    } else if (c == quote) {
+      quote = 0;
+    } else if (quote == 0 && (c == '"' || c == '\'')) {
+      quote = c;
+    }
+  }
+  return std::string_view::npos;
+}
+
+// The names of functions stay, and so do the arguments of quantity() and semver().
 std::string rewrite_expression(std::string_view text, const Rewrite& rewrite) {
+  auto is_of_name = [](unsigned char c) { return c == '_' || std::isalnum(c) != 0; };
   std::string out;
-  while (true) {
-    const auto call = std::min(text.find("quantity("), text.find("semver("));
-    const auto end = call == std::string_view::npos ? call : text.find(')', call);
-    if (end == std::string_view::npos) return out + rewrite_words(std::string(text), rewrite, false);
-    out += rewrite_words(std::string(text.substr(0, call)), rewrite, false);
-    out += text.substr(call, end - call);
+  for (auto open = first_parenthesis(text); open != std::string_view::npos; open = first_parenthesis(text)) {
+    std::size_t begin = open;
+    while (begin > 0 && is_of_name(text[begin - 1])) --begin;
+    const auto function = text.substr(begin, open - begin);
+    const auto close = function == "quantity" || function == "semver" ? text.find(')', open) : open;
+    const auto end = (close == std::string_view::npos ? open : close) + 1;
+    out += rewrite_words(std::string(text.substr(0, begin)), rewrite, false);
+    out += text.substr(begin, end - begin);
     text.remove_prefix(end);
   }
+  return out + rewrite_words(std::string(text), rewrite, false);
 }
 
 void rewrite_names(json& value, std::string_view field, const Rewrite& rewrite) {

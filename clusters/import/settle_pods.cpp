@@ -117,6 +117,11 @@ std::set<std::string> gaps_of_pod(const json& pod, const std::set<std::string>& 
     if (claim.empty() || keys.contains(key_beside(pod, "PersistentVolumeClaim", claim))) continue;
     gaps.insert("pods whose PersistentVolumeClaim is not in the dump; they find no node");
   }
+  const std::string& extended =
+      text_at(member(member(pod, "status"), "extendedResourceClaimStatus"), "resourceClaimName");
+  if (!extended.empty() && !keys.contains(key_beside(pod, "ResourceClaim", extended))) {
+    gaps.insert("the DRA devices that pods hold as extended resources: the dump lacks their ResourceClaims");
+  }
   if (!pod["spec"].contains("resourceClaims")) return gaps;
   const auto view = api::view_of<api::Pod>(pod);
   for (const auto& entry : view.spec.resourceClaims) {
@@ -155,11 +160,12 @@ std::vector<std::string> find_gaps(const Dump& dump) {
     for (const auto& gap : gaps_of_pod(object, keys)) ++counts[gap];
   }
   for (const auto& [what, count] : dump.left_out) {
+    if (what == "MutatingAdmissionPolicy") counts["the changes that MutatingAdmissionPolicies make"] = count;
     if (what == "Pod (terminating)") counts["the room that terminating pods still took"] = count;
     if (what == "Pod (its node is missing)") counts["pods whose node is not in the dump"] = count;
     if (what.contains(" of ") && !what.starts_with("empty file"))
       counts["objects in a version that is not served: " + what] = count;
-    if (what.starts_with("ResourceSlice (")) counts["ResourceSlices with perDeviceNodeSelection"] = count;
+    if (what == "ResourceSlice (perDeviceNodeSelection)") counts["ResourceSlices with perDeviceNodeSelection"] = count;
   }
   std::vector<std::string> gaps;
   gaps.reserve(counts.size());

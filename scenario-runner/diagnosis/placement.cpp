@@ -36,9 +36,28 @@ Part host_port_field(const Part& spec) {
   return spec["hostNetwork"];
 }
 
+// Without claims of its own, a pod gets devices for an extended resource.
+RootCause device_shortage_cause(const PodCase& at) {
+  constexpr const char* kText = "no node can give it its devices";
+  if (at.spec["resourceClaims"]) return {kText, "check its ResourceClaims", {at.spec["resourceClaims"]}};
+  RootCause cause{kText, "request fewer, or check the ResourceSlices and the DeviceClass of the extended resource"};
+  for (const Part& container : container_parts(at.spec)) {
+    for (const Part& limit : container["resources"]["limits"].items()) {
+      if (limit.key().contains('/')) cause.fields.push_back(limit);
+    }
+  }
+  return cause;
+}
+
+RootCause unprepared_device_cause() {
+  return {"the driver has not reported the binding conditions of its devices as met",
+          "check the driver and status.devices of the pod's ResourceClaims; kubeloop has no driver that sets them"};
+}
+
 // The scheduler names the first filter that refuses each node, so the latest filter is about the best nodes.
 RootCause verdict_cause(const PodCase& at, const std::string& verdict) {
   const Part affinity = at.spec["affinity"], replicas = at.spec.object()["spec"]["replicas"];
+  if (verdict.contains("device binding ")) return unprepared_device_cause();
   if (verdict.contains("pod affinity rules"))
     return {"no node is near a pod that its pod affinity selects",
             "correct the labelSelector or the topologyKey",
@@ -56,8 +75,7 @@ RootCause verdict_cause(const PodCase& at, const std::string& verdict) {
     return {"no suitable node can use its volumes",
             "check the node affinity and the access modes of their PVs",
             {at.spec["volumes"]}};
-  if (verdict.contains("claim"))
-    return {"no node can give it its devices", "check its ResourceClaims", {at.spec["resourceClaims"]}};
+  if (verdict.contains("claim")) return device_shortage_cause(at);
   if (verdict.contains("Insufficient "))
     return shortage_cause(at, std::string(trim(text_after(verdict, "Insufficient ", ", "), ".")));
   if (verdict.contains("Too many pods"))
@@ -68,6 +86,9 @@ RootCause verdict_cause(const PodCase& at, const std::string& verdict) {
     return {"its port on the host is taken on every suitable node",
             "use a Service instead, or run fewer pods",
             {host_port_field(at.spec)}};
+  if (verdict.contains("required features"))
+    return {"no suitable node declares a feature that it needs (status.declaredFeatures)",
+            "upgrade the kubelets, or do without that feature"};
   const bool is_selective = verdict.contains("node affinity/selector");
   const auto is_selected = [&](const Part& node) { return has_labels(node, at.spec["nodeSelector"]); };
   const bool selects_some = at.spec["nodeSelector"] && std::ranges::any_of(at.evidence.list("nodes", ""), is_selected);
@@ -113,6 +134,8 @@ RootCause placement_cause(const PodCase& at) {
   const std::string& message = at.pod["status"]["conditions"].find("type", "PodScheduled")["message"].text();
   const std::string verdict = message.substr(0, std::min(message.find(" preemption:"), message.find(" no new claims")));
   if (!verdict.empty()) return reached_by("the scheduler says: " + verdict, verdict_cause(at, verdict));
+  if (const std::string waiting = at.evidence.event(at.pod, "BindingConditionsPending"); !waiting.empty())
+    return reached_by("the scheduler says: " + waiting, unprepared_device_cause());
   const Part scheduler = at.spec["schedulerName"];
   if (scheduler.text() == "default-scheduler")
     return {"the scheduler has not tried it yet", "check that the scheduler runs"};

@@ -49,6 +49,11 @@ std::string obstacle_of_counters(const NodeDevice& one, const api::DeviceChoice&
 // "" if enough of the free devices can be taken, each for itself.
 std::string shortage_of_free(const api::DeviceChoice& choice, NodeDevices left, const DeviceIndex& index) {
   const std::size_t unused = left.size();
+  // A device that lacks the requested capacity altogether is the least telling example.
+  std::ranges::stable_partition(left, [&choice](const NodeDevice& one) {
+    const auto share = capacity_for(choice, one.spec(), api::Amounts());
+    return share.has_value() || share.error().kind != CapacityShortage::Kind::kUnknown;
+  });
   std::vector<std::string> examples;
   bool has_lost_one = false;
   for (const auto obstacle_of : {obstacle_of_capacity, obstacle_of_taints, obstacle_of_counters}) {

@@ -104,6 +104,21 @@ class Manifests(Case):
         break_field("site", objects, "SPEC", filler)
         self.assertIn("Evicted", self.cause_of(objects["Deployment"]))
 
+    def test_a_pod_that_waits_for_the_device_of_an_extended_resource(self):
+        version, gpu = "resource.k8s.io/v1", "example.com/gpu"
+        slow = {"name": "card", "bindingConditions": ["example.com/up"], "bindingFailureConditions": ["example.com/no"]}
+        devices = {"driver": "example.com", "allNodes": True, "devices": [slow],
+                   "pool": {"name": "all", "generation": 1, "resourceSliceCount": 1}}
+        for count, cause in (("1", "binding conditions"), ("2", "no node can give it its devices")):
+            spec = pod_spec("sleep", "9999")
+            spec["containers"][0]["resources"] = {"limits": {gpu: count}}
+            objects = {"DeviceClass": manifest(version, "DeviceClass", "cards", spec={"extendedResourceName": gpu}),
+                       "ResourceSlice": manifest(version, "ResourceSlice", "cards", spec=devices),
+                       "Pod": manifest("v1", "Pod", "learner", spec=spec)}
+            found = self.causes(objects, "--kubernetes-version=1.36")[0]
+            self.assertIn(cause, found["cause"])
+            self.assertNotIn("resourceClaims", json.dumps(found["fields"]))
+
     def test_each_container_answers_for_its_own_probe(self):
         containers = [{"name": "a", "image": "redis:7", "readinessProbe": {"tcpSocket": {"port": 1}}},
                       {"name": "b", "image": "nginx", "readinessProbe": {"httpGet": {"port": 80, "path": "/no"}}}]

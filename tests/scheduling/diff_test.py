@@ -99,6 +99,18 @@ class Outcomes(Case):
         for side, expected in (("a", (1, 2, 50, 2)), ("b", (1, 1, 100, 2))):
             self.assertEqual(tuple(outcomes[side][key] for key in ("pending", "nodes", "cpu", "stranded-gpus")), expected)
 
+    def test_gpus_that_devices_provide_can_be_stranded(self):
+        version, learners = "resource.k8s.io/v1", [pod(f"learner-{i}", "3", second=i) for i in range(2)]
+        for one in learners:
+            one["spec"]["containers"][0]["resources"]["limits"] = {GPU: "1"}
+        devices = clusters.thing(version, "ResourceSlice", "cards", spec={
+            "driver": clusters.DRIVER, "nodeName": "a", "devices": [{"name": f"card-{i}"} for i in range(3)],
+            "pool": {"name": "a", "generation": 1, "resourceSliceCount": 1}})
+        cards = clusters.thing(version, "DeviceClass", "cards", spec={"extendedResourceName": GPU})
+        replay = self.replay([node("a"), devices, cards, *learners], "--kubernetes-version=1.36")
+        run = self.diff(replay, "--scheduler=kubeloop", "--fail-if=stranded-gpus>0", code=4)
+        self.assertEqual(run["outcomes"]["b"]["stranded-gpus"], 2)
+
     def test_a_period_is_judged_over_time(self):
         self.replay([node("a"), node("b"), *(passing(pod(f"job-{i}", "2"), "12:00") for i in range(2)),
                      passing(pod("wide", "4", second=60), "11:01")])

@@ -105,6 +105,11 @@ class InACluster(Case):
             claimant("modest"), runs("modest"),
             {"delete": {"object": "pod/default/first"}}, runs("third"))
 
+    def test_explain_prefers_a_device_that_has_the_capacity(self):
+        self.run_steps([{}, {"allowMultipleAllocations": True, "capacity": {"memory": "4Gi"}}],
+                       claimant("large", capacity={"requests": {"memory": "5Gi"}}),
+                       *waits("large", "cards-1 has 4Gi of memory left, not 5Gi"))
+
     def test_a_pod_waits_for_binding_conditions(self):
         def failed_with(name, text):
             # Not by its Event: that of an attempt on the same revision of the pod only counts in a series.

@@ -117,12 +117,24 @@ class Imports(Case):
                 self.assertEqual(self.nodes(replay), {"cache": place})
                 self.assertEqual(self.nodes(self.scenario({"state": "state.json"}, {"sleep": "1s"})), {"cache": place})
 
+    def test_a_refused_slice_is_only_one_gap(self):
+        devices = tainted_slice()
+        devices["spec"]["devices"] = [{"name": "Not A Name"}]
+        self.replay([of_version(node("a")), devices])
+        self.assertEqual(self.state()["gaps"],
+                         ["ResourceSlice objects that are left out because kubeloop refuses their spec.devices (1)"])
+
     def test_whatif_takes_it_too(self):
         words = ("whatif", self.dump(unbalanced("v1.36.4")), "--add-nodes", "1:cpu=1,memory=1Mi", "--plays=1")
         self.assertIn("cache: Pending -> uneven", kubeloop(*words, codes=(4,)))  # the new node is too small
         older = kubeloop(*words, OLD, codes=(4,))
         self.assertIn("cache: Pending -> even", older)
         self.assertIn("Kubernetes v1.36, which nodes of the dump run; v1.35 is simulated", older)
+
+    def test_a_mutating_policy_is_a_gap(self):
+        policy = thing("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicy", "pin")
+        self.replay([of_version(node("a")), policy])
+        self.assertEqual(self.state()["gaps"], ["the changes that MutatingAdmissionPolicies make (1)"])
 
     def test_an_earlier_version_never_drops_fields_silently(self):
         objects, taints = [tainted_slice(), of_version(node("a")), pod("web")], "ResourceSlice.spec.devices.taints"
@@ -150,6 +162,17 @@ class Imports(Case):
         for kept in ("'1Gi'", "'3Gi'", RESTART_ALL):
             self.assertIn(kept, text)
 
+    def test_redaction_keeps_the_words_of_cel_in_a_selector(self):
+        kept = ('device.allowMultipleAllocations && device.driver.upperAscii() != ""',
+                "[1].map(pod, pod).filter(pod, true).exists_one(pod, pod == 1)")
+        selectors = [{"cel": {"expression": text}} for text in (*kept, "device.driver != 'acme(' + \"it's acme(\"")]
+        shared = thing("resource.k8s.io/v1", "DeviceClass", "shared", spec={"selectors": selectors})
+        self.replay([of_version(node("a")), shared], "--redact")
+        state = json.dumps(self.state())
+        self.assertNotIn("acme", state)
+        for text in kept:
+            self.assertIn(json.dumps(text), state)
+
     def test_a_replayed_pod_gives_back_the_device_of_its_extended_resource(self):
         version, gpu = "resource.k8s.io/v1", {clusters.GPU: "1"}
         devices = tainted_slice()
@@ -169,6 +192,14 @@ class Imports(Case):
                               thing(version, "DeviceClass", "gpu", spec={"extendedResourceName": clusters.GPU})])
         self.assertEqual(self.nodes(replay), {"first": "a", "second": None})
         self.assertEqual(self.nodes(self.scenario({"state": "state.json"}, {"sleep": "5s"})), {"second": None})
+
+    def test_the_missing_claim_of_an_extended_resource_is_a_gap(self):
+        holder = pod("holder", nodeName="a")
+        holder["spec"]["containers"][0]["resources"] = {"limits": {clusters.GPU: "1"}}
+        holder["status"] = {"extendedResourceClaimStatus": {"resourceClaimName": "made", "requestMappings": [
+            {"containerName": "main", "resourceName": clusters.GPU, "requestName": "gpu"}]}}
+        self.replay([of_version(node("a")), holder])
+        self.assertIn("the dump lacks their ResourceClaims (1)", " ".join(self.state()["gaps"]))
 
     def test_a_state_of_an_unknown_version_is_refused(self):
         replay = self.replay(unbalanced("v1.36.4"))

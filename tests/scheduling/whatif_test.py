@@ -161,6 +161,39 @@ class Volumes(Asking):
         self.assertIn("node affinity", self.ask("--remove-node=a", "--add-nodes=1:a", code=4)[1]["db-0"]["why"])
 
 
+class AddedDevices(Asking):
+    VERSION, GPU = "resource.k8s.io/v1", "example.com/gpu"
+
+    def setUp(self):
+        super().setUp()
+        self.card = {"name": "card"}
+        devices = {"driver": "example.com", "nodeName": "a", "devices": [self.card],
+                   "pool": {"name": "a", "generation": 1, "resourceSliceCount": 1}}
+        self.objects = [node("a"), thing(self.VERSION, "ResourceSlice", "cards", spec=devices),
+                        thing(self.VERSION, "DeviceClass", "cards", spec={"extendedResourceName": self.GPU})]
+
+    def add_node_for_learner(self, code):
+        learner = deployment("learner", 1, "1")
+        pod_spec(learner)["containers"][0]["resources"]["limits"] = {self.GPU: "1"}
+        return self.apply(learner, "--add-nodes=1", "--kubernetes-version=1.36", "--plays=1", code=code)
+
+    def test_a_daemon_holds_its_device_on_a_new_node_too(self):
+        agent = pod("agent", nodeName="a", resourceClaims=[{"name": "card", "resourceClaimTemplateName": "card"}])
+        agent["spec"]["containers"][0]["resources"]["claims"] = [{"name": "card"}]
+        agent["status"] = {"resourceClaimStatuses": [{"name": "card", "resourceClaimName": "made"}]}
+        result = {"request": "card", "driver": "example.com", "pool": "a", "device": "card"}
+        claim = thing(self.VERSION, "ResourceClaim", "made", "default",
+                      spec={"devices": {"requests": [{"name": "card", "exactly": {"deviceClassName": "cards"}}]}},
+                      status={"reservedFor": [{"resource": "pods", "name": "agent", "uid": "1"}],
+                              "allocation": {"devices": {"results": [result]}}})
+        self.objects += [owned(agent, "DaemonSet", "apps/v1"), owned(claim, "Pod", "v1", "agent")]
+        self.assertIn("2 cannot allocate all claims", json.dumps(self.add_node_for_learner(code=4)[0]))
+
+    def test_a_new_node_lacks_the_broken_device_of_its_model(self):
+        self.card["taints"] = [{"key": "example.com/broken", "effect": "NoSchedule"}]
+        self.assertIn("the device taints of a", json.dumps(self.add_node_for_learner(code=0)[0]))
+
+
 class Nodes(Asking):
     def setUp(self):
         super().setUp()

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 #include "libs/base/text.hpp"
+#include "scheduler/devices/extended_resources.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -34,10 +36,14 @@ std::string zone_of_node(const NodeInfo& node) {
   return zone == node.labels().end() ? "" : zone->second;
 }
 
-// Its free GPUs, of the sorts that some pod wants but for which none of those pods has room here.
-std::int64_t stranded_on(const NodeInfo& node, std::span<const ResourceAmounts> gpu_pods) {
+ResourceAmounts unused_amounts_of(const NodeInfo& node) {
   ResourceAmounts unused = node.allocatable;
   unused.subtract(node.requested);
+  return unused;
+}
+
+// The free GPUs of a node, of the sorts that some pod wants but for which none of those pods has room there.
+std::int64_t stranded_among(const ResourceAmounts& unused, std::span<const ResourceAmounts> gpu_pods) {
   const auto fits = [&unused](const ResourceAmounts& pod) {
     return pod.milli_cpu <= unused.milli_cpu && pod.memory <= unused.memory &&
            std::ranges::all_of(pod.scalars, [&](const auto& one) { return one.second <= unused.scalar(one.first); });
@@ -49,6 +55,32 @@ std::int64_t stranded_on(const NodeInfo& node, std::span<const ResourceAmounts> 
     if (std::ranges::none_of(gpu_pods, [&](const auto& pod) { return wants_it(pod) && fits(pod); })) {
       stranded += resource.second;
     }
+  }
+  return stranded;
+}
+
+// The same for all GPUs that DRA devices provide. They change with claims and slices, so no node keeps their count.
+std::int64_t stranded_device_gpus(const scheduler::Cache& cache, std::span<const ResourceAmounts> gpu_pods) {
+  std::set<std::string> resources;
+  for (const auto& pod : gpu_pods) {
+    for (const auto& [name, amount] : pod.scalars) {
+      if (is_gpu_resource(name) && cache.objects().devices.class_of_resource(name) != nullptr) resources.insert(name);
+    }
+  }
+  if (resources.empty()) return 0;
+  std::int64_t stranded = 0;
+  for (const auto& [name, node] : cache.nodes()) {
+    if (!node->node) continue;
+    ResourceAmounts unused = unused_amounts_of(*node), by_devices;
+    for (const auto& resource : resources) {
+      if (node->allocatable.scalar(resource) > 0) continue;
+      const auto usage = scheduler::device_usage(resource, *node->node, cache.objects());
+      // The requests are subtracted already, and the devices that they hold are among the used ones.
+      by_devices.scalars.emplace_back(resource, usage.capacity - usage.used + node->requested.scalar(resource));
+    }
+    stranded -= stranded_among(unused, gpu_pods);  // those of device plugins
+    unused.add(by_devices);
+    stranded += stranded_among(unused, gpu_pods);
   }
   return stranded;
 }
@@ -117,7 +149,7 @@ void OutcomeMeter::look_at(const NodeInfo& node, SeenNode& seen) {
   if (!std::ranges::all_of(node.pods, is_tied_to_node))
     seen.use = {
         1, 0, node.requested.milli_cpu, node.allocatable.milli_cpu, node.requested.memory, node.allocatable.memory};
-  seen.use.stranded = stranded_on(node, gpu_pods_);
+  seen.use.stranded = stranded_among(unused_amounts_of(node), gpu_pods_);
   count(seen, 1);
 }
 
@@ -163,7 +195,7 @@ void OutcomeMeter::sample(const scheduler::Cache& cache, Instant now) {
   raise("pending-peak", series_.back()[2]);
   raise("cpu-peak", series_.back()[3]);
   raise("memory-peak", percent_of_amount(use_.memory, use_.all_memory));
-  raise("stranded-gpus", static_cast<double>(use_.stranded));
+  raise("stranded-gpus", static_cast<double>(use_.stranded + stranded_device_gpus(cache, gpu_pods_)));
 }
 
 RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, const std::vector<PodDecision>& pods,
@@ -181,7 +213,7 @@ RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, cons
   figures.insert({{"nodes", use_.nodes},
                   {"cpu", percent_of_amount(use_.cpu, use_.all_cpu)},
                   {"memory", percent_of_amount(use_.memory, use_.all_memory)},
-                  {"stranded-gpus", use_.stranded},
+                  {"stranded-gpus", use_.stranded + stranded_device_gpus(cache, gpu_pods_)},
                   {"skew", 0}});
   for (const auto& [owner, its] : by_owner_) figures["skew"] = std::max(figures["skew"], skew_of(its));
   const double length = series_.back().front();

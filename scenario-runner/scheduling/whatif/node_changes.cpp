@@ -1,5 +1,5 @@
-// Finds the nodes that a question names, and copies nodes with their static pods, CSINodes and ResourceSlices.
-// Declared in whatif.hpp.
+// Finds the nodes that a question names, and copies nodes with their static pods, CSINodes, ResourceSlices and
+// the claims of those pods. Declared in whatif.hpp.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -119,6 +119,77 @@ void make_new_node(json& node, const std::string& name, const NodeAddition& addi
   status["capacity"] = status["allocatable"];
 }
 
+// By the names of the nodes. A ResourceClaim is among them if it was made for a pod that is tied to its node.
+std::multimap<std::string, const json*> belongings_by_node(const Dump& dump) {
+  std::multimap<std::string, const json*> belongings;
+  std::map<std::string, std::string> nodes_of_pinned;
+  for (const json& object : dump.objects) {
+    belongings.emplace(node_in_dump(object), &object);
+    if (dump_kind(object) == "Pod" && !annotation_of(object, kPinnedAnnotation).empty())
+      nodes_of_pinned[names_in_dump(object)] = node_in_dump(object);
+  }
+  for (const json& object : dump.objects) {
+    if (dump_kind(object) != "ResourceClaim") continue;
+    const diagnosis::Part claim(object), owner = claim["metadata"]["ownerReferences"].find("kind", "Pod");
+    const auto found = nodes_of_pinned.find(claim.space() + "/" + owner["name"].text());
+    if (found != nodes_of_pinned.end()) belongings.emplace(found->second, &object);
+  }
+  return belongings;
+}
+
+// The copy of a pod, a claim, a slice or a pool has the name of the original, followed by that of the new node.
+void name_after_node(json& holder, const char* field, const std::string& node) {
+  const std::string old_name = apiserver::text_at(holder, field);
+  if (!old_name.empty()) holder[field] = old_name + "-" + node;
+}
+
+void name_each_after_node(json& object, const char* list, const char* field, const std::string& node) {
+  const json::json_pointer place(list);
+  if (!object.contains(place)) return;
+  for (json& entry : object[place]) name_after_node(entry, field, node);
+}
+
+void refer_to_copied_claims(json& pod, const std::string& node) {
+  name_each_after_node(pod, "/status/resourceClaimStatuses", "resourceClaimName", node);
+  if (member(pod, "status").contains("extendedResourceClaimStatus"))
+    name_after_node(pod["status"]["extendedResourceClaimStatus"], "resourceClaimName", node);
+}
+
+// The copy holds the same devices in the pools of the new node.
+void move_claim_to_node(json& claim, const std::string& node) {
+  name_each_after_node(claim, "/metadata/ownerReferences", "name", node);
+  name_each_after_node(claim, "/status/reservedFor", "name", node);
+  name_each_after_node(claim, "/status/allocation/devices/results", "pool", node);
+  if (!member(member(claim, "status"), "allocation").contains("nodeSelector")) return;
+  const json by_name = {{"key", "metadata.name"}, {"operator", "In"}, {"values", json::array({node})}};
+  json selector;
+  selector["nodeSelectorTerms"][0]["matchFields"][0] = by_name;
+  claim["status"]["allocation"]["nodeSelector"] = std::move(selector);
+}
+
+// The taints of a device tell of its health.
+void move_slice_to_node(json& slice, const std::string& node) {
+  slice["metadata"].erase("ownerReferences");
+  name_after_node(slice["spec"]["pool"], "name", node);
+  if (!slice["spec"].contains("devices")) return;
+  for (json& device : slice["spec"]["devices"]) device.erase("taints");
+}
+
+// Notes where the copies of this node may have other devices than real new nodes.
+void note_device_guesses(Dump& dump, const std::string& model) {
+  std::set<std::string> notes;
+  for (const json& object : dump.objects) {
+    if (dump_kind(object) != "ResourceSlice") continue;
+    for (const json& device : member(member(object, "spec"), "devices")) {
+      if (node_in_dump(object) == model && device.contains("taints"))
+        notes.insert("whether added nodes would have the device taints of " + model + ": here they have none");
+      if (apiserver::text_at(device, "nodeName") == model)
+        notes.insert("the devices of " + model + " in slices with perDeviceNodeSelection: added nodes lack them");
+    }
+  }
+  dump.header.gaps.insert(dump.header.gaps.end(), notes.begin(), notes.end());
+}
+
 // Nothing for what a new node would not have.
 std::optional<json> copy_for_node(json object, const std::string& name) {
   const std::string kind = dump_kind(object);
@@ -127,14 +198,18 @@ std::optional<json> copy_for_node(json object, const std::string& name) {
     metadata["name"] = name;
     return object;
   }
-  if (kind != "ResourceSlice" && annotation_of(object, kPinnedAnnotation).empty()) return std::nullopt;
-  metadata["name"] = apiserver::text_at(metadata, "name") + "-" + name;
+  const bool is_about_devices = kind == "ResourceSlice" || kind == "ResourceClaim";
+  if (!is_about_devices && annotation_of(object, kPinnedAnnotation).empty()) return std::nullopt;
+  name_after_node(metadata, "name", name);
+  if (kind == "ResourceClaim") {
+    move_claim_to_node(object, name);
+    return object;
+  }
   object["spec"]["nodeName"] = name;
   if (kind == "Pod") {
-    object["spec"].erase("resourceClaims");
+    refer_to_copied_claims(object, name);
   } else {
-    metadata.erase("ownerReferences");
-    object["spec"]["pool"]["name"] = apiserver::text_at(object["spec"]["pool"], "name") + "-" + name;
+    move_slice_to_node(object, name);
   }
   return object;
 }
@@ -176,8 +251,8 @@ Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuesti
   if (question.additions.empty()) return {};
   const auto nodes = nodes_in_dump(dump);
   const OwnLabels own_labels = labels_of_local_disks(dump);
-  std::multimap<std::string, const json*> belongings;
-  for (const json& object : dump.objects) belongings.emplace(node_in_dump(object), &object);
+  const auto belongings = belongings_by_node(dump);
+  std::set<std::string> copied;
   std::vector<std::string> names;
   std::vector<json> made;
   std::size_t number = 0;
@@ -189,7 +264,9 @@ Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuesti
     for (std::size_t i = 0; std::cmp_less(i, addition.count); ++i) {
       std::string name;
       while (name.empty() || nodes.contains(name)) name = fmt::format("added-{}", ++number);
-      const auto [first, last] = belongings.equal_range(node_in_dump(*models[i % models.size()]));
+      const std::string& model = node_in_dump(*models[i % models.size()]);
+      if (copied.insert(model).second) note_device_guesses(dump, model);
+      const auto [first, last] = belongings.equal_range(model);
       for (auto one = first; one != last; ++one) {
         auto copy = copy_for_node(*one->second, name);
         if (copy && dump_kind(*copy) == "Node") make_new_node(*copy, name, addition, own_labels);

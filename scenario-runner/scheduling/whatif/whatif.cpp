@@ -53,6 +53,7 @@ class Inquiry {
 
   Result<void> prepare(Dump dump) {
     change_.notes = dump.header.gaps;
+    const auto known_gaps = std::ssize(dump.header.gaps);
     const auto arrivals =
         std::erase_if(dump.objects, [](const json& one) { return !annotation_of(one, kArrivesAnnotation).empty(); });
     if (arrivals > 0)
@@ -66,6 +67,7 @@ class Inquiry {
     auto added = removed ? add_copied_nodes(dump, question_) : failure(removed.error());
     auto releases = added ? prepare_releases(dump, question_, change_.notes) : failure(added.error());
     if (!releases) return failure(releases.error());
+    change_.notes.insert(change_.notes.end(), dump.header.gaps.begin() + known_gaps, dump.header.gaps.end());
     change_.removed = std::move(*removed);
     change_.added = std::move(*added);
     cluster_.releases = std::move(*releases);
