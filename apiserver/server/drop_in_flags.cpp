@@ -34,7 +34,7 @@ void DropInFlags::add_to(CommandLine& line) {
       .shows_default();
   line.add("--kubelet-client-certificate", kubelet_client_certificate,
            "is not read; with --advertise-address, as from kubeadm, the default of --bind-address is 0.0.0.0");
-  line.add("--disable-http2-serving", disables_http2, "=false offers HTTP/2, which takes more CPU time (true)");
+  line.add("--disable-http2-serving", disables_http2, "=false offers HTTP/2 beside HTTP/1.1 (true)");
   line.add("--unsafe-no-fsync", skips_fsync, "for tests: a power loss may damage the sqlite store");
 }
 

@@ -1,13 +1,13 @@
 // Implements Http2Connection with nghttp2, which does no I/O: read() feeds it, and write() takes what it wants to send.
 #include "libs/etcd/http2.hpp"
 
-#include <nghttp2/nghttp2.h>
-
 #include <algorithm>
 #include <array>
 #include <new>
 #include <utility>
 #include <vector>
+
+#include "libs/http/http2_frames.hpp"
 
 namespace kubeloop::etcd {
 namespace {
@@ -22,9 +22,7 @@ constexpr std::size_t kMaxRequestHeaders = 8;
 // it costs every call a write and a wake-up.
 constexpr std::array<std::uint8_t, 8> kBandwidthPing{2, 4, 16, 16, 9, 14, 7, 7};
 
-std::string_view as_text(const std::uint8_t* bytes, std::size_t size) {
-  return {reinterpret_cast<const char*>(bytes), size};
-}
+using http::text_of_octets;
 
 std::uint8_t* as_octets(std::string_view text) {
   return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text.data()));
@@ -38,7 +36,7 @@ struct Http2Connection::Callbacks {
   static int on_header(nghttp2_session*, const nghttp2_frame* frame, const std::uint8_t* name, std::size_t name_size,
                        const std::uint8_t* value, std::size_t value_size, std::uint8_t, void* user) {
     auto* stream = of(user).find(frame->hd.stream_id);
-    if (stream) stream->on_header(as_text(name, name_size), as_text(value, value_size));
+    if (stream) stream->on_header(text_of_octets(name, name_size), text_of_octets(value, value_size));
     return 0;
   }
 
@@ -48,7 +46,7 @@ struct Http2Connection::Callbacks {
     auto* stream = of(user).find(id);
     if (!stream) return 0;
     stream->held_back_ += size;
-    const bool wants_more = stream->on_data(as_text(data, size));
+    const bool wants_more = stream->on_data(text_of_octets(data, size));
     if (wants_more) nghttp2_session_consume_stream(session, id, std::exchange(stream->held_back_, 0));
     return 0;
   }
@@ -148,13 +146,8 @@ awaitable<void> Http2Connection::write() {
   std::string gathered;
   while (!problem_) {
     gathered.clear();
-    while (is_connected_ && gathered.size() < kGatheredBytes) {
-      const std::uint8_t* frame = nullptr;
-      const auto size = nghttp2_session_mem_send(session_, &frame);
-      if (size < 0) close(std::string("HTTP/2: ") + nghttp2_strerror(static_cast<int>(size)));
-      if (size <= 0) break;
-      gathered += as_text(frame, static_cast<std::size_t>(size));
-    }
+    const int code = is_connected_ ? http::gather_frames(session_, kGatheredBytes, gathered) : 0;
+    if (code != 0) close(std::string("HTTP/2: ") + nghttp2_strerror(code));
     if (problem_) break;
     if (is_connected_ && !has_settings_ && nghttp2_session_want_read(session_) == 0) {
       close("the server does not speak HTTP/2");

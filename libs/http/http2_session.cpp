@@ -4,14 +4,16 @@
 #include "libs/http/http2_session.hpp"
 
 #include <fmt/format.h>
-#include <nghttp2/nghttp2.h>
 #include <boost/asio/this_coro.hpp>
 
+#include <algorithm>
 #include <map>
 #include <new>
+#include <optional>
 #include <vector>
 
 #include "libs/base/task_group.hpp"
+#include "libs/http/http2_frames.hpp"
 #include "libs/http/message_encoding.hpp"
 #include "libs/http/response_decoder.hpp"
 
@@ -23,10 +25,6 @@ constexpr std::uint32_t kMaxHttp2Streams = 250;
 constexpr std::size_t kMaxHttp2Tasks = std::size_t{6} * kMaxHttp2Streams;
 // How much of a response waits for the client's window, and how much is written at once.
 constexpr std::size_t kHttp2QueueBytes = std::size_t{64} * 1024;
-
-std::string_view text_of_octets(const std::uint8_t* octets, std::size_t size) {
-  return {reinterpret_cast<const char*>(octets), size};
-}
 
 nghttp2_nv http2_field(std::string& name, std::string& value) {
   return {reinterpret_cast<std::uint8_t*>(name.data()), reinterpret_cast<std::uint8_t*>(value.data()), name.size(),
@@ -54,7 +52,7 @@ struct Http2Exchange {
 
 class Http2Session {
  public:
-  Http2Session(std::shared_ptr<SessionHost> host, ByteStream& stream, ConnectionInput& input);
+  Http2Session(const SessionHost& host, const Http2Carrier& carrier);
   ~Http2Session() { nghttp2_session_del(frames_); }
   Http2Session(const Http2Session&) = delete;
   Http2Session& operator=(const Http2Session&) = delete;
@@ -72,6 +70,7 @@ class Http2Session {
 
   static int on_begin(nghttp2_session* /*frames*/, const nghttp2_frame* frame, void* user) {
     if (frame->headers.cat != NGHTTP2_HCAT_REQUEST) return 0;
+    of(user).header_began_ = of(user).now();
     auto& exchange = of(user).exchanges_[frame->hd.stream_id] = std::make_shared<Http2Exchange>();
     exchange->id = frame->hd.stream_id;
     return 0;
@@ -82,9 +81,8 @@ class Http2Session {
                       std::uint8_t /*flags*/, void* user) {
     const ExchangePtr exchange = of(user).find(frame->hd.stream_id);
     if (!exchange || exchange->pipe) return 0;  // trailers are ignored
-    constexpr std::size_t kFieldOverhead = 32;  // as HTTP/2 counts
-    exchange->header_bytes += name_size + value_size + kFieldOverhead;
-    if (exchange->header_bytes > of(user).host_->limits.header_bytes) return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
+    // What is kept by then is enough for the session to answer 431.
+    if (exchange->header_bytes > of(user).host_.limits.header_bytes) return 0;
     const std::string_view name = text_of_octets(name_octets, name_size);
     std::string value(text_of_octets(value_octets, value_size));
     if (name == ":method") {
@@ -94,6 +92,7 @@ class Http2Session {
     } else if (name == ":authority") {
       exchange->authority = std::move(value);
     } else if (!name.starts_with(':') && name != "expect") {
+      exchange->header_bytes += name.size() + value.size() + std::string_view(": \r\n").size();
       exchange->head.headers.add(std::string(name), std::move(value));
     }
     return 0;
@@ -112,13 +111,17 @@ class Http2Session {
     exchange->is_uploaded = (frame->hd.flags & NGHTTP2_FLAG_END_STREAM) != 0;
     exchange->has_upload.notify();
     if (exchange->pipe) return 0;
+    of(user).header_began_.reset();
     if (of(user).tasks_.live() > kMaxHttp2Tasks) return NGHTTP2_ERR_CALLBACK_FAILURE;
     of(user).begin(exchange);
     return 0;
   }
 
   static int on_close(nghttp2_session* /*frames*/, std::int32_t id, std::uint32_t /*code*/, void* user) {
-    if (auto entry = of(user).exchanges_.extract(id)) entry.mapped()->close();
+    const auto entry = of(user).exchanges_.extract(id);
+    if (!entry) return 0;
+    if (!entry.mapped()->pipe) of(user).header_began_.reset();
+    entry.mapped()->close();
     return 0;
   }
 
@@ -131,19 +134,25 @@ class Http2Session {
     exchange->download.erase(0, size);
     if (exchange->download.empty() && exchange->is_downloaded) *flags |= NGHTTP2_DATA_FLAG_EOF;
     exchange->has_room.notify();
+    of(user).last_active_ = of(user).now();
     return static_cast<ssize_t>(size);
   }
 
+  Instant now() const { return host_.env.clock.now(); }
   void begin(const ExchangePtr& exchange);
+  awaitable<void> serve_stream(std::unique_ptr<ByteStream> stream);
   awaitable<void> pass_request(ExchangePtr exchange, bool has_body);
   awaitable<void> pass_response(ExchangePtr exchange);
   void submit_head(std::int32_t id, const Response& head);
   awaitable<void> read_frames();
+  void set_waiting_deadline();
   awaitable<void> write_frames();
 
-  std::shared_ptr<SessionHost> host_;
-  ByteStream& stream_;
-  ConnectionInput& input_;
+  const SessionHost& host_;
+  const Http2Carrier& carrier_;
+  Instant last_active_;                  // when a session last ended, or a part of a response was sent
+  std::optional<Instant> header_began_;  // of an unfinished header, which blocks all streams
+  std::size_t open_sessions_ = 0;
   nghttp2_session* frames_ = nullptr;
   std::map<std::int32_t, ExchangePtr> exchanges_;
   Signal has_output_;
@@ -151,8 +160,8 @@ class Http2Session {
   TaskGroup tasks_;
 };
 
-Http2Session::Http2Session(std::shared_ptr<SessionHost> host, ByteStream& stream, ConnectionInput& input)
-    : host_(std::move(host)), stream_(stream), input_(input), tasks_(host_->env) {
+Http2Session::Http2Session(const SessionHost& host, const Http2Carrier& carrier)
+    : host_(host), carrier_(carrier), last_active_(now()), tasks_(host.env) {
   nghttp2_session_callbacks* callbacks = nullptr;
   nghttp2_option* options = nullptr;
   if (nghttp2_session_callbacks_new(&callbacks) == 0 && nghttp2_option_new(&options) == 0) {
@@ -172,11 +181,20 @@ Http2Session::Http2Session(std::shared_ptr<SessionHost> host, ByteStream& stream
 }
 
 void Http2Session::begin(const ExchangePtr& exchange) {
-  Pipe pipe = make_pipe(PipeOptions(), stream_.peer());
+  Pipe pipe = make_pipe(PipeOptions(), carrier_.stream.peer());
   exchange->pipe = std::move(pipe.client);
   tasks_.spawn("request of a stream", pass_request(exchange, !exchange->is_uploaded));
-  tasks_.spawn("session of a stream", serve_session(host_, std::move(pipe.server)));
+  tasks_.spawn("session of a stream", serve_stream(std::move(pipe.server)));
   tasks_.spawn("response of a stream", pass_response(exchange));
+}
+
+awaitable<void> Http2Session::serve_stream(std::unique_ptr<ByteStream> stream) {
+  ++open_sessions_;
+  has_output_.notify();
+  co_await carrier_.serve_stream(std::move(stream));
+  --open_sessions_;
+  last_active_ = now();
+  has_output_.notify();
 }
 
 // A session that refuses the request stops reading. The rest of the body is then discarded.
@@ -235,36 +253,37 @@ awaitable<void> Http2Session::pass_response(ExchangePtr exchange) {
 
 awaitable<void> Http2Session::read_frames() {
   for (bool has_more = true; has_more;) {
-    const std::string_view bytes = input_.bytes();
+    const std::string_view bytes = carrier_.input.bytes();
     if (nghttp2_session_mem_recv(frames_, reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()) < 0) break;
-    input_.consume(bytes.size());
+    carrier_.input.consume(bytes.size());
     has_output_.notify();
-    has_more = co_await input_.fill();
+    has_more = co_await carrier_.input.fill();
   }
   has_ended_ = true;
   has_output_.notify();
 }
 
+// Pings, settings and a header that arrives byte by byte do not extend it. An open session has deadlines of its own.
+void Http2Session::set_waiting_deadline() {
+  carrier_.deadline.clear();
+  if (open_sessions_ > 0 && !header_began_) return;
+  const Instant end = header_began_ ? *header_began_ + carrier_.limit_for_client(host_.limits.header_read)
+                                    : last_active_ + carrier_.limit_for_client(host_.limits.idle);
+  carrier_.deadline.set(std::max<Duration>(end - now(), Duration::zero()));
+}
+
 awaitable<void> Http2Session::write_frames() {
-  StreamDeadline deadline(host_->env.clock, stream_);
   std::string gathered;
   while (!has_ended_) {
     gathered.clear();
-    while (gathered.size() < kHttp2QueueBytes) {
-      const std::uint8_t* frame = nullptr;
-      const auto size = nghttp2_session_mem_send(frames_, &frame);
-      if (size < 0) co_return;
-      if (size == 0) break;
-      gathered += text_of_octets(frame, static_cast<std::size_t>(size));
-    }
+    if (gather_frames(frames_, kHttp2QueueBytes, gathered) != 0) co_return;
     if (!gathered.empty()) {
-      deadline.set(host_->limits.write_stall);
-      if (co_await stream_.write(gathered, std::string_view())) co_return;
+      carrier_.deadline.set(carrier_.limit_for_client(host_.limits.write_stall));
+      if (co_await carrier_.stream.write(gathered, std::string_view())) co_return;
       continue;
     }
     if (nghttp2_session_want_read(frames_) == 0) co_return;
-    deadline.clear();
-    if (exchanges_.empty()) deadline.set(host_->limits.idle);
+    set_waiting_deadline();
     co_await has_output_.wait();
   }
 }
@@ -277,7 +296,8 @@ awaitable<void> Http2Session::run() {
   } catch (...) {
     error = std::current_exception();
   }
-  stream_.close();
+  carrier_.deadline.clear();
+  carrier_.stream.close();
   for (const auto& [id, exchange] : exchanges_) exchange->close();
   co_await asio::this_coro::throw_if_cancelled(false);
   // As in HTTP/1.1, a request is carried out even if its client leaves. Only the server's stop cancels it.
@@ -295,8 +315,8 @@ awaitable<void> Http2Session::run() {
 
 }  // namespace
 
-awaitable<void> serve_http2(std::shared_ptr<SessionHost> host, ByteStream& stream, ConnectionInput& input) {
-  Http2Session session(std::move(host), stream, input);
+awaitable<void> serve_http2(const SessionHost& host, const Http2Carrier& carrier) {
+  Http2Session session(host, carrier);
   co_await session.run();
 }
 

@@ -24,6 +24,7 @@ class OpenConnections {
     // From now on, the connection belongs to `client`. Beyond the limit for known clients, the client with the most
     // connections loses the one that has waited longest for a request or, when all are in use, the oldest.
     void recognize(const std::string& client);
+    const std::string& client() const { return client_; }
     void begin_request();
     void end_request() { is_busy_ = false; }
     // Whether the connection was closed to make room.

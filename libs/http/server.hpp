@@ -1,4 +1,4 @@
-// An HTTP/1.1 server with or without TLS, by default on 127.0.0.1. Runs on the caller's io_context and its single
+// An HTTP server with or without TLS, by default on 127.0.0.1. Runs on the caller's io_context and its single
 // thread. Accepts connections from listen() until stop(), which closes them all. Owned by the program.
 #pragma once
 #include <boost/asio/io_context.hpp>
@@ -22,7 +22,7 @@ struct ServerOptions {
   SessionLimits limits;
   HeadCheck check_head;  // see session.hpp; null: there are no strangers
   ClientLookup look_up_client;
-  bool offers_http2 = false;  // beside HTTP/1.1, which takes less CPU time
+  bool offers_http2 = false;  // beside HTTP/1.1
   // If set, the server speaks no HTTP itself: it joins each connection to what this returns, or closes it for null.
   std::function<std::unique_ptr<Duplex>()> relay_to;
 };

@@ -49,8 +49,10 @@ Response too_large(std::size_t limit) {
 
 class Session {
  public:
-  Session(std::shared_ptr<SessionHost> host, std::unique_ptr<ByteStream> stream)
+  // `carrier`: for a stream of HTTP/2, the session of its connection, which outlives this one.
+  Session(std::shared_ptr<SessionHost> host, std::unique_ptr<ByteStream> stream, Session* carrier = nullptr)
       : host_(std::move(host)),
+        carrier_(carrier),
         stream_(std::move(stream)),
         deadline_(host_->env.clock, *stream_),
         input_(*stream_),
@@ -64,6 +66,8 @@ class Session {
  private:
   awaitable<void> serve();
   awaitable<bool> begins_with_http2();
+  awaitable<void> carry_streams();
+  awaitable<void> serve_stream(std::unique_ptr<ByteStream> stream);
   awaitable<bool> read_request();
   void recognize_client(const std::string& name);
   awaitable<void> look_up_client(Headers headers);
@@ -87,6 +91,7 @@ class Session {
   enum class Reading { kNothing, kHeader, kBody };
 
   std::shared_ptr<SessionHost> host_;
+  Session* carrier_;
   std::unique_ptr<ByteStream> stream_;
   StreamDeadline deadline_;
   ConnectionInput input_;
@@ -132,12 +137,9 @@ awaitable<void> Session::serve() {
     co_return;
   }
   if (!stream_->peer().common_name.empty()) recognize_client(stream_->peer().common_name);
-  if (stream_->peer().certificate) co_await look_up_client(Headers());
-  if (co_await begins_with_http2()) {
-    deadline_.clear();
-    slot_.begin_request();
-    co_return co_await serve_http2(host_, *stream_, input_);
-  }
+  if (carrier_ && carrier_->is_known_) recognize_client(carrier_->slot_.client());
+  if (stream_->peer().certificate && !carrier_) co_await look_up_client(Headers());
+  if (co_await begins_with_http2()) co_return co_await carry_streams();
   while (co_await read_request()) {
     if (slot_.is_dropped()) co_return;
     slot_.begin_request();
@@ -159,7 +161,7 @@ awaitable<void> Session::serve() {
 }
 
 awaitable<bool> Session::begins_with_http2() {
-  if (!host_->takes_http2) co_return false;
+  if (!host_->takes_http2 || carrier_) co_return false;
   deadline_.set(limit_for_client(host_->limits.header_read));
   while (input_.bytes().size() < kHttp2Beginning.size()) {
     if (!co_await input_.fill()) co_return false;
@@ -167,9 +169,25 @@ awaitable<bool> Session::begins_with_http2() {
   co_return input_.bytes().starts_with(kHttp2Beginning);
 }
 
+awaitable<void> Session::carry_streams() {
+  slot_.begin_request();
+  Http2Carrier carrier{.stream = *stream_, .input = input_, .deadline = deadline_};
+  carrier.serve_stream = [this](std::unique_ptr<ByteStream> stream) { return serve_stream(std::move(stream)); };
+  carrier.limit_for_client = [this](Duration limit) { return limit_for_client(limit); };
+  co_await serve_http2(*host_, carrier);
+}
+
+awaitable<void> Session::serve_stream(std::unique_ptr<ByteStream> stream) {
+  Session session(host_, std::move(stream), this);
+  co_await session.run();
+}
+
 void Session::recognize_client(const std::string& name) {
   is_known_ = true;
   slot_.recognize(name);
+  if (!carrier_) return;
+  carrier_->is_known_ = true;
+  carrier_->slot_.recognize(name);
 }
 
 awaitable<void> Session::look_up_client(Headers headers) {

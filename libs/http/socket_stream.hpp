@@ -1,5 +1,5 @@
-// ByteStreams over TCP sockets, with or without TLS, and the TLS settings for them: TLS 1.2 or newer and HTTP/1.1 by
-// ALPN. Sessions are not resumed, so that every connection proves its client certificate.
+// ByteStreams over TCP sockets, with or without TLS, and the TLS settings for them: TLS 1.2 or newer, and the
+// protocol by ALPN. Sessions are not resumed, so that every connection proves its client certificate.
 // They need an io_context and are never used in virtual time.
 #pragma once
 #include <boost/asio/ip/tcp.hpp>
