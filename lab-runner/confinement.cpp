@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <set>
 
@@ -180,15 +181,44 @@ void add_scenario_breaches(const std::string& path, const std::string& text, std
   }
 }
 
-void add_check_breaches(const std::string& path, const std::string& text, std::vector<std::string>& breaches) {
+// Kustomize downloads what a file names by an address. Escapes and tags of YAML could hide one.
+bool may_lead_kustomize_outside(const std::string& path, const std::string& bytes) {
+  const std::string text = to_lower(bytes);
+  const auto is_in_text = [&text](std::string_view part) { return text.contains(part); };
+  const std::array<std::string_view, 6> marks{":/", "@", "github.com", "\\", "!", std::string_view("", 1)};
+  if (std::ranges::any_of(marks, is_in_text)) return true;
+  return std::ranges::any_of(split(text, '\n'), [&path](std::string_view line) {
+    std::ptrdiff_t steps_up = 0;
+    for (const auto part : split(line, '/')) steps_up += part.contains("..") ? 1 : 0;
+    return steps_up > std::ranges::count(path, '/');
+  });
+}
+
+// `path` is the value of the key `pointer` in checks.yaml. Returns "" if it is allowed, or no path.
+std::string check_breach(const Lab& lab, const std::string& pointer, const std::string& path) {
+  const bool is_variable = pointer.contains("/compare/with/");
+  const bool is_built = is_variable && pointer.ends_with("/kustomize");
+  const bool is_read = pointer.ends_with(is_variable ? "/file" : "/answer/file");
+  if (!is_built && !is_read && !pointer.ends_with("/signsIn/kubeconfig")) return "";
+  if (!stays_in_folder(path)) return "the file must lie in the work folder";
+  if (!is_built) return "";
+  if (path.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-/") != std::string::npos)
+    return "the directory for Kustomize may have only lower-case letters, digits and ._-/";
+  for (const auto& [name, file] : lab.files) {
+    if (may_lead_kustomize_outside(name, file.bytes))
+      return fmt::format("files/{} could lead Kustomize to a server, or out of the work directory", name);
+  }
+  return "";
+}
+
+void add_check_breaches(const Lab& lab, const std::string& text, std::vector<std::string>& breaches) {
+  const std::string path = lab.folder + "/checks.yaml";
   const auto document = simulator::read_scenario_document(path, text);
   if (!document) return;
   const Source source(path, *document);
   simulator::visit(document->value, "", [&](const std::string& pointer, const json& value) {
-    const bool is_path = pointer.ends_with("/answer/file") || pointer.ends_with("/signsIn/kubeconfig");
-    if (is_path && value.is_string() && !stays_in_folder(value.get<std::string>())) {
-      breaches.push_back(fmt::format("{}:{}: the file must lie in the work folder", path, source.line(pointer)));
-    }
+    const std::string breach = value.is_string() ? check_breach(lab, pointer, value.get<std::string>()) : "";
+    if (!breach.empty()) breaches.push_back(fmt::format("{}:{}: {}", path, source.line(pointer), breach));
     return true;
   });
 }
@@ -229,7 +259,7 @@ std::vector<std::string> find_breaches(const Lab& lab, const std::string& checks
   }
   add_scenario_breaches(lab.folder + "/setup.yaml", lab.setup, breaches);
   add_scenario_breaches(lab.folder + "/play.yaml", lab.play, breaches);
-  add_check_breaches(lab.folder + "/checks.yaml", checks, breaches);
+  add_check_breaches(lab, checks, breaches);
   return breaches;
 }
 

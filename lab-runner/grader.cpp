@@ -22,7 +22,7 @@ namespace {
 
 using simulator::ClusterView;
 
-constexpr Duration kSignInTimeout = 10s;
+constexpr Duration kSignInTimeout = 10s, kKustomizeTimeout = 30s;
 constexpr Duration kHistoryTimeout = 10s, kHistorySilence = 20ms;
 
 std::uint64_t revision_of_object(const nlohmann::json& object) {
@@ -48,6 +48,8 @@ std::string collection_path(const nlohmann::json& served, const AdmissionCheck& 
 }
 
 bool needs_api_server(const LabCheck& check) {
+  if (const auto* comparison = std::get_if<CompareCheck>(&check.what))
+    return std::ranges::count(comparison->values, ComparedValue::Origin::kCluster, &ComparedValue::origin) > 0;
   return !std::holds_alternative<AnswerCheck>(check.what) && !std::holds_alternative<Question>(check.what) &&
          !std::holds_alternative<NodeCheck>(check.what);
 }
@@ -172,10 +174,45 @@ class Grader {
   }
 
   awaitable<Result<std::string>> problem(const AnswerCheck& check) {
-    const auto text = cluster_.read_work_file(check.file);
-    if (text) co_return answer_problem(check, *text, start_);
-    if (text.error().code != 404) co_return text.error().message;
-    co_return fmt::format("there is no {} in {}", check.file, cluster_.work_folder());
+    const auto text = read_work_file(check.file);
+    co_return text ? answer_problem(check, *text, start_) : text.error().message;
+  }
+
+  awaitable<Result<std::string>> problem(const CompareCheck& check) {
+    using enum ComparedValue::Origin;
+    std::vector<nlohmann::json> values;
+    for (const ComparedValue& one : check.values) {
+      Result<nlohmann::json> value;
+      if (one.origin == kCluster) {
+        const auto now = co_await read_kind(*simulator::find_resource(one.objects.path));
+        if (!now) co_return failure(now.error());
+        value = compared_objects(one.objects, *now);
+      } else if (one.origin == kStart) {
+        value = compared_objects(one.objects, start_);
+      } else {
+        const auto text = co_await read_documents(one);
+        if (!text) co_return text.error().message;
+        value = compared_documents(one, *text);
+      }
+      if (!value) co_return value.error().message;
+      values.push_back(std::move(*value));
+    }
+    co_return comparison_problem(check, values);
+  }
+
+  // confinement.cpp has limited the characters of a path for Kustomize.
+  awaitable<Result<std::string>> read_documents(const ComparedValue& value) {
+    if (value.origin == ComparedValue::Origin::kFile) co_return read_work_file(value.path);
+    const auto built = co_await cluster_.run_as_learner("kubectl kustomize ./" + value.path, kKustomizeTimeout);
+    if (!built) co_return failure(built.error());
+    if (built->exit_code != 0) co_return failure(422, "Invalid", "Kustomize says " + simulator::quoted_end(built->err));
+    co_return built->out;
+  }
+
+  Result<std::string> read_work_file(const std::string& name) {
+    auto text = cluster_.read_work_file(name);
+    if (text || text.error().code != 404) return text;
+    return failure(404, "NotFound", fmt::format("there is no {} in {}", name, cluster_.work_folder()));
   }
 
   // Does what `kubectl --kubeconfig FILE auth whoami` does.
@@ -190,12 +227,7 @@ class Grader {
     const auto review = nlohmann::json::parse((*answer)->text(), nullptr, false);
     const auto* user = simulator::at(review, {"status", "userInfo"});
     if (!user) co_return "the API server says: " + simulator::text_at(review, {"message"});
-    if (auto name = simulator::text_at(*user, {"username"}); name != check.user) co_return "it signs in as " + name;
-    const auto& groups = api::member_of(*user, "groups");
-    for (const auto& group : check.groups) {
-      if (std::count(groups.begin(), groups.end(), group) == 0) co_return "the user is not in the group " + group;
-    }
-    co_return std::string();
+    co_return sign_in_problem(check, *user);
   }
 
   awaitable<Result<std::string>> problem(const Question& question) {

@@ -7,9 +7,12 @@
 #include <cmath>
 #include <set>
 
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"
 #include "scenario-runner/checks/track.hpp"
+#include "scenario-runner/language/expression.hpp"
 #include "scenario-runner/language/object_state.hpp"
 #include "scenario-runner/language/pattern.hpp"
 
@@ -148,6 +151,46 @@ std::string admission_problem(const AdmissionCheck& check, const Result<std::str
   const Status& refusal = answer.error();
   const bool is_meant = !check.is_admitted && refusal.code != 404 && refusal.message.contains(check.message);
   return is_meant ? "" : "the API server says: " + refusal.message;
+}
+
+std::string sign_in_problem(const SignInCheck& check, const json& user) {
+  if (auto name = simulator::text_at(user, {"username"}); name != check.user) return "it signs in as " + name;
+  const json& groups = api::member_of(user, "groups");
+  for (const auto& group : check.groups) {
+    if (std::count(groups.begin(), groups.end(), group) == 0) return "the user is not in the group " + group;
+  }
+  const bool is_account = check.user.starts_with("system:serviceaccount:");
+  for (const std::string group : groups) {
+    const bool is_automatic =
+        group == "system:authenticated" || (is_account && group.starts_with("system:serviceaccounts"));
+    if (!check.allows_other_groups && !is_automatic && std::ranges::count(check.groups, group) == 0)
+      return "the user is also in the group " + group;
+  }
+  return "";
+}
+
+Result<json> compared_objects(const ObjectChoice& choice, const ClusterView& view) {
+  json list = json::array();
+  for (const json* object : chosen_objects(choice, view)) list.push_back(*object);
+  if (choice.path.name.empty()) return list;
+  if (!list.empty()) return std::move(list[0]);
+  return failure(404, "NotFound", fmt::format("there is no {} {}", choice.path.kind, choice.path.name));
+}
+
+Result<json> compared_documents(const ComparedValue& value, const std::string& text) {
+  auto documents = api::parse_yaml(text, value.path);
+  if (!documents) return failure(documents.error());
+  json list = json::array();
+  for (auto& document : *documents) list.push_back(std::move(document.value));
+  return list;
+}
+
+std::string comparison_problem(const CompareCheck& check, const std::vector<json>& values) {
+  try {
+    return check.expression->problem_of_named(values);
+  } catch (const simulator::CheckGivenUp& error) {
+    return error.what();
+  }
 }
 
 Result<std::string> find_choice(const Question& question, const std::string& said) {

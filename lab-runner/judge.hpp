@@ -19,6 +19,15 @@ std::string node_problem(const NodeCheck& check, int exit_code, const std::strin
 // `answer`: of the API server, to the creation of the object.
 std::string admission_problem(const AdmissionCheck& check, const Result<std::string>& answer);
 
+// `user`: the userInfo of a SelfSubjectReview.
+std::string sign_in_problem(const SignInCheck& check, const nlohmann::json& user);
+
+// The value of a variable of `compare`: one object, or a list. The error is the problem of the check.
+Result<nlohmann::json> compared_objects(const ObjectChoice& choice, const simulator::ClusterView& view);
+// The same for the documents of a file, or of Kustomize.
+Result<nlohmann::json> compared_documents(const ComparedValue& value, const std::string& text);
+std::string comparison_problem(const CompareCheck& check, const std::vector<nlohmann::json>& values);
+
 // The choice that the learner means by its letter, or by a part of its text. 400 unless there is exactly one.
 Result<std::string> find_choice(const Question& question, const std::string& said);
 

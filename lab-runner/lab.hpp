@@ -2,6 +2,7 @@
 #pragma once
 #include <functional>
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
@@ -71,6 +72,18 @@ struct HistoryCheck {
 struct SignInCheck {
   std::string kubeconfig, user;
   std::vector<std::string> groups;  // the user has at least these
+  bool allows_other_groups = true;
+};
+// A variable of a CompareCheck.
+struct ComparedValue {
+  enum class Origin { kCluster, kStart, kFile, kKustomize };
+  Origin origin = Origin::kCluster;
+  ObjectChoice objects;  // of kCluster and kStart
+  std::string path;      // of the others, in the work folder
+};
+struct CompareCheck {
+  std::vector<ComparedValue> values;
+  std::shared_ptr<const simulator::CheckExpression> expression;
 };
 struct NodeCheck {
   std::string node, command;
@@ -107,7 +120,7 @@ struct LabCheck {
   bool explains = false;  // the learner may see what was found
   std::string broken_by;  // of a constraint: a command that breaks it
   std::variant<AnswerCheck, Question, UntouchedCheck, KeptCheck, HistoryCheck, SignInCheck, NodeCheck, AdmissionCheck,
-               HealthCheck, PrivilegeCheck, simulator::Check>
+               HealthCheck, PrivilegeCheck, CompareCheck, simulator::Check>
       what;
   std::size_t step = 0;  // from 0; a constraint applies from this step on
 };

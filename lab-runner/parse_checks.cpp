@@ -9,6 +9,7 @@
 #include "lab-runner/least_privilege.hpp"
 #include "libs/os/shell/patterns.hpp"
 #include "scenario-runner/checks/track.hpp"
+#include "scenario-runner/language/expression.hpp"
 #include "scenario-runner/language/parse_check.hpp"
 
 namespace kubeloop::lab {
@@ -18,7 +19,7 @@ using nlohmann::json;
 using simulator::Fields;
 using simulator::Source;
 
-constexpr std::size_t kMaxLabChecks = 100, kMaxChoices = 10;
+constexpr std::size_t kMaxLabChecks = 100, kMaxChoices = 10, kMaxComparedValues = 10;
 
 std::string scalar_text(const json& value) {
   return value.is_string() ? value.get<std::string>() : value.dump();
@@ -108,6 +109,50 @@ AdmissionCheck parse_admission(Source& source, Fields& fields, bool is_admitted)
   return check;
 }
 
+SignInCheck parse_sign_in(Source& source, Fields& fields) {
+  return {fields.required_text("kubeconfig"), fields.required_text("user"), parse_words(source, fields, "groups"),
+          !fields.has("otherGroups") || fields.boolean("otherGroups")};
+}
+
+ComparedValue parse_compared_value(Source& source, const json& value, const std::string& pointer) {
+  using enum ComparedValue::Origin;
+  Fields fields(source, value, pointer, "a variable of \"compare\"");
+  const std::string key = only_key(source, fields, pointer, {"object", "objects", "file", "kustomize"});
+  if (key.empty()) return {};
+  const ComparedValue compared =
+      key == "file" || key == "kustomize"
+          ? ComparedValue{.origin = key == "file" ? kFile : kKustomize, .path = fields.required_text(key)}
+          : ComparedValue{fields.boolean("atStart") ? kStart : kCluster, parse_choice(source, fields, pointer)};
+  fields.finish();
+  return compared;
+}
+
+CompareCheck parse_comparison(Source& source, Fields& fields) {
+  const std::string text = fields.required_text("expr"), pointer = fields.pointer("with");
+  fields.require("with");
+  const json* with = fields.get("with");
+  if (!with) return {};
+  if (!with->is_object() || with->empty() || with->size() > kMaxComparedValues) {
+    source.fail("KL103", pointer, fmt::format("\"with\" must be a mapping of 1 to {} variables", kMaxComparedValues));
+    return {};
+  }
+  CompareCheck check;
+  std::vector<std::string> names;
+  for (const auto& [name, value] : with->items()) {
+    names.push_back(name);
+    check.values.push_back(parse_compared_value(source, value, (json::json_pointer(pointer) / name).to_string()));
+  }
+  using simulator::CheckExpression;
+  const bool has_secrets = std::ranges::any_of(check.values, [](const ComparedValue& value) {
+    const auto kind = simulator::find_resource(value.objects.path);
+    return kind && kind->plural == "secrets";
+  });
+  const auto compiled = CheckExpression::compile(text, CheckExpression::Subject::kNamedValues, has_secrets, names);
+  if (!compiled) source.fail(fields.pointer("expr"), compiled.error().message);
+  check.expression = compiled.value_or(nullptr);
+  return check;
+}
+
 Question parse_question(Source& source, Fields& fields, Rng& rng) {
   fields.require("wrong");
   Question question{0, fields.required_text("ask"), fields.required_text("right"),
@@ -144,7 +189,7 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
   check.step = static_cast<std::size_t>(fields.integer("step", 1, kMaxSteps).value_or(1) - 1);
   std::string key;
   for (const char* own :
-       {"answer", "question", "untouched", "history", "signsIn", "onNode", "admits", "refuses", "canOnly"}) {
+       {"answer", "question", "untouched", "history", "signsIn", "onNode", "admits", "refuses", "canOnly", "compare"}) {
     if (key.empty() && fields.get(own)) key = own;
   }
   if (key == "untouched" || key == "history" || fields.has("brokenBy")) {
@@ -152,8 +197,9 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
   } else {
     check.weight = static_cast<double>(fields.integer("points", 1, 1000).value_or(1));
   }
-  const bool may_give_away = key.empty() || key == "onNode" || key == "admits" || key == "refuses" || key == "canOnly";
-  check.explains = fields.boolean("explain") || !may_give_away;
+  const bool gives_nothing_away =
+      key == "answer" || key == "question" || key == "untouched" || key == "history" || key == "signsIn";
+  check.explains = fields.boolean("explain") || gives_nothing_away;
   if (key.empty()) {
     auto usual = simulator::parse_check(source, fields, pointer);
     usual.say.clear();
@@ -169,10 +215,8 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
     if (key == "onNode") check.what = parse_node_check(source, inner);
     if (key == "admits" || key == "refuses") check.what = parse_admission(source, inner, key == "admits");
     if (key == "canOnly") check.what = parse_privilege_check(source, inner, at);
-    if (key == "signsIn") {
-      check.what = SignInCheck{inner.required_text("kubeconfig"), inner.required_text("user"),
-                               parse_words(source, inner, "groups")};
-    }
+    if (key == "signsIn") check.what = parse_sign_in(source, inner);
+    if (key == "compare") check.what = parse_comparison(source, inner);
     inner.finish();
   }
   fields.finish();

@@ -24,12 +24,16 @@ constexpr std::uint64_t kMaxExpressionCost = 10 * cel::kPerCallCostLimit;
 constexpr std::size_t kMaxShownFields = 4;
 constexpr std::size_t kMaxShownObjects = 5;
 
-const cel::Environment& environment_for(CheckExpression::Subject subject) {
+cel::Environment environment_for(CheckExpression::Subject subject, const std::vector<std::string>& names) {
   static const cel::Environment kOne =
       cel::Environment::standard().with_variable("self", cel::dyn_type()).with_variable("object", cel::dyn_type());
   static const cel::Environment kAll =
       cel::Environment::standard().with_variable("objects", cel::list_type(cel::dyn_type()));
-  return subject == CheckExpression::Subject::kOneObject ? kOne : kAll;
+  if (subject != CheckExpression::Subject::kNamedValues)
+    return subject == CheckExpression::Subject::kOneObject ? kOne : kAll;
+  cel::Environment named = cel::Environment::standard();
+  for (const auto& name : names) named = named.with_variable(name, cel::dyn_type());
+  return named;
 }
 
 bool is_in_identifier(char c) {
@@ -83,7 +87,8 @@ std::string compile_error_text(const cel::CompileError& error, const std::string
   } else if (error.column > 0) {
     message += fmt::format(" (at its character {})", error.column);
   }
-  if (!error.message.contains("undeclared reference")) return message;
+  if (!error.message.contains("undeclared reference") || subject == CheckExpression::Subject::kNamedValues)
+    return message;
   return message + (subject == CheckExpression::Subject::kOneObject
                         ? R"(; the object is "self" or "object")"
                         : R"(; without "count", the only variable is the list "objects")");
@@ -92,8 +97,9 @@ std::string compile_error_text(const cel::CompileError& error, const std::string
 }  // namespace
 
 Result<std::shared_ptr<const CheckExpression>> CheckExpression::compile(const std::string& text, Subject subject,
-                                                                        bool hides_values) {
-  auto program = environment_for(subject).compile(text);
+                                                                        bool hides_values,
+                                                                        const std::vector<std::string>& names) {
+  auto program = environment_for(subject, names).compile(text);
   if (!program) return failure(400, "BadRequest", compile_error_text(program.error(), text, subject));
   const cel::Type& type = *program->result_type();
   if (type.kind != cel::Kind::kBool && type.kind != cel::Kind::kDyn) {
@@ -122,8 +128,7 @@ std::string CheckExpression::shown() const {
   return "`" + line + "`";
 }
 
-std::string CheckExpression::run(const cel::Value& subject) const {
-  const std::vector<cel::Value> variables(is_about_all() ? 1 : 2, subject);
+std::string CheckExpression::run(const std::vector<cel::Value>& variables) const {
   const cel::Outcome outcome = program_.run(variables, kMaxExpressionCost);
   if (outcome.is_over_limit) throw CheckGivenUp(fmt::format("{} costs more than {}", shown(), kMaxExpressionCost));
   const cel::Value& value = outcome.value;
@@ -135,7 +140,7 @@ std::string CheckExpression::run(const cel::Value& subject) const {
 }
 
 std::string CheckExpression::problem(const json& object) const {
-  std::string found = run(cel::Value::from_json(object));
+  std::string found = run(std::vector(2, cel::Value::from_json(object)));
   if (found.empty() || hides_values_ || fields_.empty()) return found;
   std::vector<std::string> values;
   for (const auto& names : fields_) {
@@ -153,12 +158,19 @@ std::string CheckExpression::problem(const std::vector<const json*>& objects) co
     values.push_back(cel::Value::from_json(*object));
     if (names.size() < kMaxShownObjects) names.push_back(text_at(*object, {"metadata", "name"}));
   }
-  std::string found = run(cel::Value::list(std::move(values)));
+  std::string found = run(std::vector(1, cel::Value::list(std::move(values))));
   if (found.empty()) return found;
   if (objects.empty()) return found + ": no object is selected";
   const std::string more =
       objects.size() > names.size() ? fmt::format(" and {} more", objects.size() - names.size()) : "";
   return fmt::format("{}: the objects are {}{}", found, fmt::join(names, ", "), more);
+}
+
+std::string CheckExpression::problem_of_named(const std::vector<json>& values) const {
+  std::vector<cel::Value> variables;
+  variables.reserve(values.size());
+  for (const json& value : values) variables.push_back(cel::Value::from_json(value));
+  return run(variables);
 }
 
 }  // namespace kubeloop::simulator

@@ -110,12 +110,16 @@ TEST_CASE("the schema of checks.yaml agrees with its parser, and accepts all bui
        {"answer: {file: a, values: {object: pod/a, field: spec.nodeName}}",
         "admits: {object: {apiVersion: v1, kind: Pod}}",
         "answer: {file: a, values: {objects: pods, except: [a], field: spec.nodeName}}",
-        "history: {always: {object: pod/a, unchanged: [metadata.uid]}}", "signsIn: {kubeconfig: a, user: b}"})
+        "history: {always: {object: pod/a, unchanged: [metadata.uid]}}", "signsIn: {kubeconfig: a, user: b}",
+        "signsIn: {kubeconfig: a, user: b, otherGroups: false}",
+        "compare: {with: {a: {object: pod/a, atStart: true}, b: {objects: pods, except: [a]}}, expr: a in b}",
+        "compare: {with: {a: {file: a}, b: {kustomize: b}}, expr: a == b}"})
     trial.accepts(with(check));
   for (const char* check : {"points: 2", "object: pod/a, within: 3s", "object: pod/a, points: 0", "answer: {file: a}",
                             "onNode: {node: a}", "untouched: {object: pod/a, objects: pods}", "history: {}",
                             "object: pod/a, answer: {file: a, equals: b}", "question: {ask: a, right: b, wrong: []}",
-                            "history: {always: {logs: {pod: a, contains: b}}}", "reaches: {too: web}"})
+                            "history: {always: {logs: {pod: a, contains: b}}}", "reaches: {too: web}",
+                            "compare: {expr: 'true'}", "compare: {with: {a: {file: a, object: pod/a}}, expr: a == a}"})
     trial.refuses(with(check));
   trial.refuses("checks: []");
   trial.compare_keys({});

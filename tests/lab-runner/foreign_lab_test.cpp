@@ -77,6 +77,25 @@ TEST_CASE("a lab's scenarios read only its folder, call no server and run no pro
   CHECK(lab.problem().contains("the file must lie in the work folder"));
 }
 
+TEST_CASE("a check does not lead Kustomize to a server, a shell command or other directories") {
+  const auto problem_with = [](const std::string& variable, const std::string& resource) {
+    const ForeignLab lab;
+    fs::create_directory(lab.folder + "/files/site");
+    lab.write("files/site/kustomization.yaml", "resources:\n- " + resource + "\n");
+    lab.append("checks.yaml", "- {name: a, say: b, compare: {with: {a: {" + variable + "}}, expr: size(a) > 0}}\n");
+    return lab.problem();
+  };
+  CHECK(problem_with("kustomize: site", "../base") == "");
+  CHECK(problem_with("file: site/kustomization.yaml", "https://example.invalid/a") == "");
+  CHECK(problem_with("file: ../notes.txt", "a").contains("the file must lie in the work folder"));
+  CHECK(problem_with("kustomize: /etc", "a").contains("the file must lie in the work folder"));
+  CHECK(problem_with("kustomize: 'site; id'", "a").contains("may have only lower-case letters"));
+  for (const std::string resource : {"https://example.invalid/a", "git@example.invalid:a/b", "GitHub.com/a/b",
+                                     R"("https\x3a//example.invalid")", "!!binary YQ==", ".././../home"}) {
+    CHECK_MESSAGE(problem_with("kustomize: site", resource).contains("files/site/kustomization.yaml could"), resource);
+  }
+}
+
 TEST_CASE("each breach of a lab is named, and the target of a link is not read") {
   const ForeignLab lab;
   fs::create_symlink("../task.md", lab.folder + "/files/inside");

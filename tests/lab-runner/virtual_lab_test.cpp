@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "lab-runner/judge.hpp"
 #include "lab-runner/mutants/lab_mutants.hpp"
 #include "lab-runner/virtual-time/mutant_trials.hpp"
 #include "lab-runner/virtual-time/virtual_trials.hpp"
@@ -110,6 +111,49 @@ TEST_CASE("openssl prints a subject in the form of RFC 2253") {
 openssl ecparam -name prime256v1 -genkey -noout -out key
 openssl req -new -key key -subj '/O=a, b/O=dev/CN=jane' | openssl req -noout -subject -nameopt RFC2253)") ==
         "subject=CN=jane,O=dev,O=a\\, b\n");
+}
+
+TEST_CASE("compare reads objects, the start of the lab and files") {
+  const SloppyLab lab;
+  lab.write("checks.yaml", R"(checks:
+- name: a
+  say: It differs.
+  compare:
+    with:
+      map: {object: configmap/default/sizes}
+      before: {objects: configmaps, namespace: default, atStart: true}
+      now: {objects: configmaps, namespace: default}
+      saved: {file: sizes.yaml}
+    expr: size(now) == size(before) + 1 && saved[0].size == map.data.size
+)");
+  const std::string create = "kubectl create configmap sizes --from-literal=size=3\n";
+  const std::string save = "echo 'size: \"3\"' > sizes.yaml\n";
+  lab.write("solution.sh", create + save);
+  lab.write("solutions/wrong-no-file.sh", "# A\n" + create);
+  lab.write("solutions/wrong-no-object.sh", "# A\n" + save);
+  lab.write("solutions/wrong-no-yaml.sh", "# A\n" + create + "echo '[' > sizes.yaml\n");
+  lab.write("solutions/wrong-size.sh", "# A\n" + create + "echo 'size: \"4\"' > sizes.yaml\n");
+  lab.write("solutions/wrong-two.sh", "# A\n" + create + save + "kubectl create configmap other\n");
+  const LabStart start = lab.start();
+  const TrialPlan plan{.solutions = solutions_to_try(start.lab, "").value(), .note = [](const std::string&) {}};
+  REQUIRE(plan.solutions.size() == 6);
+  const auto tried = try_lab_in_virtual_time(start, plan);
+  CHECK((tried ? "" : tried.error().message) == "");
+
+  lab.write("checks.yaml", "checks:\n- {name: a, say: b, compare: {with: {a: {file: a}}, expr: a == c}}\n");
+  CHECK(load_lab(lab.path(), 1).error().message.contains("undeclared reference to 'c'"));
+}
+
+TEST_CASE("signsIn can forbid further groups, apart from those that the API server adds") {
+  SignInCheck check{.user = "jane", .groups = {"dev"}};
+  nlohmann::json user{{"username", "jane"}, {"groups", {"dev", "system:masters", "system:authenticated"}}};
+  CHECK(sign_in_problem(check, user) == "");
+  check.allows_other_groups = false;
+  CHECK(sign_in_problem(check, user) == "the user is also in the group system:masters");
+  user["groups"].erase(1);
+  CHECK(sign_in_problem(check, user) == "");
+  user["groups"].erase(0);
+  CHECK(sign_in_problem(check, user) == "the user is not in the group dev");
 }
 
 TEST_CASE("a trial in virtual time finds a wrong solution that earns all points") {
