@@ -175,16 +175,13 @@ bool is_restarted(const api::PodSpec& spec, const api::Container& container, std
   return is_init || policy == "OnFailure" ? exit_code != 0 : true;
 }
 
-bool restarts_all(const api::Container& container, std::int64_t exit_code) {
-  const auto* rule = matching_rule(container, exit_code);
-  return rule && rule->action == "RestartAllContainers";
-}
-
 bool must_restart_all(const Observation& observed) {
   const auto has_triggered = [&](const api::Container& container) {
     if (container.restartPolicyRules.empty()) return false;
     const auto* record = observed.pod_runtime->existing(container.name);
-    return record && record->has_exited(observed.now) && restarts_all(container, record->exit_code);
+    if (!record || !record->has_exited(observed.now)) return false;
+    const auto* rule = matching_rule(container, record->exit_code);
+    return rule && rule->action == "RestartAllContainers";
   };
   const auto& spec = observed.pod->spec;
   return std::ranges::any_of(spec.containers, has_triggered) || std::ranges::any_of(spec.initContainers, has_triggered);

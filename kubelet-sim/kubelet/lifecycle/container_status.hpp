@@ -23,9 +23,7 @@ bool is_started(const PodState& state, const Observation& observed, const api::C
 // Whether a container that ended with `exit_code` is started again: by its own rules and policy, else by the pod's.
 bool is_restarted(const api::PodSpec& spec, const api::Container& container, std::int64_t exit_code);
 
-// Whether the first of its rules that matches `exit_code` has the action RestartAllContainers.
-bool restarts_all(const api::Container& container, std::int64_t exit_code);
-// Whether a container has ended by such a rule, and has not been removed yet.
+// Whether a container has ended by a rule with the action RestartAllContainers, and has not been removed yet.
 bool must_restart_all(const Observation& observed);
 // The condition that says so.
 inline constexpr const char* kAllContainersRestarting = "AllContainersRestarting";
