@@ -84,6 +84,7 @@ int run_repair(const RepairCommand& command);
 struct PageOptions {
   int port = 0;  // 0: a free one
   bool opens_nothing = false;
+  bool listens_everywhere = false;
   bool follows_run = false;
 };
 

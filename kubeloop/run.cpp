@@ -193,8 +193,9 @@ int run_run(const RunCommand& command) {
     terminal.error("--ui shows a single run; select one of the seeds with --seed");
     return static_cast<int>(Verdict::kUsage);
   }
-  if (!command.shows_page && (command.page.port != 0 || command.page.opens_nothing)) {
-    terminal.error("--port and --no-browser need --ui");
+  const PageOptions& page = command.page;
+  if (!command.shows_page && (page.port != 0 || page.opens_nothing || page.listens_everywhere)) {
+    terminal.error("--port, --no-browser and --all-interfaces need --ui");
     return static_cast<int>(Verdict::kUsage);
   }
   auto wanted = ReportFiles::parse(command.reports, command.output == "json");

@@ -29,13 +29,16 @@ void open_in_browser(const std::string& url) {
 awaitable<int> serve_until_interrupted(const Env& env, asio::io_context& context, PageOptions options,
                                        http::Handler handler, TaskGroup& tasks) {
   Terminal terminal;
-  auto page = simulator::serve_page(env, context, options.port, std::move(handler));
+  const char* address = options.listens_everywhere ? "0.0.0.0" : "127.0.0.1";
+  auto page = simulator::serve_page(env, context, address, options.port, std::move(handler));
   int code = page ? 0 : terminal.fail(page.error());
   try {
     if (page) {
       if (!options.follows_run) print_text(page->url + "\n");
       terminal.line(options.follows_run ? "Watch the run at " + page->url + "; its recording follows when it has ended."
                                         : "Open this in a browser on this machine. Ctrl-C stops the web UI.");
+      if (options.listens_everywhere)
+        terminal.line("warning: it listens on all interfaces, without TLS. Keep its port off public networks.");
       if (!options.opens_nothing) open_in_browser(page->ticket_url);
       co_await tasks.until_stopped();
     }
@@ -107,6 +110,7 @@ void add_page_options(CommandLine& command, PageOptions& options) {
       .in_range(1, 65535)
       .named("PORT");
   command.add("--no-browser", options.opens_nothing, "print the URL, but do not open a browser");
+  command.add("--all-interfaces", options.listens_everywhere, "listen on 0.0.0.0, for a container's published port");
 }
 
 void define_ui(CommandLine& line, UiCommand& command) {

@@ -154,6 +154,15 @@ class Live(unittest.TestCase):
         self.assertEqual(self.home.kubectl("get", "pods", "-o", "jsonpath={..deletionTimestamp}{..metadata.name}"), "web")
         self.assertIn("frame-ancestors", fetch(self.url)[1]["Content-Security-Policy"])
 
+    def test_only_all_interfaces_lets_a_published_port_arrive(self):
+        self.home.up("--nodes", "1")
+        with self.assertRaisesRegex(OSError, "refused"):
+            fetch(self.home.serve("ui").replace("127.0.0.1", "127.0.0.2"))
+        url = self.home.serve("ui", "--all-interfaces").replace("127.0.0.1", "127.0.0.2")
+        self.assertEqual(fetch(url, Host="localhost:8080")[0], 200)
+        self.assertEqual(fetch(url.split("?")[0], Host="localhost:8080")[0], 401)
+        self.assertEqual(fetch(url)[0], 403)
+
     def test_bad_input_is_named(self):
         self.assertIn("kubeloop up", self.home.kubeloop("ui", code=1))
         self.watch("--nodes", "0")

@@ -30,10 +30,12 @@ awaitable<http::Response> serve_guarded(std::shared_ptr<GuardedHandler> guarded,
 
 }  // namespace
 
-Result<PageServer> serve_page(const Env& env, boost::asio::io_context& context, int port, http::Handler handler) {
+Result<PageServer> serve_page(const Env& env, boost::asio::io_context& context, std::string address, int port,
+                              http::Handler handler) {
   const std::string token = new_page_token(), ticket = new_page_token();
   auto guarded = std::make_shared<GuardedHandler>(Gatekeeper(token, ticket), std::move(handler));
   http::ServerOptions options;
+  options.address = std::move(address);
   options.port = static_cast<std::uint16_t>(port);
   options.limits.body_bytes = 1024;  // no request has a body
   options.limits.gzip_from_bytes = SIZE_MAX;
@@ -42,8 +44,8 @@ Result<PageServer> serve_page(const Env& env, boost::asio::io_context& context, 
       context, env.child("page"),
       [guarded](http::Request request) { return serve_guarded(guarded, std::move(request)); }, options);
   if (!server) return failure(server.error());
-  const std::string address = fmt::format("http://127.0.0.1:{}/", (*server)->port());
-  return PageServer{std::move(*server), address + "?token=" + token, address + "?ticket=" + ticket};
+  const std::string root = fmt::format("http://127.0.0.1:{}/", (*server)->port());
+  return PageServer{std::move(*server), root + "?token=" + token, root + "?ticket=" + ticket};
 }
 
 http::Response html_answer(std::string page) {

@@ -1,4 +1,4 @@
-// The HTTP server of `kubeloop ui` and `run --ui`: on 127.0.0.1, behind the gatekeeper.
+// The HTTP server of `kubeloop ui` and `run --ui`: behind the gatekeeper.
 #pragma once
 #include <boost/asio/io_context.hpp>
 
@@ -18,7 +18,9 @@ struct PageServer {
 };
 
 // `handler` gets only the requests that have the token. Errors: those of HttpServer::listen().
-Result<PageServer> serve_page(const Env& env, boost::asio::io_context& context, int port, http::Handler handler);
+// The URLs name 127.0.0.1 with any `address`: that is where a container's port is published.
+Result<PageServer> serve_page(const Env& env, boost::asio::io_context& context, std::string address, int port,
+                              http::Handler handler);
 
 http::Response html_answer(std::string page);
 http::Response json_answer(std::string text);
