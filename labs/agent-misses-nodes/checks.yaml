@@ -14,7 +14,7 @@ checks:
     spec: {template: {spec: {$allowsNode: {name: node-4}}}}
     status: {numberReady: 3, updatedNumberScheduled: 3}
   expr: >-
-    self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]26$') &&
+    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1[.]26$') &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
 - name: The nodes are unchanged
   say: A node was changed.
