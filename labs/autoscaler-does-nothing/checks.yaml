@@ -11,19 +11,20 @@ checks:
   object: hpa/{{ns}}/{{app}}
   condition: ScalingActive
   matches: {spec: {scaleTargetRef: {name: {{app}}}}, status: {desiredReplicas: 3}}
+  expr: self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled'
 - name: The load is compared with what a pod is meant to handle
   say: The Deployment does not have 3 ready pods whose load is compared with {{request}}.
   objects: pods
   namespace: {{ns}}
   selector: app={{app}}
   condition: Ready
-  matches:
-    spec:
-      $in:
-      - {containers: [{resources: {requests: {cpu: {{request}}}}}]}
-      - {resources: {requests: {cpu: {{request}}}}}
+  # The HPA uses the request of the pod, or else the sum of those of its containers.
+  expr: >-
+    (self.spec.?resources.?requests.?cpu.hasValue() ? [self.spec] : self.spec.containers)
+      .map(part, quantity(part.resources.requests.cpu).asApproximateFloat()).sum() ==
+      quantity('{{request}}').asApproximateFloat()
   count: {$gte: 3}
 - name: The HPA has its bounds and its metric
   say: The HPA was deleted, or has other bounds or another metric.
-  untouched: {object: hpa/{{ns}}/{{app}}, allow: [spec.scaleTargetRef]}
+  untouched: {object: hpa/{{ns}}/{{app}}, allow: [spec.scaleTargetRef, spec.behavior, metadata.labels]}
   brokenBy: kubectl -n {{ns}} patch hpa {{app}} -p '{"spec":{"minReplicas":3}}'
