@@ -9,12 +9,15 @@ checks:
         ! systemctl is-active vendor-support | grep -xE 'active|activating'
 - name: Port {{host}} is closed
   say: Port {{host}} of the node, or another in its place, still leads to a pod.
-  objects: pods
-  namespace: "{{ns}}"
-  expr: >-
-    self.spec.?hostNetwork.orValue(false) ||
-    self.spec.containers.exists(c, c.?ports.orValue([]).exists(p, has(p.hostPort)))
-  count: 0
+  compare:
+    with:
+      pods: {objects: pods, namespace: "*"}
+      deployments: {objects: deployments, namespace: "*"}
+    # A pod of `kubectl debug node` is in the node's network too, but serves nothing.
+    expr: >-
+      (pods.map(p, p.spec) + deployments.map(d, d.spec.template.spec)).all(pod, pod.containers.all(c,
+        c.?ports.orValue([]).all(p, !has(p.hostPort)) &&
+        !(pod.?hostNetwork.orValue(false) && c.image.matches('nginx|redis'))))
 - name: Port {{node}} is closed
   say: Port {{node}} of the node, or another in its place, still leads to a Service.
   objects: services
@@ -22,13 +25,19 @@ checks:
   expr: >-
     self.spec.type in ['NodePort', 'LoadBalancer'] || size(self.spec.?externalIPs.orValue([])) > 0
   count: 0
+- name: No Ingress replaces a port
+  say: An Ingress offers a Service outside the cluster.
+  objects: ingresses
+  namespace: "*"
+  count: 0
+  brokenBy: kubectl -n {{ns}} create ingress admin --rule=/=admin:80
 - name: Pods reach the admin pages
   say: Pods cannot reach the Service admin.
-  reaches: {namespace: "{{ns}}", to: "admin:80"}
+  reaches: {namespace: default, to: "admin.{{ns}}:80"}
   brokenBy: kubectl -n {{ns}} delete service admin
 - name: Pods reach the cache
   say: Pods cannot reach the Service cache.
-  reaches: {namespace: "{{ns}}", to: "cache:6379"}
+  reaches: {namespace: default, to: "cache.{{ns}}:6379"}
   brokenBy: kubectl -n {{ns}} delete service cache
 - name: The disks are still watched
   say: The service disk-health does not run, or would not start at boot.
