@@ -33,7 +33,16 @@ checks:
   refuses: {object: {<<: *queue, spec: {partitions: -1}}}
 - name: A string as the number of partitions is refused
   say: The API server does not refuse a queue whose partitions are a string.
-  refuses: {object: {<<: *queue, spec: {partitions: three}}}
+  refuses: {object: {<<: *queue, spec: {partitions: "3"}}}
+- name: Null as the number of partitions is refused
+  say: The API server does not refuse a queue whose partitions are null.
+  refuses: {object: {<<: *queue, spec: {partitions: null}}}
+- name: An empty delivery is refused
+  say: The API server does not refuse a queue whose delivery is an empty string.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: ""}}}
+- name: A delivery in lower case is refused
+  say: The API server does not refuse a queue with the delivery atleastonce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: atleastonce}}}
 - name: A delivery with a similar name is refused
   say: The API server does not refuse a queue with the delivery AtLeastOnceOrAtMostOnce.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtLeastOnceOrAtMostOnce}}}
@@ -51,7 +60,7 @@ checks:
   refuses: {object: {apiVersion: messaging.example.com/v1, kind: Queue, metadata: {name: trial, namespace: "{{ns}}"}}}
 - name: The team manages its queues
   say: The group {{ns}}-team cannot get, list, create and delete queues in {{ns}}.
-  points: 4
+  points: 5
   can:
     user: somebody
     groups: ["{{ns}}-team"]
