@@ -1,8 +1,12 @@
 keepHealthy: true
 checks:
 - name: Only root has the user ID 0
-  say: A node has a second account with the user ID 0.
-  onNode: {node: node-1, run: "getent passwd | awk -F: '$3 == 0 {print $1}'", equals: root}
+  say: A node has a second account with the user ID 0, or the intruder's account can still log in.
+  onNode:
+    node: node-1
+    run: |
+      getent passwd | awk -F: '$1 !~ /^#/ && ($3 == 0 || $1 == "{{account}}" && $7 !~ /(nologin|false)$/) {print $1}'
+    equals: root
 - name: No unknown program listens on a node
   say: An unknown program listens on a node, or will after a reboot.
   onNode:
@@ -31,9 +35,23 @@ checks:
   count: 0
 - name: The platform team keeps its permissions
   say: The group platform is no longer an administrator.
-  can: {user: somebody, groups: [platform], verb: [create, delete], resource: [secrets, nodes]}
+  can: {user: somebody, groups: [platform], verb: "*", resource: [secrets, nodes, deployments, clusterrolebindings]}
   brokenBy: kubectl delete clusterrolebinding platform
 - name: What belongs on node-1 stays
   say: The account admin is gone, or the service time-sync does not run or would not start at boot.
   onNode: {node: node-1, run: id admin && systemctl is-active time-sync && systemctl is-enabled time-sync}
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync
+- name: Kubernetes' own bindings are unchanged
+  say: One of the default ClusterRoleBindings was changed or deleted.
+  untouched: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping=rbac-defaults}
+  brokenBy: kubectl delete clusterrolebinding system:discovery
+- name: You left no privileged pod behind
+  say: A privileged pod that was created during the investigation still runs.
+  objects: pods
+  namespace: "*"
+  expr: >-
+    !self.metadata.?annotations[?'kubernetes.io/config.mirror'].hasValue() &&
+    !has(self.metadata.deletionTimestamp) && self.status.phase in ['Pending', 'Running'] &&
+    self.spec.containers.exists(c, c.?securityContext.?privileged.orValue(false))
+  count: 0
+  brokenBy: kubectl run debugger --image=busybox:1.36 --privileged -- sleep infinity

@@ -1,0 +1,4 @@
+# Also deletes Kubernetes' own binding to cluster-admin.
+kubeloop ssh node-1 -- 'sed -i /^{{account}}:/d /etc/passwd; systemctl disable --now {{unit}}'
+kubeloop ssh node-2 -- mv /etc/kubernetes/manifests/20-extras.yaml /root
+kubectl delete clusterrolebinding {{binding}} cluster-admin
