@@ -20,8 +20,7 @@ checks:
   untouched: {object: deployment/default/{{app}}, allow: [spec.replicas]}
   brokenBy: kubectl set resources deployment {{app}} --requests=memory=1Gi
 - name: The GPU node keeps its taint
-  say: The GPU node has lost its taint, which changes how many replicas fit.
-  objects: nodes
-  matches: {spec: {taints: {$any: {key: gpu, effect: {$in: [NoSchedule, NoExecute]}}}}}
-  count: {$gte: 1}
+  say: The taint of the GPU node was removed, which changes how many replicas fit.
+  history:
+    always: {object: node/gpu-1, matches: {spec: {taints: {$any: {key: gpu, effect: {$in: [NoSchedule, NoExecute]}}}}}}
   brokenBy: kubectl taint node gpu-1 gpu-
