@@ -2,7 +2,11 @@ keepHealthy: true
 checks:
 - name: The agent comes from a kustomization
   say: site/kustomization.yaml does not build on the directory vendor.
-  answer: {file: site/kustomization.yaml, matches: '\.\./vendor'}
+  compare:
+    with: {site: {file: site/kustomization.yaml}}
+    expr: >-
+      (site[0].?resources.orValue([]) + site[0].?bases.orValue([]))
+        .exists(path, path.matches('^([.]/)?[.][.]/vendor/?$'))
 - name: It has its permissions in {{ns}}
   say: The ServiceAccount node-agent of {{ns}} cannot list nodes.
   can: {serviceAccount: "{{ns}}/node-agent", verb: list, resource: nodes}
@@ -20,21 +24,31 @@ checks:
   points: 2
   object: "daemonset/{{ns}}/node-agent"
   expr: >-
-    ['--port=9100', '--collect=cpu,memory', '--interval={{interval}}'].all(
-      a, a in self.spec.template.spec.containers[0].args)
-- name: The changes come from the manifests
-  say: The DaemonSet in {{ns}} does not exist, or has changes that were not applied from manifests.
-  object: "daemonset/{{ns}}/node-agent"
-  # Only an export from the cluster has a uid. A direct change does no harm if the applied manifest has it too,
-  # which shows in the annotation or, after a server-side apply, in the managed fields.
-  expr: >-
-    [self.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')].all(applied,
-      !applied.contains('"uid":') && (
-        self.metadata.managedFields.all(m, !(m.manager in ['kubectl-edit', 'kubectl-patch', 'kubectl-set'])) ||
-        ['mirror.example.com', '--interval={{interval}}', 'tolerations'].all(text, applied.contains(text)) ||
-        self.metadata.managedFields.exists(m, m.operation == 'Apply' &&
-          [m.fieldsV1['f:spec']['f:template']['f:spec']].all(pod, 'f:tolerations' in pod &&
-            ['f:image', 'f:args'].all(field, field in pod['f:containers']['k:{"name":"agent"}'])))))
+    sets.equivalent(self.spec.template.spec.containers[0].args.filter(a, a.matches('^--(port|collect|interval)')),
+      ['--port=9100', '--collect=cpu,memory', '--interval={{interval}}'])
+- name: It is installed only in {{ns}}
+  say: The DaemonSet node-agent is not in {{ns}}, or also in another namespace.
+  objects: daemonsets
+  namespace: "*"
+  expr: objects.filter(d, d.metadata.name == 'node-agent').map(d, d.metadata.namespace) == ['{{ns}}']
+- name: The changes come from the kustomization
+  say: The agent in {{ns}} does not exist, or differs from what the directory site builds.
+  compare:
+    with:
+      built: {kustomize: site}
+      live: {object: "daemonset/{{ns}}/node-agent"}
+    # The lists name the fields that the API server fills in.
+    expr: >-
+      built.exists(o, o.kind == 'ServiceAccount' && o.metadata.namespace == '{{ns}}') &&
+      built.exists(o, o.kind == 'ClusterRoleBinding' && o.subjects.exists(s, s.namespace == '{{ns}}')) &&
+      built.exists(o, o.kind == 'DaemonSet' && o.metadata.namespace == '{{ns}}' &&
+        [o.spec.template.spec].all(wanted, [live.spec.template.spec].all(pod,
+          pod.all(field, field in wanted || pod[field] == {} || field in
+            ['dnsPolicy', 'restartPolicy', 'schedulerName', 'serviceAccount', 'terminationGracePeriodSeconds']) &&
+          pod.tolerations.all(t, wanted.tolerations.exists(w, t.all(field, t[field] == w[field]))) &&
+          pod.containers.all(c, wanted.containers.exists(w,
+            w.image == c.image && w.?args == c.?args && c.all(field, field in w || c[field] == {} ||
+              field in ['imagePullPolicy', 'terminationMessagePath', 'terminationMessagePolicy']))))))
 - name: The agent has no other permissions
   say: The ServiceAccount node-agent in {{ns}} has more permissions than the vendor gives it.
   explain: true
@@ -83,7 +97,36 @@ checks:
   brokenBy: "echo 'namespace: {{ns}}' >> vendor/kustomization.yaml"
 - name: The vendor's permissions are unchanged
   say: vendor/rights.yaml was edited.
-  answer: {file: vendor/rights.yaml, matches: 'namespace: kube-system', lacks: '{{ns}}'}
+  answer:
+    file: vendor/rights.yaml
+    equals: |
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: node-agent
+        namespace: kube-system
+      ---
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRole
+      metadata:
+        name: node-agent
+      rules:
+      - apiGroups: [""]
+        resources: [nodes]
+        verbs: [get, list, watch]
+      ---
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata:
+        name: node-agent
+      roleRef:
+        apiGroup: rbac.authorization.k8s.io
+        kind: ClusterRole
+        name: node-agent
+      subjects:
+      - kind: ServiceAccount
+        name: node-agent
+        namespace: kube-system
   brokenBy: sed -i.orig s/kube-system/{{ns}}/ vendor/rights.yaml
 - name: The nodes are unchanged
   say: A node was changed or deleted.
