@@ -52,12 +52,26 @@ checks:
     rules:
     - {verb: [get, list, watch], resource: nodes/metrics}
   brokenBy: kubectl create clusterrolebinding more --clusterrole=system:kubelet-api-admin --serviceaccount={{ns}}:collector
+- name: No other ServiceAccount gets permissions
+  say: A ClusterRoleBinding gives permissions to a ServiceAccount other than the collector's.
+  objects: clusterrolebindings
+  selector: "!kubernetes.io/bootstrapping"
+  expr: >-
+    self.?subjects.orValue([])
+      .map(s, s.kind == 'ServiceAccount' ? 'system:serviceaccount:' + s.namespace + ':' + s.name : s.name)
+      .exists(name, name.matches('^system:(serviceaccount|authenticated)') &&
+        name != 'system:serviceaccount:{{ns}}:collector')
+  count: 0
+  brokenBy: kubectl create clusterrolebinding other --clusterrole=view --serviceaccount=default:default
 - name: The kubelet still accepts client certificates
   say: The kubelet no longer has the CA with which it authenticates the API server.
   onNode:
     node: node-1
     # The certificates of this cluster are placeholders, so none can be tried.
-    run: grep -q '^[^#]*clientCAFile.*/' /var/lib/kubelet/config.yaml || pgrep -a kubelet | grep -q 'client-ca-file[= ]/'
+    run: |
+      ca=$({ cat /var/lib/kubelet/config.yaml; pgrep -a kubelet; } | tr -d "\"'" |
+        sed -nE 's/^[^#]*(clientCAFile: *|--client-ca-file[= ])([^ ,}]*).*/\2/p' | tail -n 1)
+      cmp -s "$ca" /etc/kubernetes/pki/ca.crt
   brokenBy: kubeloop ssh node-1 -- sed -i /clientCAFile/d /var/lib/kubelet/config.yaml
 - name: The pods are unchanged
   say: A pod was changed or deleted.
