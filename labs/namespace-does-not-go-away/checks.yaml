@@ -3,7 +3,9 @@ checks:
 - name: You found the object
   say: The file blocker.txt does not name the object that blocked the deletion.
   points: 2
-  answer: {file: blocker.txt, matches: "^([A-Za-z]+[/ ])?{{held}}$"}
+  answer:
+    file: blocker.txt
+    matches: "^(([Cc]onfig[Mm]aps?|cm|{{ns}})[/: ]+)*{{held}}( +[(#].*)?$"
 - name: The namespace is gone
   say: The namespace {{ns}} still exists.
   object: namespace/{{ns}}
