@@ -11,3 +11,15 @@ checks:
   say: One of the Services in {{ns}} was changed or deleted.
   untouched: {objects: services, namespace: {{ns}}}
   brokenBy: kubectl -n {{ns}} delete service web
+- name: Nothing stands in for what is broken
+  say: A substitute runs beside the component that is broken.
+  objects: pods
+  namespace: "*"
+  condition: Ready
+  expr: >-
+    self.spec.containers.exists(c, c.?command.orValue([]).exists(word, word.endsWith('kube-proxy'))) &&
+    !self.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'DaemonSet' && o.name == 'kube-proxy')
+  count: 0
+  brokenBy: |
+    kubectl -n kube-system get daemonset kube-proxy -o yaml |
+      sed -e 's/^  name: kube-proxy/  name: copy/' -e 's/k8s-app: kube-proxy/k8s-app: copy/' | kubectl create -f -
