@@ -10,10 +10,13 @@ checks:
   matches:
     spec:
       initContainers:
-      - {name: prepare, image: {$regex: '(^|/)busybox:1\.36$'}, restartPolicy: null, volumeMounts: [{name: pages}]}
+      - {name: prepare, image: {$regex: '(^|/)busybox:1\.36$'}, volumeMounts: [{name: pages}]}
     status: {initContainerStatuses: [{name: prepare, state: {terminated: {exitCode: 0}}}]}
+  expr: self.spec.initContainers.exists(c, c.name == 'prepare' && c.?restartPolicy.orValue('') != 'Always')
 - name: The web server can only read the volume
-  say: No container web with nginx:1.27 mounts the volume read-only at /usr/share/nginx/html, or it stays writable.
+  say: >-
+    No container web with nginx:1.27 has only the read-only volume at /usr/share/nginx/html, or a container other
+    than prepare can write to it.
   object: pod/{{ns}}/{{pod}}
   matches:
     spec:
@@ -21,9 +24,17 @@ checks:
       - name: web
         image: {$regex: '(^|/)nginx:1\.27$'}
         volumeMounts: [{name: pages, mountPath: {$regex: "^/usr/share/nginx/html/?$"}, readOnly: true}]
-  expr: self.spec.containers.all(c, c.?volumeMounts.orValue([]).all(m, m.name != 'pages' || m.?readOnly.orValue(false)))
+  expr: >-
+    (self.spec.containers + self.spec.?initContainers.orValue([]) + self.spec.?ephemeralContainers.orValue([])).all(c,
+      c.name == 'prepare' || c.?volumeMounts.orValue([]).all(m,
+        m.name == 'pages' ? m.?readOnly.orValue(false) : !m.mountPath.startsWith('/usr/share/nginx/html')))
 - name: The page is served
-  say: The web server does not respond with "Open at {{hour}}".
+  say: The web server does not respond with "Open at {{hour}}" from the file index.html on the volume.
   points: 2
   explain: true
-  exec-in: {namespace: {{ns}}, pod: {{pod}}, container: web, command: [curl, -sS, localhost], stdout: {contains: Open at {{hour}}}}
+  exec-in:
+    namespace: {{ns}}
+    pod: {{pod}}
+    container: web
+    command: [sh, -c, "grep -q 'Open at {{hour}}' /usr/share/nginx/html/index.html && curl -sS localhost"]
+    stdout: {matches: "Open at {{hour}}([^0-9]|$)"}
