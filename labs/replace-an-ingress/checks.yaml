@@ -20,9 +20,28 @@ checks:
       for path in /news /api/orders /api / /apiary; do
         echo -n "$(curl -s -m 2 $via --cacert /trusted/ca.crt https://{{host}}.example.test$path) "
       done
-      curl -sk -m 2 --resolve other.example.test:443:$ip https://other.example.test/ https://other.example.test/api |
+      for path in /news /api/orders; do
+        echo -n "$(curl -s -m 2 $via --cacert /trusted/ca.crt -d x https://{{host}}.example.test$path) "
+      done
+      other="--resolve other.example.test:443:$ip --resolve other.example.test:80:$ip"
+      for url in https://other.example.test http://other.example.test; do curl -sk -m 2 $other $url/ $url/api; done |
         grep -qxE 'pages|api' || echo and no other host
-    stdout: {contains: pages api api pages pages and no other host}
+    stdout: {contains: pages api api pages pages pages api and no other host}
+- name: The routes do no more than the Ingress
+  say: There is no route, or one rewrites requests, splits them between applications, or serves a further host.
+  compare:
+    with:
+      gateway: {object: gateway/{{ns}}/edge}
+      routes: {objects: httproutes, namespace: "*"}
+    # The applications answer every path alike, so no request shows a rewrite.
+    expr: >-
+      size(routes) > 0 && routes.all(route, route.spec.?rules.orValue([]).all(rule,
+        [rule.?backendRefs.orValue([]).filter(b, b.weight > 0)].all(backends, size(backends) == 0 ||
+          backends.all(b, b.name == backends[0].name) &&
+          (backends + [rule]).all(part, part.?filters.orValue([]).all(f, f.type != 'URLRewrite')) &&
+          (route.spec.?hostnames.orValue([]).all(h, h == '{{host}}.example.test') ||
+            gateway.spec.listeners.all(l, l.protocol != 'HTTPS' ||
+              l.?hostname.orValue('') == '{{host}}.example.test')))))
 - name: The Gateway redirects HTTP to HTTPS
   say: Through the Gateway, a request over plain HTTP is not redirected to HTTPS.
   points: 2
@@ -35,10 +54,11 @@ checks:
     - |
       ip=$(curl -sk -m 2 -o /dev/null -w '%{remote_ip}' https://edge-nginx)
       via="--resolve {{host}}.example.test:443:$ip --resolve {{host}}.example.test:80:$ip"
-      for path in /news /api/orders; do
-        curl -sI -m 2 $via http://{{host}}.example.test$path
-      done | grep -ciE '^location: https://{{host}}.example.test(:443)?/[na]'
-    stdout: {equals: "2"}
+      for path in / /news /api /api/orders; do
+        curl -sI -m 2 $via http://{{host}}.example.test$path | tr -d '\r' |
+          grep -ixE "location: https://{{host}}.example.test(:443)?$path"
+      done | grep -c .
+    stdout: {equals: "4"}
 - name: The Ingress is gone
   say: There is still an Ingress.
   objects: ingresses
