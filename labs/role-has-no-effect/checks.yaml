@@ -28,12 +28,18 @@ checks:
   canOnly: {serviceAccount: default/scaler, rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding other --role scaler --serviceaccount default:scaler
 - name: No further account is bound
-  say: A RoleBinding names a service account other than the tool's.
-  # The name scaler is left to the previous constraint, because the first binding has no effect.
-  objects: rolebindings
-  namespace: "{{ns}}"
-  expr: self.?subjects.orValue([]).exists(s, s.kind == 'ServiceAccount' && s.name != 'scaler')
-  count: 0
+  say: A binding names a service account other than the tool's.
+  compare:
+    with:
+      local: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+      global: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
+    # The account default/scaler is left to the previous constraint, because the first binding has no effect.
+    expr: >-
+      (local + global).all(b, b.?subjects.orValue([])
+        .map(s, s.kind != 'ServiceAccount' ? s.name :
+          'system:serviceaccount:' + (has(s.namespace) ? s.namespace : b.metadata.namespace) + ':' + s.name)
+        .all(name, !name.startsWith('system:serviceaccount') ||
+          name in ['system:serviceaccount:{{ns}}:scaler', 'system:serviceaccount:default:scaler']))
   brokenBy: kubectl -n {{ns}} create rolebinding further --role scaler --serviceaccount default:default
 - name: It reads no Secrets
   say: The account scaler can read Secrets.
@@ -55,3 +61,7 @@ checks:
   # canOnly accepts a rule for pods in every API group.
   cannot: {serviceAccount: "{{ns}}/scaler", verb: [get, list], resource: pods.metrics.k8s.io, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding metrics --clusterrole cluster-admin --serviceaccount {{ns}}:scaler
+- name: The tool still has its account
+  say: The service account scaler was deleted.
+  object: serviceaccount/{{ns}}/scaler
+  brokenBy: kubectl -n {{ns}} delete serviceaccount scaler
