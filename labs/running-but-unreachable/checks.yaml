@@ -11,7 +11,7 @@ checks:
           - $in:    # the probe asks for a page that exists, or each pod gets the missing page
             - readinessProbe: {httpGet: {path: {$ne: /{{path}}}}, tcpSocket: null, exec: null}
             - readinessProbe:
-                exec: {command: {$any: {$regex: "curl|wget"}, $none: {$regex: '(\|\||;) *(true|:|exit 0)'}}}
+                exec: {command: {$none: {$regex: '(\|\||;) *(true|:|exit 0|echo[^;&]*$)'}}}
             - {readinessProbe: {httpGet: {$exists: true}}, volumeMounts: {$exists: true}}
             - {readinessProbe: {httpGet: {$exists: true}}, lifecycle: {$exists: true}}
             - {readinessProbe: {httpGet: {$exists: true}}, command: {$exists: true}}
@@ -19,17 +19,28 @@ checks:
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
   # If the server hangs, each probe lasts until its timeout, and the next one waits for it.
   expr: >-
-    self.spec.template.spec.containers.exists(c, has(c.readinessProbe) &&
-      [c.readinessProbe.periodSeconds, c.readinessProbe.timeoutSeconds].max() *
-        c.readinessProbe.failureThreshold <= 120)
+    self.spec.template.spec.containers.exists(c, has(c.readinessProbe) && [c.readinessProbe].all(probe,
+      [probe.periodSeconds, probe.timeoutSeconds].max() * probe.failureThreshold <= 120 &&
+      (has(probe.httpGet) ? !has(probe.httpGet.host) && (c.image.contains('nginx') || probe.httpGet.port == 80) :
+        probe.exec.command.join(' ').matches('(curl|wget) .*(localhost|127[.]0[.]0[.]1|0[.]0[.]0[.]0|::1|[$])'))))
+- name: No healthy pod is restarted
+  say: A liveness probe asks for a page that the server does not have.
+  object: deployment/{{ns}}/{{app}}
+  expr: >-
+    self.spec.template.spec.containers.all(c, c.?livenessProbe.?httpGet.?path.orValue('/').split('?')[0] in
+      ['/', '/index.html'] ||
+      has(c.volumeMounts) || has(c.lifecycle) || has(c.command) || has(c.args))
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment {{app}} -p '
+    spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80, path: /missing}}}]}}}'
 - name: A pod leaves the Service before it is restarted
   say: A pod that stops answering would be restarted before it is taken out of the Service, or at the same time.
   object: deployment/{{ns}}/{{app}}
   expr: >-
     self.spec.template.spec.containers.all(c, !has(c.livenessProbe) || !has(c.readinessProbe) ||
-      has(c.livenessProbe.tcpSocket) ||
-      c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold >
-        c.readinessProbe.periodSeconds * c.readinessProbe.failureThreshold)
+      !(has(c.livenessProbe.httpGet) || c.livenessProbe.?exec.?command.orValue([]).exists(w, w.matches('curl|wget'))) ||
+      [c.livenessProbe.periodSeconds, c.livenessProbe.timeoutSeconds].max() * c.livenessProbe.failureThreshold >
+        [c.readinessProbe.periodSeconds, c.readinessProbe.timeoutSeconds].max() * c.readinessProbe.failureThreshold)
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80}, periodSeconds: 1}}]}}}'
