@@ -17,12 +17,17 @@ checks:
     $in:
     - {metadata: {labels: {kubernetes.io/service-name: {{app}}}}, endpoints: [{targetRef: {name: {$regex: "^{{app}}-"}}}]}
     - {metadata: {labels: {kubernetes.io/service-name: orders}}, endpoints: [{targetRef: {name: {$regex: "^orders-"}}}]}
-- name: The Services will find future pods too
-  say: At least one Service would not find the pods of the next rollout.
-  objects: services
-  namespace: {{ns}}
-  expr: "self.metadata.name in ['{{app}}', 'orders'] && self.spec.selector == {'app': self.metadata.name}"
-  count: 2
+- name: The Services will find future pods too, and no others
+  say: At least one Service would not find the pods of the next rollout, or selects a pod of something else.
+  compare:
+    with:
+      services: {objects: services, namespace: {{ns}}}
+      pods: {objects: pods, namespace: {{ns}}, selector: app}
+    expr: >-
+      ['{{app}}', 'orders'].all(name,
+        services.exists(s, s.metadata.name == name && s.spec.selector == {'app': name}) &&
+        pods.all(p, p.metadata.labels.app != name || has(p.metadata.deletionTimestamp) ||
+          p.metadata.ownerReferences[0].name == name + '-' + p.metadata.labels['pod-template-hash']))
 - name: The Deployments are unchanged
   say: A Deployment was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}
@@ -32,3 +37,13 @@ checks:
   # Only the pods of a Deployment have the hash, so a learner's own test pod may have this label.
   history: {always: {objects: pods, namespace: {{ns}}, selector: "app={{app}}-web,pod-template-hash", count: 0}}
   brokenBy: kubectl -n {{ns}} label pods -l app={{app}} app={{app}}-web --overwrite
+- name: The pods are as their Deployments made them
+  say: A label or a container of a pod was changed by hand.
+  objects: pods
+  namespace: {{ns}}
+  selector: pod-template-hash
+  expr: >-
+    self.metadata.?managedFields.orValue([]).exists(m, m.manager.startsWith('kubectl') &&
+      (m.fieldsV1[?'f:metadata'][?'f:labels'].hasValue() || m.fieldsV1[?'f:spec'][?'f:containers'].hasValue()))
+  count: 0
+  brokenBy: kubectl -n {{ns}} label pods --all tier=web
