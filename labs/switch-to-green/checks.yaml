@@ -12,6 +12,7 @@ checks:
   expr: >-
     self.spec.template.spec.containers.exists(c, has(c.readinessProbe) && has(c.readinessProbe.httpGet) &&
       c.readinessProbe.httpGet.?path.orValue('/') == '/' &&
+      !has(c.readinessProbe.httpGet.host) && !has(c.readinessProbe.httpGet.httpHeaders) &&
       (c.readinessProbe.httpGet.port == 80 ||
         c.?ports.orValue([]).exists(p, p.containerPort == 80 && p.?name.orValue('') == c.readinessProbe.httpGet.port)))
 - name: All customers get the green version
