@@ -13,21 +13,27 @@ checks:
       events=$(kubectl --request-timeout=3s -n default get events -o json) || exit 1
       times_of() {
         echo "$events" | jq -r --arg reason $1 --arg node $2 --arg name $3 '.items[] |
-          select(.reason == $reason and .source.host == $node and (.involvedObject.name | startswith($name))) |
-          .firstTimestamp, .lastTimestamp' | tr -cd '0-9\n' | sort
+          select(.reason == $reason and (.source.host == $node or (.message | endswith($node)))) |
+          select(.involvedObject.name | startswith($name)) |
+          .firstTimestamp // .eventTime, .lastTimestamp // empty' | tr -cd '0-9\n' | cut -c 1-14 | sort
       }
       left=$(times_of Killing node-1 {{app}}- | head -n 1)
-      arrived=$(times_of Started node-2 {{app}}- | head -n 1)
-      restarted=$(times_of Starting node-1 node-1 | tail -n 1)
+      arrived=$(times_of Scheduled node-2 {{app}}- | head -n 1)
       if [ -z "$left" ] || [ -z "$arrived" ]; then runs_on node-2 && ! runs_on node-1; exit; fi
-      kubectl get node node-1 | grep -q v1.34 || [ "$left" -le "${restarted:-$left}" ]
+      kubectl get node node-1 | grep -q v1.34 && exit 0
+      installed=$(ssh node-1 date -r /usr/bin/kubelet +%Y%m%d%H%M%S)
+      restarted=$(times_of Starting node-1 node-1 | awk -v since=$installed '$1 >= since' | head -n 1)
+      [ "$left" -le "${restarted:-$left}" ] && [ "$arrived" -le "${restarted:-$arrived}" ]
 - name: The node has the configuration of the cluster
-  say: The kubelet of node-1 does not run with the configuration that kubeadm 1.35 gives it.
+  say: >-
+    kubeadm or the kubelet of node-1 has another version than the control plane, or the kubelet does not run with a
+    configuration that kubeadm has upgraded.
   onNode:
     node: node-1
-    # The old configuration has a lower maxPods.
+    # The old configuration has a lower maxPods, and kubeadm keeps a backup of it.
     run: |
-      kubeadm version -o short | grep -q v1.35 &&
+      kubeadm version -o short | grep -qx v1.35.0 && kubelet --version | grep -q 'v1.35.0$' &&
+        [ -d /etc/kubernetes/tmp/kubeadm-kubelet-config ] &&
         kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node node-1 -o 'jsonpath={.status.capacity.pods}'
     equals: "110"
 - name: The node is back with the new kubelet
