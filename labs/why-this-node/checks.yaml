@@ -1,19 +1,29 @@
 keepHealthy: true
 checks:
 - name: The pod search has a node
-  say: The pod search does not exist, differs from search.yaml, or has no node.
+  say: The pod search does not exist, differs from search.yaml, or is not on the node that the scheduler chooses for it.
   object: pod/default/search
   condition: PodScheduled
   matches:
     spec:
-      affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: {$size: 1}}}
-      containers: [{resources: {requests: {cpu: "1", memory: 1Gi}}}]
+      nodeName: {{pool}}-2
+      nodeSelector: null
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution: null
+          preferredDuringSchedulingIgnoredDuringExecution:
+            $size: 1
+            $all: {weight: 1, preference: {matchExpressions: [{key: disk, operator: In, values: [ssd]}]}}
+      containers: [{image: "nginx:1.27", resources: {requests: {cpu: "1", memory: 1Gi}}}]
 - name: You found the node that was refused
-  say: refused.txt does not name the node that a filter refused.
-  answer: {file: refused.txt, matches: "^(node/)?{{pool}}-1$"}
+  say: refused.txt does not name the node that a filter refused, or also names another.
+  answer: {file: refused.txt, matches: "^(nodes?/)?{{pool}}-1([^0-9a-z]|$)", lacks: "{{pool}}-2|spare-1|plain-1"}
 - name: You found the plugin that decided against plain-1
-  say: plugin.txt does not name the plugin that cost plain-1 the most points.
-  answer: {file: plugin.txt, matches: "^[Nn]ode ?[Aa]ffinity$"}
+  say: plugin.txt does not name the plugin that cost plain-1 the most points, or also names another.
+  answer:
+    file: plugin.txt
+    matches: "^[Nn]ode[ -]?[Aa]ffinity([^A-Za-z]|$)"
+    lacks: "[Tt]aint|[Rr]esources|[Bb]alanced|[Ll]ocality|[Ss]pread|[Pp]od ?[Aa]ffinity|[Vv]olume"
 - name: You know why spare-1 lost
   say: Your answer about spare-1 is wrong or missing.
   question:
