@@ -25,6 +25,13 @@ checks:
     object:
       <<: *pod
       spec: {containers: [*ours], initContainers: [{<<: *ours, name: first}, {name: second, image: "busybox:1.36"}]}
+- name: Containers are checked next to init containers
+  say: No policy refuses a pod with a public image whose init container has one of ours.
+  refuses:
+    message: ValidatingAdmissionPolicy
+    object:
+      <<: *pod
+      spec: {containers: [{name: side, image: bitnami/nginx}, *ours], initContainers: [{<<: *ours, name: first}]}
 - name: A registry with a similar name is refused
   say: No policy refuses an image from another registry whose name begins like that of ours.
   refuses:
@@ -62,23 +69,25 @@ checks:
       done
 # A later namespace cannot be tried. To select today's namespaces by name, one must list accounts or exclude playground.
 - name: The binding covers later namespaces with the label
-  say: There is no binding, or it selects namespaces by their names.
+  say: There is no binding, or it selects namespaces by their names or by other stages.
   objects: validatingadmissionpolicybindings
   expr: >-
     [self.spec.?matchResources.?namespaceSelector.orValue({})].all(s,
       !s.?matchLabels.orValue({}).exists(key, key.endsWith('/metadata.name')) &&
       !s.?matchExpressions.orValue([]).exists(e, e.key.endsWith('/metadata.name') && (e.operator == 'In' ||
-        'playground' in e.?values.orValue([]) && 'preview' in e.values)))
+        'playground' in e.?values.orValue([]) && 'preview' in e.values)) &&
+      !s.?matchExpressions.orValue([]).exists(e, e.key == 'stage' && has(e.values) && e.values != ['production']))
   count: {$gte: 1}
 - name: The policy covers later namespaces with the label
-  say: There is no policy, or it selects namespaces by their names.
+  say: There is no policy, or it selects namespaces by their names or by other stages.
   objects: validatingadmissionpolicies
   expr: >-
     size(objects) > 0 && objects.all(policy,
       [policy.spec.matchConstraints.?namespaceSelector.orValue({})].all(s,
         !s.?matchLabels.orValue({}).exists(key, key.endsWith('/metadata.name')) &&
         !s.?matchExpressions.orValue([]).exists(e, e.key.endsWith('/metadata.name') && (e.operator == 'In' ||
-          'playground' in e.?values.orValue([]) && 'preview' in e.values))) &&
+          'playground' in e.?values.orValue([]) && 'preview' in e.values)) &&
+        !s.?matchExpressions.orValue([]).exists(e, e.key == 'stage' && has(e.values) && e.values != ['production'])) &&
       !(policy.spec.?matchConditions.orValue([]) + policy.spec.?variables.orValue([]) +
         policy.spec.?validations.orValue([])).exists(rule, rule.expression.matches('accounts|playground')))
 - name: Our images are admitted
@@ -92,9 +101,42 @@ checks:
       <<: *pod
       metadata: {name: trial, namespace: accounts}
       spec:
-        containers: [*ours, {name: side, image: "{{registry}}/proxy:2"}]
+        containers: [*ours, {name: side, image: "{{registry}}/proxy"}]
         initContainers: [{name: first, image: "{{registry}}/tools/setup:1"}]
   brokenBy: kubectl label namespace accounts pod-security.kubernetes.io/enforce=restricted
+- name: Deployments with our images are admitted
+  say: A Deployment whose image comes from the company's registry is refused.
+  admits:
+    object:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: trial, namespace: "{{ns}}"}
+      spec:
+        selector: {matchLabels: {app: trial}}
+        template: {metadata: {labels: {app: trial}}, spec: {containers: [*ours]}}
+  brokenBy: &wider |
+    kubectl patch validatingadmissionpolicy our-registry -p '
+    spec: {matchConstraints: {resourceRules: [{apiGroups: ["*"], apiVersions: [v1], operations: ["*"],
+      resources: [pods, deployments, configmaps], scope: Namespaced}]}}'
+- name: Other objects are admitted
+  say: A ConfigMap is refused in {{ns}}.
+  admits: {object: {apiVersion: v1, kind: ConfigMap, metadata: {name: trial, namespace: "{{ns}}"}}}
+  brokenBy: *wider
+- name: Pods can still be deleted and evicted
+  say: The pipeline can no longer delete or evict the pod web.
+  exec-in:
+    namespace: playground
+    pod: pipeline
+    command:
+    - sh
+    - -c
+    - |
+      ! {
+        kubectl -n {{ns}} delete pod web --dry-run=server
+        echo '{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "web"}}' |
+          kubectl create --raw '/api/v1/namespaces/{{ns}}/pods/web/eviction?dryRun=All' -f -
+      } 2>&1 | grep ValidatingAdmissionPolicy
+  brokenBy: *wider
 - name: Namespaces without the label are not restricted
   say: A pod with a public image is refused in the namespace default.
   admits: {object: {<<: *pod, metadata: {name: trial, namespace: default}}}
