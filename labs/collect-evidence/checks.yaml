@@ -3,7 +3,7 @@ checks:
 - name: You found the line of the crash
   say: The file crash.txt does not hold just the FATAL line of the importer.
   points: 4
-  answer: {file: crash.txt, matches: "^([[]pod/importer/app[]] )?([0-9TZ:.+-]+ )?FATAL order {{order}} has no address$"}
+  answer: {file: crash.txt, matches: "^([[]pod/importer/app[]] )?([0-9TZ:.+-]+ (stdout F )?)?FATAL order {{order}} has no address$"}
 - name: You found the deleted pod
   say: The file deleted.txt does not name the pod that could not start.
   points: 3
@@ -16,7 +16,13 @@ checks:
   say: A pod was changed or deleted.
   untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} delete pod importer --wait=false
-- name: The pod importer was kept
-  say: The pod importer was deleted, and with it its logs.
-  history: {kept: pod/{{ns}}/importer}
-  brokenBy: kubectl -n {{ns}} delete pod importer --wait=false
+- name: The pods are the original ones
+  say: A pod was deleted, replaced or annotated.
+  compare:
+    with:
+      before: {objects: pods, namespace: {{ns}}, atStart: true}
+      now: {objects: pods, namespace: {{ns}}}
+    expr: >-
+      before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid &&
+        pod.metadata.?annotations.orValue({}) == old.metadata.?annotations.orValue({})))
+  brokenBy: kubectl -n {{ns}} annotate pod importer seen=yes
