@@ -16,3 +16,13 @@ checks:
   say: A pod was changed or deleted.
   untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} label pod cache tier-
+- name: The pods are the original ones
+  say: A pod was deleted, replaced or annotated.
+  compare:
+    with:
+      before: {objects: pods, namespace: {{ns}}, atStart: true}
+      now: {objects: pods, namespace: {{ns}}}
+    expr: >-
+      before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid &&
+        pod.metadata.?annotations.orValue({}) == old.metadata.?annotations.orValue({})))
+  brokenBy: kubectl -n {{ns}} annotate pod cache seen=yes
