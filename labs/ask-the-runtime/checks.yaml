@@ -1,10 +1,11 @@
 keepHealthy: true
 checks:
 - name: The node is Ready
-  say: node-2 is not Ready.
+  say: node-2 is not Ready, or accepts no new pods.
   points: 2
   object: node/node-2
-  condition: Ready
+  shows: {STATUS: Ready}
+  matches: {spec: {taints: null}}
 - name: It survives a reboot
   say: node-2 would not become Ready by itself after a reboot.
   onNode:
