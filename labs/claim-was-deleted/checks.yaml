@@ -8,7 +8,7 @@ checks:
   # A volume that is reserved for a PVC is bound whatever access modes the PVC asks for.
   expr: >-
     size(objects) == 1 && objects.all(pvc, pvc.spec.volumeName == 'share' && pvc.status.phase == 'Bound' &&
-      pvc.spec.accessModes.exists(mode, mode.startsWith('ReadWrite')))
+      !has(pvc.metadata.deletionTimestamp) && pvc.spec.accessModes.exists(mode, mode.startsWith('ReadWrite')))
 - name: The application can write to the PVC
   say: The Deployment {{app}} has no ready pod that can write to a PVC in /data.
   object: deployment/{{ns}}/{{app}}
@@ -27,3 +27,7 @@ checks:
   say: The volume with the data was deleted.
   history: {never: {object: pv/share, matches: {metadata: {deletionTimestamp: {$exists: true}}}}}
   brokenBy: kubectl delete pv share --wait=false
+- name: The other volume was kept
+  say: The volume spare was deleted.
+  history: {kept: pv/spare}
+  brokenBy: kubectl delete pv spare --wait=false
