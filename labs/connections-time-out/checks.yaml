@@ -12,23 +12,28 @@ checks:
   reaches: {namespace: {{ns}}, to: "db:6379", blocked: true, reason: NetworkPolicy}
 - name: Only this application and this port are allowed
   say: A rule also covers other ports, pods or namespaces, or depends on the address of a pod.
-  objects: networkpolicies
-  namespace: {{ns}}
   # Neither those pods nor those ports exist, so they cannot be tried.
-  expr: >-
-    objects.all(policy, policy.spec.?ingress.orValue([]).all(rule,
-      has(rule.ports) && rule.ports.all(p, p.port == 6379 && p.?endPort.orValue(6379) == 6379 &&
-        p.protocol == 'TCP') &&
-      has(rule.from) && rule.from.all(peer,
-        (peer.?podSelector.?matchLabels.?app.orValue('') == '{{app}}' ||
-          peer.?podSelector.?matchExpressions.orValue([]).exists(e,
-            e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}'])) &&
-        (!has(peer.namespaceSelector) || size(peer.namespaceSelector.?matchLabels.orValue({})) > 0 ||
-          peer.namespaceSelector.?matchExpressions.orValue([]).exists(e, e.operator == 'In' && size(e.values) == 1))) &&
-      (policy.spec.podSelector.?matchLabels.orValue({}).exists(key,
-          policy.spec.podSelector.matchLabels[key] in ['db', 'data']) ||
-        policy.spec.podSelector.?matchExpressions.orValue([]).exists(e,
-          e.operator == 'In' && e.values in [['db'], ['data']]))))
+  compare:
+    with:
+      policies: {objects: networkpolicies, namespace: {{ns}}}
+      own: {object: namespace/{{ns}}}
+    expr: >-
+      policies.all(policy, policy.spec.?ingress.orValue([]).all(rule,
+        has(rule.ports) && rule.ports.all(p, p.port == 6379 && p.?endPort.orValue(6379) == 6379 &&
+          p.protocol == 'TCP') &&
+        has(rule.from) && rule.from.all(peer,
+          (peer.?podSelector.?matchLabels.?app.orValue('') == '{{app}}' ||
+            peer.?podSelector.?matchExpressions.orValue([]).exists(e,
+              e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}'])) &&
+          (!has(peer.namespaceSelector) ||
+            peer.namespaceSelector.?matchLabels.orValue({}).exists(key, value,
+              key in own.metadata.labels && own.metadata.labels[key] == value) ||
+            peer.namespaceSelector.?matchExpressions.orValue([]).exists(e,
+              e.operator == 'In' && e.key in own.metadata.labels && e.values == [own.metadata.labels[e.key]]))) &&
+        (policy.spec.podSelector.?matchLabels.orValue({}).exists(key,
+            policy.spec.podSelector.matchLabels[key] in ['db', 'data']) ||
+          policy.spec.podSelector.?matchExpressions.orValue([]).exists(e,
+            e.operator == 'In' && e.values in [['db'], ['data']]))))
 - name: The rest of the backend stays out
   say: The pod newsletter can now connect to db.
   reaches: {namespace: {{ns}}, pod: newsletter, to: "db:6379", blocked: true}
@@ -45,6 +50,10 @@ checks:
   say: The pod {{app}} can now connect to the pod locks.
   reaches: {namespace: {{ns}}, pod: {{app}}, to: "locks:6379", blocked: true}
   brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients --type=json -p '[{"op":"replace","path":"/spec/podSelector","value":{}}]'
+- name: The other pods can still connect to the outside
+  say: A pod other than {{app}} can no longer open connections.
+  reaches: {namespace: {{ns}}, selector: "app in (db, web, newsletter, locks)", to: "example.com:443"}
+  brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients -p '{"spec":{"policyTypes":["Ingress","Egress"]}}'
 - name: The security team's objects are unchanged
   say: The NetworkPolicy baseline was changed or deleted.
   untouched: {objects: networkpolicies, namespace: {{ns}}, selector: owner=security}
