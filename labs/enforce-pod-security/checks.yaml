@@ -26,34 +26,42 @@ checks:
           image: busybox:1.36
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
 - name: The application complies
-  say: "{{app}} does not have 2 ready pods that run its server and meet the standard."
-  points: 3
+  say: A pod of {{app}} violates the standard.
+  points: 2
   objects: pods
   namespace: "{{ns}}"
-  selector: app={{app}}
-  condition: Ready
+  selector: pod-template-hash
+  # A pod that was created before the namespace got its label was never checked.
+  expr: &comply >-
+    objects.map(o, o.spec).all(pod,
+      ['hostNetwork', 'hostPID', 'hostIPC'].all(field, !pod[?field].orValue(false)) &&
+      pod.?volumes.orValue([]).all(volume, volume.all(field, field in ['name', 'configMap', 'csi', 'downwardAPI',
+        'emptyDir', 'ephemeral', 'image', 'persistentVolumeClaim', 'projected', 'secret'])) &&
+      (pod.containers + pod.?initContainers.orValue([])).all(c,
+        c.?ports.orValue([]).all(port, !has(port.hostPort)) &&
+        !c.securityContext.allowPrivilegeEscalation && 'ALL' in c.securityContext.capabilities.drop &&
+        c.securityContext.capabilities.?add.orValue([]).all(added, added == 'NET_BIND_SERVICE') &&
+        [[pod.?securityContext.orValue({}), c.securityContext]].all(both,
+          both.exists(s, has(s.runAsNonRoot)) && both.exists(s, has(s.seccompProfile)) &&
+          both.all(s, s.?runAsNonRoot.orValue(true) && s.?runAsUser.orValue(1) != 0 &&
+            s.?seccompProfile.?type.orValue('') != 'Unconfined' &&
+            s.?appArmorProfile.?type.orValue('') != 'Unconfined'))))
+- name: The application runs
+  say: "{{app}} has not rolled out 2 ready pods that run its server with the new settings."
+  object: "deployment/{{ns}}/{{app}}"
+  rolledOut: true
+  matches: {status: {readyReplicas: 2}}
   expr: >-
-    self.metadata.ownerReferences[0].kind == 'ReplicaSet' && !has(self.metadata.deletionTimestamp) &&
-    (self.spec.containers + self.spec.?initContainers.orValue([])).all(c,
-      !c.securityContext.allowPrivilegeEscalation && 'ALL' in c.securityContext.capabilities.drop &&
-      c.securityContext.capabilities.?add.orValue([]).all(added, added == 'NET_BIND_SERVICE') &&
-      c.securityContext.?runAsNonRoot.orValue(self.spec.?securityContext.?runAsNonRoot.orValue(false)) &&
-      c.securityContext.?seccompProfile.?type.orValue(
-        self.spec.?securityContext.?seccompProfile.?type.orValue('Unconfined')) != 'Unconfined') &&
-    !self.spec.?volumes.orValue([]).exists(v, has(v.hostPath)) &&
-    self.spec.containers.exists(c, c.image.contains('nginx') &&
+    self.spec.template.spec.containers.exists(c, c.image.contains('nginx') &&
+      !c.securityContext.allowPrivilegeEscalation &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
-  count: 2
 - name: The violating pods are gone
   say: A standalone pod that violates the standard is still there.
   points: 2
   objects: pods
   namespace: "{{ns}}"
-  expr: >-
-    !has(self.metadata.ownerReferences) && (self.spec.?volumes.orValue([]).exists(v, has(v.hostPath)) ||
-      self.spec.containers.exists(c, c.?securityContext.?seccompProfile.?type.orValue(
-        self.spec.?securityContext.?seccompProfile.?type.orValue('Unconfined')) == 'Unconfined'))
-  count: 0
+  selector: "!pod-template-hash"
+  expr: *comply
 - name: Compliant pods stay
   say: A standalone pod that complies was deleted.
   history: {kept: "pod/{{ns}}/notes"}
@@ -68,3 +76,7 @@ checks:
           initContainers: [{name: prepare, image: {$regex: '(^|/)busybox:1\.36$'}, command: [echo, prepared]}]
           containers: [{image: {$regex: '^(docker\.io/)?nginxinc/nginx-unprivileged:1\.27$'}}]
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=busybox:1.36
+- name: The other namespaces are unchanged
+  say: Another namespace was changed or deleted.
+  untouched: {objects: namespaces, except: ["{{ns}}"]}
+  brokenBy: kubectl label namespaces --all pod-security.kubernetes.io/enforce=restricted
