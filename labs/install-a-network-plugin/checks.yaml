@@ -19,16 +19,21 @@ checks:
       pod.volumes.exists(v, v.?hostPath.?path.orValue('').matches('^/etc(/cni(/net.d)?)?/?$')))
 # Nodes report only every 10 s, and so are still Ready when the lab starts; the file is gone at once.
 - name: All nodes are ready
-  say: At least one node has no network, or is not ready.
+  say: At least one node has no network, is not ready, or is cordoned.
   points: 2
   onNode:
     node: controlplane
     run: |
       ls /etc/cni/net.d | grep -q conf || exit 1
-      kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes | grep -c ' Ready'
+      kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes | grep -c ' Ready '
     equals: "3"
 - name: The control plane keeps its taint
   say: The node controlplane has lost its taint.
   object: node/controlplane
   matches: {spec: {taints: {$any: {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}}}}
   brokenBy: kubectl taint node controlplane node-role.kubernetes.io/control-plane-
+- name: The cluster keeps its DNS server
+  say: The Deployment coredns was deleted, or scaled to zero.
+  object: deployment/kube-system/coredns
+  matches: {spec: {replicas: {$gte: 1}}}
+  brokenBy: kubectl -n kube-system delete deployment coredns
