@@ -7,14 +7,20 @@ checks:
   say: The API server does not run with profiling turned off.
   object: pod/kube-system/kube-apiserver-controlplane
   # There is no /debug/pprof to try. Of several flags, the last one takes effect.
-  expr: &off >-
+  expr: >-
     (self.spec.containers[0].command + self.spec.containers[0].?args.orValue([]))
       .filter(flag, flag.startsWith('--profiling')).join(' ').matches('=(false|False|FALSE|f|F|0)$')
 - name: The scheduler has no profiling
   say: The scheduler does not run with profiling turned off.
-  object: pod/kube-system/kube-scheduler-controlplane
-  matches: {status: {containerStatuses: [{state: {running: {$exists: true}}}]}}
-  expr: *off
+  onNode:
+    node: controlplane
+    # A scheduler with a configuration file may have the setting there.
+    run: |
+      pid=$(pidof -s kube-scheduler) || exit 1
+      flags=$(tr '\0' ' ' < /proc/$pid/cmdline)
+      file=$(echo "$flags" | grep -oE -e '--config[= ][^ ]+' | tail -n 1 | cut -c 10-)
+      if [ -n "$file" ] && [ "$(yq .enableProfiling "/proc/$pid/root$file")" = false ]; then exit 0; fi
+      echo "$flags" | grep -oE -e '--profiling[^ ]*' | tail -n 1 | grep -iE '=(false|f|0)$'
 - name: The kubelet refuses anonymous requests
   say: The kubelet of {{worker}} accepts anonymous requests, or does not run.
   onNode:
@@ -34,6 +40,30 @@ checks:
     node: "{{worker}}"
     run: |
       systemctl is-active kubelet && ! ss -ltnp | grep '"kubelet"' | grep -vE ':(10248|10250) '
+- name: The kubelet's settings survive a restart
+  say: At its next start, the kubelet of {{worker}} would have one of its findings.
+  onNode:
+    node: "{{worker}}"
+    # A check must not restart the kubelet, so it puts together the flags and the configuration of the next start.
+    run: |
+      unit() { systemctl cat kubelet | sed -n "s/^$1=-\?//p"; }
+      files=$(unit EnvironmentFile | sed 's/^$/reset/' | tr '\n' ' ' | sed 's/.*reset//')
+      variables=$(unit Environment | sed 's/" *"/\n/g'; grep -hs . /dev/null $files)
+      flags=$(for word in $(unit ExecStart | tail -n 1); do
+        case $word in
+          '$'*) echo "$variables" | tr -d "\"'" | sed -n "s/^ *$(echo $word | tr -d '${}')=//p" | tail -n 1 ;;
+          *) echo "$word" ;;
+        esac
+      done | tr '\n' ' ')
+      flag() { echo "$flags" | grep -oE -e "--$1[= ]+[^ ]+" | tail -n 1 | sed "s/^--$1[= ]*//"; }
+      folder=$(flag config-dir)
+      config=$(for file in $(flag config) ${folder:+$(find $folder -name '*.conf' | sort)}; do
+        yq -o json . $file
+      done | jq -s 'reduce .[] as $file ({}; . * $file)')
+      setting() { flag $1 | grep . || echo "$config" | jq -r "$2"; }
+      setting anonymous-auth '.authentication.anonymous.enabled // false' | grep -ixE 'false|f|0' &&
+        setting authorization-mode '.authorization.mode // "Webhook"' | grep -x Webhook &&
+        setting read-only-port '.readOnlyPort // 0' | grep -x 0
 - name: The kubelet keeps its other settings
   say: The kubelet of {{worker}} no longer accepts tokens, or no longer renews its certificate.
   onNode:
@@ -62,7 +92,7 @@ checks:
   selector: component=kube-scheduler
   expr: >-
     !(self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).join(' ')
-      .matches('--bind-address[= ]127[.]0[.]0[.]1')
+      .findAll('--bind-address[= ][^ ]+').last().orValue('').endsWith('127.0.0.1')
   count: 0
   brokenBy: kubeloop ssh controlplane -- sed -i /--bind-address/d /etc/kubernetes/manifests/kube-scheduler.yaml
 - name: etcd requires certificates
