@@ -5,9 +5,10 @@ checks:
   # Anyone can write Ready into the status of a node, but only its kubelet can run a command.
   exec-in: {namespace: {{ns}}, selector: app={{app}}, command: ["true"], within: 2s}
 - name: The node accepts pods
-  say: The node of {{app}} is not Ready, or is cordoned.
+  say: The node of {{app}} is not Ready, or is cordoned or tainted.
   object: node/{{node}}
   shows: {STATUS: Ready}
+  matches: {spec: {taints: null}}
 - name: The application is back
   say: The Deployment {{app}} has no ready pod on the node with its device.
   objects: pods
