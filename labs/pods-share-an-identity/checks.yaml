@@ -9,9 +9,16 @@ checks:
   matches: {spec: {serviceAccountName: mailer, volumes: [{projected: {sources: [{serviceAccountToken: {$exists: true}}]}}]}}
   count: {$gte: 1}
 - name: The next pods of mailer have it too
-  say: The Deployment mailer does not use the ServiceAccount mailer.
-  object: "deployment/{{ns}}/mailer"
-  matches: {spec: {template: {spec: {serviceAccountName: mailer}}}}
+  say: The Deployment mailer does not use the ServiceAccount mailer, or its next pods would have no token.
+  compare:
+    with:
+      mailer: {object: "deployment/{{ns}}/mailer"}
+      account: {object: "serviceaccount/{{ns}}/mailer"}
+    expr: >-
+      [mailer.spec.template.spec].all(pod, pod.serviceAccountName == 'mailer' &&
+        (pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
+          pod.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken)) &&
+            pod.containers.exists(c, c.?volumeMounts.orValue([]).exists(m, m.name == v.name)))))
 - name: It may get its Secret
   say: The ServiceAccount mailer cannot get the Secret smtp.
   can: {serviceAccount: "{{ns}}/mailer", verb: get, resource: secrets, name: smtp, namespace: "{{ns}}"}
@@ -19,11 +26,27 @@ checks:
   say: The ServiceAccount that pods get by default still has permissions.
   canOnly: {serviceAccount: "{{ns}}/default", rules: []}
 - name: The web server has no token
-  say: The pod of web has a token, or does not run.
-  exec-in:
-    namespace: "{{ns}}"
-    selector: app=web
-    command: [test, "!", -e, /var/run/secrets/kubernetes.io/serviceaccount/token]
+  say: A pod of web has a token, or none is ready.
+  objects: pods
+  namespace: "{{ns}}"
+  selector: app=web
+  expr: >-
+    objects.exists(pod, pod.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')) &&
+    objects.all(pod, has(pod.metadata.deletionTimestamp) ||
+      !pod.spec.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken))))
+- name: The next pods of web have no token
+  say: The next pods of web would get a token, or share the ServiceAccount of mailer.
+  compare:
+    with:
+      web: {object: "deployment/{{ns}}/web"}
+      accounts: {objects: serviceaccounts, namespace: "{{ns}}"}
+    # A volume at the token's path also keeps it from being mounted.
+    expr: >-
+      [web.spec.template.spec].all(pod, accounts.exists(account,
+        account.metadata.name == pod.?serviceAccountName.orValue('default') && account.metadata.name != 'mailer' &&
+        (!pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
+          pod.containers.all(c, c.?volumeMounts.orValue([]).exists(m,
+            m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount')))))
 - name: The mailer has no other permissions
   say: The ServiceAccount mailer can do more than read the Secret smtp of {{ns}}.
   explain: true
@@ -36,3 +59,7 @@ checks:
   say: A Secret in {{ns}} was changed or deleted.
   untouched: {objects: secrets, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} delete secret db
+- name: The built-in role was kept
+  say: The ClusterRole edit, which belongs to the whole cluster, was changed or deleted.
+  untouched: {object: clusterrole/edit, allow: [rules]}
+  brokenBy: kubectl delete clusterrole edit
