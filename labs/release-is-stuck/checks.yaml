@@ -9,16 +9,23 @@ checks:
   count: 0
 - name: Its objects are gone
   say: The objects of the unfinished release are still there.
-  object: "deployment/tools/{{other}}"
-  absent: true
+  compare:
+    with:
+      deployments: {objects: deployments, namespace: tools}
+      replicasets: {objects: replicasets, namespace: tools, selector: "app={{other}}"}
+      pods: {objects: pods, namespace: tools, selector: "app={{other}}"}
+    expr: >-
+      deployments.all(d, d.metadata.name != '{{other}}') && size(replicasets) == 0 &&
+      pods.all(pod, has(pod.metadata.deletionTimestamp))
 - name: The other release is deployed
   say: The release whose upgrade was interrupted has no new revision with the status deployed.
-  objects: secrets
-  namespace: "{{ns}}"
-  selector: owner=helm,name={{app}}
-  expr: >-
-    objects.exists(s, s.metadata.labels.status == 'deployed' && int(s.metadata.labels.version) > 3 &&
-      objects.all(o, int(o.metadata.labels.version) <= int(s.metadata.labels.version)))
+  compare:
+    with:
+      before: {objects: secrets, namespace: "{{ns}}", selector: "owner=helm,name={{app}}", atStart: true}
+      records: {objects: secrets, namespace: "{{ns}}", selector: "owner=helm,name={{app}}"}
+    expr: >-
+      records.exists(r, r.metadata.labels.status == 'deployed' && before.all(b, b.metadata.uid != r.metadata.uid) &&
+        records.all(o, int(o.metadata.labels.version) <= int(r.metadata.labels.version)))
 - name: It runs its last good version
   say: That release does not run the newest of its revisions that works, or Helm has recorded another one.
   points: 2
@@ -37,3 +44,7 @@ checks:
   say: The release wiki was changed or removed.
   untouched: {objects: secrets, namespace: tools, selector: name=wiki}
   brokenBy: kubectl -n tools delete secrets -l name=wiki
+- name: The healthy release's Deployment is unchanged
+  say: The Deployment wiki was changed or deleted.
+  untouched: {object: deployment/tools/wiki}
+  brokenBy: kubectl -n tools scale deployment wiki --replicas=1
