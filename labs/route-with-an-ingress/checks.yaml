@@ -10,8 +10,8 @@ checks:
     - sh
     - -c
     - |
-      echo $(curl -s -m 2 {{host}}.example.test/api) $(curl -s -m 2 {{host}}.example.test/api/orders/7)
-    stdout: {equals: api api}
+      echo $(for path in /api /api/ /api/orders/7 /api/V2/a-b.json; do curl -s -m 2 {{host}}.example.test$path; done)
+    stdout: {equals: api api api api}
 - name: Other paths lead to pages
   say: A request for another path is not answered by pages.
   points: 2
@@ -22,10 +22,10 @@ checks:
     - sh
     - -c
     - |
-      for path in / /news/today /apiary; do
+      for path in / /news/today /apiary /api-docs /v1/api; do
         echo -n "$(curl -s -m 2 {{host}}.example.test$path) "
       done
-    stdout: {contains: pages pages pages}
+    stdout: {contains: pages pages pages pages pages}
 - name: Only this host is served
   say: The host is not served, or other hosts are served too.
   points: 1
@@ -42,9 +42,20 @@ checks:
       done
     stdout: {contains: 200 404 404}
 - name: The Ingress is called site
-  say: The namespace {{ns}} has no Ingress site with a rule for the host.
+  say: The namespace {{ns}} has no Ingress site with rules for both Services.
   object: ingress/{{ns}}/site
-  matches: {spec: {rules: [{host: "{{host}}.example.test"}]}}
+  expr: >-
+    ['api', 'pages'].all(name, self.spec.rules.exists(rule,
+      rule.?http.?paths.orValue([]).exists(p, p.backend.service.name == name)))
+- name: There are no further routes
+  say: There is no Ingress, or a rule is for another host, or sends a path to the wrong Service.
+  objects: ingresses
+  namespace: {{ns}}
+  # Requests can try only a few hosts and paths.
+  expr: >-
+    size(objects) > 0 && objects.all(i, i.spec.rules.all(rule, rule.host == '{{host}}.example.test' &&
+      rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'api'
+        ? p.path.matches('^/[(]?api($|[^a-z])') : !p.?path.orValue('').startsWith('/api/'))))
 - name: The Deployments are unchanged
   say: One of the Deployments was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}
