@@ -32,14 +32,21 @@ checks:
     objects.all(i,
       i.spec.?ingressClassName.or(i.metadata.?annotations[?'kubernetes.io/ingress.class']).orValue('') == 'nginx')
   brokenBy: kubectl -n {{ns}} create ingress other --class=other --rule='other.test/*=pages:80'
+- name: The site keeps its host
+  say: An Ingress in {{ns}} serves other hosts than {{host}}.example.test.
+  objects: ingresses
+  namespace: {{ns}}
+  expr: objects.all(i, i.spec.?rules.orValue([]).all(rule, rule.?host.orValue('') == '{{host}}.example.test'))
+  brokenBy: kubectl -n {{ns}} create ingress all --class=nginx --rule='/*=pages:80'
 - name: The controller uses plain HTTP to reach the pods
   say: An Ingress in {{ns}} makes the controller use a protocol that the pods do not accept.
   objects: ingresses
   namespace: {{ns}}
-  # The simulated controller ignores this annotation. A real one would answer with 502.
+  # The simulated controller ignores these annotations. With a real one, the requests would fail.
   expr: >-
     objects.all(i, i.metadata.?annotations[?'nginx.ingress.kubernetes.io/backend-protocol'].orValue('HTTP')
-      .upperAscii() in ['HTTP', 'AUTO_HTTP'])
+      .upperAscii() in ['HTTP', 'AUTO_HTTP'] &&
+      i.metadata.?annotations[?'nginx.ingress.kubernetes.io/ssl-passthrough'].orValue('') != 'true')
   brokenBy: kubectl -n {{ns}} annotate ingress site nginx.ingress.kubernetes.io/backend-protocol=HTTPS
 - name: The client's trusted certificate is unchanged
   say: The ConfigMap trusted was changed or deleted.
