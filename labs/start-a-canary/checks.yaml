@@ -1,10 +1,15 @@
 keepHealthy: true
 checks:
 - name: The canary runs the new version
-  say: The Deployment {{app}}-canary has no ready pod of nginx:1.27, or wants pods that it cannot get.
+  say: The Deployment {{app}}-canary has not rolled out its share of the pods with nginx:1.27.
   object: "deployment/{{ns}}/{{app}}-canary"
-  matches: {spec: {template: {spec: {containers: [{image: {$regex: '(^|/)nginx:1\.27$'}}]}}}}
-  expr: self.status.readyReplicas == self.spec.replicas
+  rolledOut: true
+  matches:
+    spec:
+      template:
+        spec:
+          containers: {$any: {image: {$regex: '(^|/)nginx:1\.27$'}}, $none: {image: {$regex: 'nginx:1\.26$'}}}
+  expr: self.spec.replicas * 10 == {{percent}} && self.status.readyReplicas == self.spec.replicas
 - name: It gets {{percent}} % of the connections
   say: The Service does not lead to 10 ready pods of which {{percent}} % are the canary's.
   points: 3
