@@ -14,9 +14,10 @@ checks:
       key=/etc/kubernetes/pki/apiserver-kubelet-client api=https://127.0.0.1:6443/api/v1/namespaces/{{ns}}
       send() { curl -sk -m 2 --cert $key.crt --key $key.key -o /dev/null -X "$1" "$api/$2"; }
       send PUT "secrets/$id?dryRun=All"; send PATCH "secrets/$id?dryRun=All"
+      send DELETE "secrets?labelSelector=$id&dryRun=All"
       send GET "secrets?watch=true&resourceVersion=$id"    # an invalid version, so that the watch ends at once
       verbs() { tail -n 200 $log | grep $id | grep '"level":"Metadata"' | grep -o '"verb":"[a-z]*"' | sort -u; }
-      for _ in 1 2 3 4 5; do [ "$(verbs | wc -l)" -ge 7 ] && exit 0; sleep 0.2; done; exit 1
+      for _ in 1 2 3 4 5; do [ "$(verbs | wc -l)" -ge 8 ] && exit 0; sleep 0.2; done; exit 1
 - name: Changes of Deployments are recorded with their request
   say: The log on the node does not show every kind of change of a Deployment in {{ns}} with only the request body.
   points: 3
@@ -52,6 +53,24 @@ checks:
         if tail -n 200 $log | grep -q last-$id; then ! tail -n 400 $log | grep -q other-$id; exit; fi
         sleep 0.2
       done; exit 1
+- name: The policy has no exceptions or additions
+  say: The policy file lacks a rule, exempts some users or objects, or records more than it should.
+  onNode:
+    node: controlplane
+    # Requests can try only a few users, namespaces and resources. A rule for everything ends the policy.
+    run: |
+      yq -o json . /etc/kubernetes/audit/policy.yaml | jq -e '
+        .rules | .[:map(keys == ["level"] and .level == "None") | index(true)] |
+        map({
+          records: (.level != "None"), namespaces, urls: .nonResourceURLs,
+          kinds: [.resources[]? | (.resources // ["*"])[] | sub("/.*"; "")],
+          partial: ([.users[]?, .userGroups[]?, .resources[]?.resourceNames[]?] != [])}) |
+        .[:(map(.records) | rindex(true) // -1) + 1] |
+        (map(select(.records) | .kinds[]) | unique) == ["deployments", "secrets"] and
+        all(.[];
+          if .records then .kinds != [] and (.partial | not) and
+            (.kinds - ["secrets"] == [] or .namespaces == ["{{ns}}"])
+          else (.partial | not) or .urls or (.kinds != [] and .kinds - ["secrets", "deployments", "*"] == .kinds) end)'
 - name: The policy is in the right file
   say: The running API server does not use the policy in /etc/kubernetes/audit/policy.yaml on the node.
   onNode:
@@ -67,4 +86,4 @@ checks:
   object: pod/kube-system/kube-apiserver-controlplane
   expr: >-
     (self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).join(' ')
-      .matches('--audit-log-maxage[= ]{{days}}( |$)')
+      .findAll('--audit-log-maxage[= ][^ ]+').last().orValue('').matches('[= ]{{days}}$')
