@@ -12,7 +12,7 @@ checks:
     self.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue('') == 'data' &&
       !v.persistentVolumeClaim.?readOnly.orValue(false) &&
       self.spec.containers.exists(c, c.?volumeMounts.orValue([]).exists(m,
-        m.name == v.name && m.mountPath in ['/data', '/data/'] && !m.?readOnly.orValue(false))))
+        m.name == v.name && m.mountPath in ['/data', '/data/'] && !m.?readOnly.orValue(false) && !has(m.subPath))))
 - name: Its next pod can run there too
   say: The rules of the Deployment keep its next pod from the node of its volume.
   object: deployment/default/{{app}}
@@ -24,6 +24,18 @@ checks:
             name: east-1
             labels: {topology.kubernetes.io/zone: east}
             taints: [{key: dedicated, value: databases, effect: NoSchedule}]
+- name: The Deployment runs the database
+  say: The Deployment {{app}} has not rolled out one ready pod that runs Redis.
+  object: deployment/default/{{app}}
+  rolledOut: true
+  matches: {status: {readyReplicas: 1}}
+  expr: >-
+    self.spec.template.spec.containers.exists(c, c.image.contains('redis') &&
+      (!has(c.command) || (c.command + c.?args.orValue([])).exists(word, word.contains('redis'))))
+- name: The volume is unchanged
+  say: The PersistentVolume disk-1 was changed or deleted.
+  untouched: {object: pv/disk-1}
+  brokenBy: kubectl delete pv disk-1 --wait=false
 - name: The PVC is unchanged
   say: The PVC data was changed or deleted.
   untouched: {object: persistentvolumeclaim/default/data}
@@ -33,7 +45,7 @@ checks:
   untouched: {objects: nodes}
   brokenBy: kubectl cordon west-1
 - name: Other taints still keep the pod away
-  say: The pod of {{app}} also tolerates taints that it does not need to.
+  say: The pod of {{app}} also tolerates or bypasses taints that it does not need to.
   object: deployment/default/{{app}}
   matches:
     spec:
@@ -45,5 +57,7 @@ checks:
             taints: [{key: maintenance, effect: NoSchedule}]
   expr: >-
     self.spec.template.spec.?tolerations.orValue([]).all(t,
-      t.?key.orValue('') in ['dedicated', 'node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'])
+      t.?key.orValue('') == 'dedicated' ||
+      (t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] &&
+        has(t.tolerationSeconds)))
   brokenBy: kubectl patch deployment {{app}} -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'
