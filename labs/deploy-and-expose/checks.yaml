@@ -7,15 +7,30 @@ checks:
   say: The namespace {{ns}} has no Deployment {{app}} with {{replicas}} ready pods of nginx:1.27.
   points: 4
   object: deployment/{{ns}}/{{app}}
+  rolledOut: true
   matches:
     spec: {template: {spec: {containers: [{image: {$regex: '(^|/)nginx:1\.27$'}}]}}}
     status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, availableReplicas: {{replicas}}}
 - name: The Service has a node port
-  say: The namespace {{ns}} has no Service {{app}} of type NodePort with a selector that survives a rollout.
-  points: 2
+  say: The namespace {{ns}} has no Service {{app}} of type NodePort that forwards to the pods of all nodes.
   object: service/{{ns}}/{{app}}
-  matches: {spec: {type: NodePort}}
-  expr: size(self.spec.selector) > 0 && !('pod-template-hash' in self.spec.selector)
+  matches: {spec: {type: NodePort, internalTrafficPolicy: Cluster}}
+- name: The selector fits the Deployment
+  say: The Service {{app}} would miss the pods of the next rollout, or could select other pods.
+  compare:
+    with:
+      service: {object: service/{{ns}}/{{app}}}
+      deployment: {object: deployment/{{ns}}/{{app}}}
+      pods: {objects: pods, namespace: {{ns}}}
+    expr: >-
+      [service.spec.selector].all(selector,
+        selector.all(key, value, deployment.spec.template.metadata.labels[key] == value) &&
+        (selector.exists(key, value, value.contains('{{app}}')) ||
+          (deployment.spec.selector.?matchLabels.orValue({}).all(key, key in selector) &&
+            deployment.spec.selector.?matchExpressions.orValue([]).all(e, e.key in selector))) &&
+        pods.all(pod, !selector.all(key, value, pod.metadata.?labels[?key] == optional.of(value)) ||
+          has(pod.metadata.deletionTimestamp) ||
+          pod.metadata.ownerReferences[0].name == '{{app}}-' + pod.metadata.labels['pod-template-hash']))
 - name: The Service selects the pods of the Deployment
   say: The ready endpoints of the Service {{app}} are not exactly the pods of the Deployment.
   objects: endpointslices
