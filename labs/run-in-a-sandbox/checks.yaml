@@ -1,25 +1,38 @@
 keepHealthy: true
 checks:
 - name: The class names gVisor
-  say: There is no RuntimeClass sandbox that has the handler of gVisor and selects its node.
+  say: There is no RuntimeClass sandbox that has the handler of gVisor.
   object: runtimeclass/sandbox
-  matches: {handler: "{{handler}}", scheduling: {nodeSelector: {$exists: true}}}
+  matches: {handler: "{{handler}}"}
 - name: The class selects the right node
-  say: The pods of runner are not assigned to the node with gVisor by their RuntimeClass.
+  say: The RuntimeClass sandbox does not send every pod to the node with gVisor, and only there.
   points: 2
-  objects: pods
-  namespace: "{{ns}}"
-  matches: {spec: {runtimeClassName: sandbox, nodeName: "{{node}}"}}
-  expr: self.spec.nodeSelector.exists(key, !key.matches('^(beta[.])?kubernetes[.]io/(os|arch)$'))
-  count: {$gte: 2}
+  compare:
+    with:
+      sandbox: {object: runtimeclass/sandbox}
+      nodes: {objects: nodes}
+      node: {object: "node/{{node}}"}
+    expr: >-
+      nodes.filter(n, sandbox.scheduling.nodeSelector.all(key, value, n.metadata.labels[?key] == optional.of(value)))
+        .map(n, n.metadata.name) == ['{{node}}'] &&
+      node.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule' ||
+        sandbox.scheduling.?tolerations.orValue([]).exists(t,
+          t.?key.orValue(taint.key) == taint.key && t.?effect.orValue(taint.effect) == taint.effect &&
+          (t.?operator.orValue('') == 'Exists' || t.?value.orValue('') == taint.?value.orValue(''))))
 - name: Both replicas run in the sandbox
-  say: runner does not have 2 ready pods of the class sandbox.
+  say: runner does not have 2 ready pods that were started with the present class sandbox.
   points: 2
-  objects: pods
-  namespace: "{{ns}}"
-  condition: Ready
-  matches: {spec: {runtimeClassName: sandbox}}
-  count: {$gte: 2}
+  compare:
+    with:
+      sandbox: {object: runtimeclass/sandbox}
+      runner: {object: "deployment/{{ns}}/runner"}
+      pods: {objects: pods, namespace: "{{ns}}", selector: "app=runner,pod-template-hash"}
+    # A pod keeps its handler when the class is replaced.
+    expr: >-
+      runner.spec.template.spec.runtimeClassName == 'sandbox' &&
+      pods.filter(pod, pod.spec.?runtimeClassName.orValue('') == 'sandbox' && !has(pod.metadata.deletionTimestamp) &&
+        pod.status.?containerStatuses.orValue([]).exists(c,
+          c.ready && c.state.running.startedAt >= sandbox.metadata.creationTimestamp)).size() == 2
 - name: Only the runtime class has changed
   say: The Deployment was deleted, or changed in more than its runtime class.
   untouched: {object: "deployment/{{ns}}/runner", allow: [spec.template.spec.runtimeClassName]}
