@@ -20,6 +20,14 @@ checks:
   say: The Deployment was deleted, or changed in more than how it rolls out.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.strategy, spec.replicas, spec.progressDeadlineSeconds, spec.minReadySeconds, spec.revisionHistoryLimit]}
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=nginx:1.27
+- name: The volume is unchanged
+  say: The PersistentVolume was changed or deleted.
+  untouched: {objects: persistentvolumes}
+  brokenBy: kubectl patch $(kubectl get pv -o name) -p '{"spec":{"accessModes":["ReadWriteMany"]}}'
+- name: The claim is unchanged
+  say: The PersistentVolumeClaim was changed or deleted.
+  untouched: {object: pvc/{{ns}}/data}
+  brokenBy: kubectl -n {{ns}} delete pvc data --wait=false
 - name: The node stayed cordoned
   say: node-1 was uncordoned.
   history: {always: {object: node/node-1, matches: {spec: {unschedulable: true}}}}
