@@ -6,7 +6,7 @@ checks:
   object: hpa/{{ns}}/{{app}}
   matches:
     spec:
-      scaleTargetRef: {kind: Deployment, name: {{app}}}
+      scaleTargetRef: {apiVersion: {$regex: ^apps/}, kind: Deployment, name: {{app}}}
       minReplicas: 2
       maxReplicas: {{max}}
       metrics:
@@ -21,12 +21,17 @@ checks:
   matches: {spec: {behavior: {scaleDown: {stabilizationWindowSeconds: {{window}}}}}}
   expr: self.spec.behavior.scaleDown.?selectPolicy.orValue('') != 'Disabled'
 - name: It has added pods
-  say: The HPA has not scaled the Deployment up yet. It needs a few seconds.
+  say: The HPA has not scaled the Deployment up yet, or waits before it does. It needs a few seconds.
   object: hpa/{{ns}}/{{app}}
   condition: ScalingActive
   matches: {status: {desiredReplicas: {$gte: 3}}}
-  expr: self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled'
+  expr: >-
+    self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled' &&
+    self.spec.?behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) == 0
 - name: The pod template is unchanged
-  say: The Deployment was deleted, or changed in more than its replicas.
-  untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}
+  say: The Deployment was deleted or paused, or its pod template was changed.
+  untouched:
+    object: deployment/{{ns}}/{{app}}
+    allow: [metadata.labels, spec.replicas, spec.strategy, spec.minReadySeconds, spec.progressDeadlineSeconds,
+      spec.revisionHistoryLimit]
   brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=1
