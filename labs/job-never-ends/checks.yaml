@@ -1,7 +1,7 @@
 keepHealthy: true
 checks:
 - name: The Job completes with both containers
-  say: The Job {{job}} has not completed with both of its containers, their commands and their volume mounts.
+  say: The Job {{job}} has not completed with both of its containers, their images, commands and volume mounts.
   points: 4
   object: job/{{ns}}/{{job}}
   condition: Complete
@@ -9,8 +9,11 @@ checks:
     spec:
       template:
         spec:
-          containers: [{name: main, volumeMounts: [{name: logs, mountPath: /logs}]}]
-          initContainers: [{name: shipper, restartPolicy: Always, volumeMounts: [{name: logs, mountPath: /logs}]}]
+          containers:
+          - name: main
+            image: &image {$regex: '(^|/)busybox:1\.36$'}
+            volumeMounts: &mounts [{name: logs, mountPath: /logs, subPath: null, subPathExpr: null, readOnly: null}]
+          initContainers: [{name: shipper, restartPolicy: Always, image: *image, volumeMounts: *mounts}]
     status: {succeeded: {$gte: 1}}
   expr: >-
     sets.contains(
