@@ -1,29 +1,34 @@
 keepHealthy: true
 checks:
 - name: The CronJob is back
-  say: There is no CronJob cleanup that runs its old image and command on its old schedule.
+  say: There is no CronJob cleanup with its old image, command, schedule and policies.
   object: "cronjob/{{ns}}/cleanup"
   matches:
     spec:
       schedule: {$schedule: "30 3 * * *"}
-      jobTemplate: {spec: {template: {spec: {containers: [{image: {$regex: '(^|/)busybox:1\.36$'}}]}}}}
+      concurrencyPolicy: Allow
+      jobTemplate:
+        spec: {template: {spec: {restartPolicy: Never, containers: [{image: {$regex: '(^|/)busybox:1\.36$'}}]}}}
   expr: >-
-    !self.spec.?suspend.orValue(false) && self.spec.jobTemplate.spec.template.spec.containers.exists(c,
+    !self.spec.?suspend.orValue(false) && self.spec.?timeZone.orValue('UTC') in ['UTC', 'Etc/UTC'] &&
+    self.spec.jobTemplate.spec.template.spec.containers.exists(c,
       (c.?command.orValue([]) + c.?args.orValue([])).join(' ').endsWith('echo cleaned'))
 - name: The PDB protects the pods
-  say: No PodDisruptionBudget {{app}} keeps one of the application's pods available.
+  say: No PodDisruptionBudget {{app}} keeps one of the application's pods available, and selects no others.
   object: "pdb/{{ns}}/{{app}}"
   matches: {spec: {minAvailable: 1}, status: {desiredHealthy: 1, expectedPods: {$gte: 2}}}
-  # In policy/v1, an empty selector means all pods.
-  expr: size(self.spec.selector.?matchLabels.orValue({})) + size(self.spec.selector.?matchExpressions.orValue([])) > 0
+  expr: >-
+    self.spec.selector.?matchLabels.?app.orValue('') == '{{app}}' ||
+    self.spec.selector.matchExpressions.exists(e, e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}'])
 - name: The HPA has its old limits
-  say: There is no HPA {{app}} for 2 to 5 replicas at {{cpu}} % of CPU.
+  say: There is no HPA {{app}} for 2 to 5 replicas at {{cpu}} % of CPU, without other metrics.
   object: "hpa/{{ns}}/{{app}}"
   matches:
     spec:
       minReplicas: 2
       maxReplicas: 5
       metrics: [{resource: {name: cpu, target: {averageUtilization: {{cpu}}}}}]
+  expr: size(self.spec.metrics) == 1
 - name: The HPA finds its target
   say: The HPA does not name the Deployment in a version that the cluster serves.
   object: "hpa/{{ns}}/{{app}}"
@@ -32,16 +37,40 @@ checks:
   say: A request for a path below http://{{app}}.example.test/ reaches no pod.
   points: 2
   reaches: {namespace: "{{ns}}", to: "http://{{app}}.example.test/help/index.html"}
-- name: The Ingress serves only its host
-  say: There is no Ingress {{app}}, or it also accepts requests for other hosts.
+- name: The Ingress keeps its host, path and Service
+  say: There is no Ingress {{app}}, or it has another host, path or Service than before, or rewrites paths.
   object: "ingress/{{ns}}/{{app}}"
-  expr: "!has(self.spec.defaultBackend) && self.spec.rules.all(rule, rule.host == '{{app}}.example.test')"
+  expr: >-
+    !has(self.spec.defaultBackend) && self.spec.rules.all(rule, rule.host == '{{app}}.example.test' &&
+      rule.http.paths.exists(p, p.?path.orValue('/') == '/' && p.pathType != 'Exact') &&
+      rule.http.paths.all(p, p.backend.service.name == '{{app}}')) &&
+    !self.metadata.?annotations.orValue({}).exists(key, key.endsWith('/rewrite-target'))
 - name: The file is up to date
-  say: extras.yaml lacks one of the four objects, or still has an API version or a field that was removed.
-  answer:
-    file: extras.yaml
-    matches: '(kind"?: *"?(CronJob|PodDisruptionBudget|HorizontalPodAutoscaler|Ingress).*){4}'
-    lacks: "(^|\n)[^#\n]*(apiVersion[^#\n]*beta|serviceName|servicePort|targetAverageUtilization)"
+  say: extras.yaml lacks one of the four objects, has an API version that was removed, or differs from the cluster.
+  compare:
+    with:
+      file: {file: extras.yaml}
+      cron: {object: "cronjob/{{ns}}/cleanup"}
+      pdb: {object: "pdb/{{ns}}/{{app}}"}
+      hpa: {object: "hpa/{{ns}}/{{app}}"}
+      ingress: {object: "ingress/{{ns}}/{{app}}"}
+    # The file may hold a List, and the HPA may be of either version.
+    expr: >-
+      [file.filter(d, d != null).map(d, d.?items.orValue([d])).flatten()].all(docs,
+        docs.all(o, !o.apiVersion.contains('beta') && o.metadata.?namespace.orValue('{{ns}}') == '{{ns}}') &&
+        docs.exists(o, o.apiVersion == 'batch/v1' && o.metadata.name == 'cleanup' &&
+          o.spec.schedule == cron.spec.schedule &&
+          o.spec.jobTemplate.spec.template.spec.restartPolicy == 'Never' &&
+          o.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args]) ==
+            cron.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args])) &&
+        docs.exists(o, o.apiVersion == 'policy/v1' && o.metadata.name == '{{app}}' &&
+          o.spec.minAvailable == pdb.spec.minAvailable && o.spec.selector == pdb.spec.selector) &&
+        docs.exists(o, o.metadata.name == '{{app}}' && o.spec.scaleTargetRef == hpa.spec.scaleTargetRef &&
+          o.spec.minReplicas == hpa.spec.minReplicas && o.spec.maxReplicas == hpa.spec.maxReplicas &&
+          (o.apiVersion == 'autoscaling/v2' && o.spec.metrics == hpa.spec.metrics ||
+            o.apiVersion == 'autoscaling/v1' && o.spec.targetCPUUtilizationPercentage == {{cpu}})) &&
+        docs.exists(o, o.apiVersion == 'networking.k8s.io/v1' && o.metadata.name == '{{app}}' &&
+          o.spec.rules == ingress.spec.rules))
 - name: The Service is unchanged
   say: The Service was changed or deleted.
   untouched: {object: "service/{{ns}}/{{app}}"}
