@@ -6,25 +6,35 @@ checks:
   onNode:
     node: node-1
     run: |
+      # The commands of a user's rules, without those that a later rule takes back.
+      granted() {
+        sudo -l -U $1 | sed -nE 's/^ *\([^)]*\) ((NO[A-Z_]+|PASSWD|EXEC|LOG_[A-Z]+|MAIL): )?//p' |
+          awk '$0 == "!ALL" {split("", may)} /^!/ {delete may[substr($0, 2)]; next} {may[$0] = 1}
+            END {for (command in may) print command}'
+      }
       for user in {{first}} {{second}}; do
+        id -nG $user | grep -qw {{group}} || exit 1
         for unit in kubelet containerd; do
           sudo -l -U $user /usr/bin/systemctl restart $unit || exit 1
-          sudo -l -U $user -u admin /usr/bin/systemctl restart $unit && exit 1
+          for other in admin backup nobody {{first}} {{second}}; do
+            sudo -l -U $user -u $other /usr/bin/systemctl restart $unit && exit 1
+          done
         done
-        sudo -l -U $user | grep '^ *(' |
-          grep -vE ' !|[):] (/usr)?/bin/systemctl restart (kubelet|containerd)(\.service)?$' && exit 1
-        for file in /etc/sudoers /etc/sudoers.d/*; do sudo -u $user test ! -w "$file" || exit 1; done
+        granted $user | grep -vE '^(/usr)?/bin/systemctl restart (kubelet|containerd)(\.service)?$' && exit 1
+        for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u $user test ! -w "$file" || exit 1; done
       done
 - name: The rule is for the group
-  say: A new member of {{group}} would not get exactly these commands.
+  say: A new member of {{group}} would not get exactly these commands, or other users get them too.
   points: 2
   onNode:
     node: node-1
     # Tries it with an account that exists for this moment only.
     run: |
-      useradd -M -N -G {{group}} trial-member || exit 1
+      useradd -M -N trial-member || exit 1
       trap 'userdel trial-member' EXIT
       may() { sudo -l -U trial-member "$@"; }
+      may /usr/bin/systemctl restart kubelet || may /usr/bin/systemctl restart containerd && exit 1
+      usermod -aG {{group}} trial-member
       may /usr/bin/systemctl restart kubelet && may /usr/bin/systemctl restart containerd && ! may /usr/bin/env
 - name: The user backup runs only its script
   say: The user backup cannot run save-logs as root, can do more with sudo, or a user can change what it runs.
@@ -32,15 +42,27 @@ checks:
   onNode:
     node: node-1
     run: |
+      # The commands of a user's rules, without those that a later rule takes back.
+      granted() {
+        sudo -l -U $1 | sed -nE 's/^ *\([^)]*\) ((NO[A-Z_]+|PASSWD|EXEC|LOG_[A-Z]+|MAIL): )?//p' |
+          awk '$0 == "!ALL" {split("", may)} /^!/ {delete may[substr($0, 2)]; next} {may[$0] = 1}
+            END {for (command in may) print command}'
+      }
       script=/usr/local/bin/save-logs
-      test -x $script && sudo -l -U backup $script && ! sudo -l -U backup -u admin $script || exit 1
-      sudo -l -U backup | grep '^ *(' | grep -vE ' !|[):] /usr/local/bin/save-logs( .*)?$' && exit 1
+      test -x $script && sudo -l -U backup $script || exit 1
+      for other in admin backup nobody {{first}} {{second}}; do sudo -l -U backup -u $other $script && exit 1; done
+      granted backup | grep -vE "^$script( .*)?\$" && exit 1
+      for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u backup test ! -w "$file" || exit 1; done
       for user in backup {{first}} {{second}}; do
         for file in $script /usr/local/bin; do
-          [ "$(stat -c %U $file)" != $user ] && sudo -u $user test ! -w $file || exit 1
+          [ "$(stat -L -c %U $file)" != $user ] && sudo -u $user test ! -w $file || exit 1
         done
       done
 - name: The admin can run everything
   say: The user admin can no longer run any command as root.
   onNode: {node: node-1, run: "sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial"}
   brokenBy: kubeloop ssh node-1 -- gpasswd -d admin sudo
+- name: The script still saves the logs
+  say: /usr/local/bin/save-logs no longer saves the logs.
+  onNode: {node: node-1, run: "grep -E '^[^#]*tar .*/root/logs.tgz.*/var/log/pods' /usr/local/bin/save-logs"}
+  brokenBy: kubeloop ssh node-1 -- sed -i /tar/d /usr/local/bin/save-logs
