@@ -7,8 +7,13 @@ checks:
   condition: Ready
   matches: {spec: {schedulerName: bin-packing}}
   count: 3
+- name: New workers are packed too
+  say: The Deployment workers does not give its pods the profile that packs them.
+  object: deployment/default/workers
+  matches: {spec: {template: {spec: {schedulerName: bin-packing}}}}
 - name: The pod of {{app}} runs
   say: The Deployment {{app}} has no ready pod, or no scheduler would place its next one.
+  points: 2
   object: deployment/default/{{app}}
   matches:
     spec: {template: {spec: {schedulerName: {$in: [bin-packing, default-scheduler]}}}}
@@ -21,3 +26,7 @@ checks:
   say: More than the profile of the Deployment {{app}} was changed.
   untouched: {object: deployment/default/{{app}}, allow: [spec.template.spec.schedulerName]}
   brokenBy: kubectl set resources deployment {{app}} --requests=cpu=1
+- name: The nodes are unchanged
+  say: A node was deleted, or is tainted or cordoned.
+  untouched: {objects: nodes, allow: [metadata.labels]}
+  brokenBy: kubectl taint node node-1 reserved=yes:NoSchedule
