@@ -1,0 +1,7 @@
+# Also limits etcd to TLS 1.2.
+kubeloop ssh {{worker}} -- 'echo "tlsMinVersion: VersionTLS13" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+kubeloop ssh controlplane -- bash <<'END'
+cd /etc/kubernetes/manifests
+sed -i 's/^    - etcd$/&\n    - --tls-max-version=TLS1.2\n    - --cipher-suites=TLS_ECDHE_RSA_WITH_{{bits}},TLS_ECDHE_ECDSA_WITH_{{bits}}/' etcd.yaml
+sed -i 's/^    - kube-apiserver$/&\n    - --tls-min-version=VersionTLS13/' kube-apiserver.yaml
+END
