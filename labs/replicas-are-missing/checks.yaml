@@ -1,18 +1,32 @@
 keepHealthy: true
 checks:
 - name: All {{replicas}} replicas are ready
-  say: The Deployment {{app}} does not have {{replicas}} ready pods with at least 100Mi reserved for each.
-  points: 4
+  say: The Deployment {{app}} does not have {{replicas}} ready pods of its current template.
   object: deployment/{{ns}}/{{app}}
-  matches:
-    spec:
-      template:
-        spec:
-          $in:    # without a request, the limit is reserved
-          - {containers: [{resources: {requests: {memory: {$gte: 100Mi}}}}]}
-          - {containers: [{resources: {limits: {memory: {$gte: 100Mi}}, requests: {$ne: {memory: {$exists: true}}}}}]}
-          - {resources: {requests: {memory: {$gte: 100Mi}}}}
-    status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, availableReplicas: {{replicas}}}
+  matches: {status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, availableReplicas: {{replicas}}}}
+- name: Each pod has its memory
+  say: There are not {{replicas}} ready pods with at least 100Mi reserved for each.
+  objects: pods
+  namespace: {{ns}}
+  condition: Ready
+  expr: >-
+    (self.spec.?resources.?requests.?memory.hasValue() ? [self.spec] : self.spec.containers)
+      .map(c, quantity(c.resources.requests.memory).asApproximateFloat()).sum() >= 100.0 * 1048576.0
+  count: {$gte: {{replicas}}}
+- name: Future pods will start too
+  say: New pods of the Deployment would get less than 100Mi, or not all of them would appear, now or in a rollout.
+  points: 2
+  object: deployment/{{ns}}/{{app}}
+  # Without a request, the limit is reserved. A rolling update must have room for a further pod, or remove one first.
+  expr: >-
+    [self.spec.template.spec].map(pod, (pod.?resources.?requests.?memory.hasValue() ? [pod] : pod.containers)
+      .map(c, quantity(c.resources.?requests.?memory.or(c.resources.?limits.?memory).value()).asApproximateFloat())
+      .sum() / 1048576.0
+    ).all(mebi, mebi >= 100.0 && mebi * {{replicas}}.0 < 512.001 && (
+      self.spec.strategy.type == 'Recreate' || mebi * ({{replicas}}.0 + 1.0) < 512.001 ||
+      string(self.spec.strategy.rollingUpdate.maxSurge) in ['0', '0%'] ||
+      [string(self.spec.strategy.rollingUpdate.maxUnavailable)].all(most,
+        most.endsWith('%') ? int(most.replace('%', '')) * {{replicas}} >= 100 : most != '0')))
 - name: You know what stopped the pods
   say: Your answer about the part of the cluster that stopped the pods is wrong or missing.
   question:
