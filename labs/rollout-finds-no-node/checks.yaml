@@ -17,7 +17,10 @@ checks:
           - {maxSurge: {$in: [0, "0%"]}, maxUnavailable: {$regex: "^[0-9]{1,2}%$"}}
 - name: The pod template and the number of replicas are unchanged
   say: The pod template or the number of replicas was changed.
-  untouched: {object: deployment/default/{{app}}, allow: [spec.strategy, spec.progressDeadlineSeconds, spec.minReadySeconds, spec.revisionHistoryLimit]}
+  untouched:
+    object: deployment/default/{{app}}
+    allow: [metadata.labels, spec.strategy, spec.progressDeadlineSeconds, spec.minReadySeconds,
+      spec.revisionHistoryLimit]
   brokenBy: kubectl scale deployment {{app}} --replicas=3
 - name: One pod was always ready
   say: For a while, no pod was ready.
