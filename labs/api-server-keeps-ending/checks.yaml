@@ -16,7 +16,7 @@ checks:
       curl -sk -m 5 --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
         'https://172.18.0.1:6443/api/v1/nodes/node-1?dryRun=All' | grep -q 'is not allowed to modify node'
 - name: The API server has its other settings
-  say: The API server does not respond, has lost a probe, or one of its other flags was removed or changed.
+  say: The API server does not respond, or one of its other flags or settings was removed or changed.
   onNode:
     node: controlplane
     run: |
@@ -26,15 +26,15 @@ checks:
         case $running in *"${flag//=/ }"*) ;; *) exit 1 ;; esac
       done
       yq -o json . "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
-        jq -e '.spec.containers[0] | .livenessProbe and .readinessProbe and .startupProbe'
+        jq -S '.spec | del(.containers[0].command, .containers[0].args)' | cmp -s - /var/lib/misc/apiserver.json
 - name: The fix is permanent
-  say: The API server does not respond, or the kubelet finds a second manifest for it.
+  say: The API server does not respond, or the kubelet finds a second manifest for a component.
   onNode:
     node: controlplane
     run: |
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez &&
-        grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | wc -l
-    equals: "1"
+        grep -ls control-plane /etc/kubernetes/manifests/* | wc -l
+    equals: "4"
 - name: The manifest of etcd is unchanged
   say: The manifest of etcd was changed or moved.
   onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/etcd.sha256}

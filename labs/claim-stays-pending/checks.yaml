@@ -1,10 +1,10 @@
 keepHealthy: true
 checks:
 - name: The PVC is bound to the volume
-  say: The PVC data is not bound to the volume share, or asks for an access mode that the volume lacks.
+  say: The PVC data is not bound to the volume share, or asks for too little space or a wrong access mode.
   points: 3
   object: pvc/{{ns}}/data
-  matches: {spec: {volumeName: share}, status: {phase: Bound}}
+  matches: {spec: {volumeName: share, resources: {requests: {storage: {$gte: 2Gi}}}}, status: {phase: Bound}}
   expr: self.spec.accessModes == ['ReadWriteOnce']
 - name: The pod runs with the PVC
   say: The Deployment {{app}} does not have exactly one pod, which is ready and can write to the PVC data in /data.

@@ -6,7 +6,7 @@ checks:
   onNode:
     node: node-1
     run: &apparmor |
-      crictl exec "$(crictl ps -q --name agent | head -n 1)" sh -c '
+      crictl exec "$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)" sh -c '
         grep -q "^{{profile}} (enforce)" /proc/1/attr/current && ! { touch /tmp/.trial && rm /tmp/.trial; }'
 - name: AppArmor confines the agent on node-2
   say: On node-2, no agent runs under the AppArmor profile, or it can write files.
@@ -18,12 +18,12 @@ checks:
   onNode:
     node: node-1
     run: &seccomp |
-      id=$(crictl ps -q --name agent | head -n 1)
+      id=$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)
       crictl exec "$id" sh -c 'grep -q "^Seccomp:.2" /proc/1/status && chroot / true 2>&1 | grep -q "not permitted"' &&
         grep -Rqs setns /var/lib/kubelet/seccomp &&
         crictl inspect "$id" | jq -e '.info.runtimeSpec.linux.seccomp | .defaultAction == "SCMP_ACT_ALLOW" and
-          ([.syscalls[] | select(.action == "SCMP_ACT_ERRNO") | .names[]] | sort) ==
-            ["chroot", "mount", "ptrace", "setns", "umount2", "unshare"]'
+          all(.syscalls[]; .action == "SCMP_ACT_ERRNO") and
+          ([.syscalls[].names[]] | sort) == ["chroot", "mount", "ptrace", "setns", "umount2", "unshare"]'
 - name: seccomp confines the agent on node-2
   say: On node-2, no agent runs with the team's seccomp profile, or its file is gone.
   points: 2
@@ -36,7 +36,7 @@ checks:
     run: &at-boot |
       rules() { sed 's/#.*//' "$1" | tr -d ' \t' | grep . | sort; }
       loaded=$(rules /sys/kernel/security/apparmor/policy/profiles/{{profile}}.*/raw_data)
-      echo "$loaded" | grep -qxF 'deny/**w,' || exit 1
+      [ "$(echo "$loaded" | grep -v ^profile | tr -d '\n}')" = 'deny/**w,file,' ] || exit 1
       for file in /etc/apparmor.d/*; do
         [ -e "/etc/apparmor.d/disable/${file##*/}" ] && continue
         apparmor_parser -N "$file" | grep -qx {{profile}} && [ "$(rules "$file")" = "$loaded" ] && exit 0

@@ -20,7 +20,7 @@ checks:
       secrets() { etcdctl --cacert ca.crt --cert server.crt --key server.key get --prefix /registry/secrets/ "$@"; }
       all=$(secrets --keys-only | grep -c ^/registry) && [ "$(secrets | grep -ac ^k8s:enc:aes)" -ge "$all" ]
 - name: Later Secrets are encrypted too
-  say: The API server's configuration would not encrypt a new Secret, or its key is a phrase or a published example.
+  say: The API server's configuration would not encrypt a new Secret, or its key is not random.
   onNode:
     node: controlplane
     # To try it, each run of the check would have to write a Secret to etcd. So this reads the configuration.
@@ -30,12 +30,14 @@ checks:
         sed 's/^--encryption-provider-config=//' | grep ^/ | tail -n 1)
       key=$(yq -o json . "/proc/$pid/root$file" | jq -er '
         [.resources[] | select(any(.resources[]; . == "secrets" or . == "*." or . == "*.*"))][0].providers[0] |
-        (.aescbc // .aesgcm).keys[0].secret |
-        select(. != null and . != "c2VjcmV0IGlzIHNlY3VyZQ==" and . != "dGhpcyBpcyBwYXNzd29yZA==")') || exit 1
+        (.aescbc // .aesgcm).keys[0].secret // empty') || exit 1
       [ -n "$key" ] || exit 1
-      # A random key may be printable, such as hexadecimal digits, but does not consist of separate words.
+      # A random key may be printable, such as hexadecimal digits. But its start does not repeat,
+      hex=$(echo "$key" | base64 -d | xxd -p -c 32)
+      case ${hex:2} in *"${hex:0:16}"*) exit 1 ;; esac
+      # and it is no sequence, long word or phrase, as the published examples are.
       ! echo "$key" | base64 -d | tr '\n_.!-' '     ' | tr -c 'A-Za-z0-9 ' '#' |
-        grep -qE '^[A-Za-z][a-z]*( +[A-Za-z][a-z]*)+[0-9 ]*$'
+        grep -qE '12345678|abcdefgh|^([A-Z]?[a-z]{9,}|[A-Za-z][a-z]*( +[A-Za-z][a-z]*)+)[0-9 ]*$'
 - name: Only root has the key
   say: The API server mounts no file with a key, or other users of the node can read or replace it, or read a copy.
   onNode:
@@ -68,12 +70,12 @@ checks:
       }
       for file in $files; do
         for key in $(yq -o json . $file | jq -r '.resources[].providers[] | (.aescbc // .aesgcm).keys[0].secret // empty'); do
-          for copy in $(grep -rlsF -e "$key" /etc/kubernetes /home /opt /srv /tmp /var/tmp); do
+          for copy in $(grep -rlsF -e "$key" /etc /home /opt /srv /tmp /var/tmp); do
             if is_readable $copy; then exit 1; fi
           done
         done
       done
 - name: The Secrets keep their values
   say: A Secret was changed or deleted.
-  untouched: {objects: secrets, namespace: "*"}
+  untouched: {objects: secrets, namespace: "*", allow: [metadata.labels]}
   brokenBy: kubectl -n mail delete secret smtp

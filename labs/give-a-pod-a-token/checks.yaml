@@ -14,6 +14,7 @@ checks:
   selector: app=inventory
   condition: Ready
   expr: >-
+    has(self.metadata.ownerReferences) &&
     self.spec.serviceAccountName == 'inventory' && self.spec.containers.exists(c, c.name == 'app' &&
       c.volumeMounts.exists(m, !has(m.subPath) && self.spec.volumes.exists(v, v.name == m.name &&
         v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) &&

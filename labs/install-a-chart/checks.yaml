@@ -41,3 +41,8 @@ checks:
   say: The Deployment of handbook was deleted.
   history: {kept: deployment/intranet/handbook}
   brokenBy: kubectl -n intranet delete deployment handbook
+- name: Only Helm changes the handbook's Service
+  say: The Service handbook was deleted, or changed with kubectl.
+  object: service/intranet/handbook
+  expr: *only-helm
+  brokenBy: kubectl -n intranet patch service handbook -p '{"spec":{"sessionAffinity":"ClientIP"}}'

@@ -9,11 +9,19 @@ checks:
   points: 3
   signsIn: {kubeconfig: ci.conf, user: "system:serviceaccount:{{ns}}:deployer"}
 - name: The kubeconfig has no other credentials
-  say: ci.conf does not exist, or has the key of another user in it.
-  answer: {file: ci.conf, lacks: "client-key"}
+  say: ci.conf does not exist, or holds something other than one token as its credentials.
+  compare:
+    with: {conf: {file: ci.conf}}
+    expr: >-
+      [conf[0].users.map(u, u.?user.orValue({}))].all(users,
+        users.all(u, u.all(key, key == 'token')) && users.filter(u, has(u.token)).map(u, u.token).distinct().size() == 1)
 - name: The kubeconfig needs no other file
   say: ci.conf does not exist, or does not hold the certificate authority of the cluster.
-  answer: {file: ci.conf, matches: 'certificate-authority-data|insecure-skip-tls-verify"?: *true'}
+  compare:
+    with: {conf: {file: ci.conf}}
+    expr: >-
+      conf[0].contexts.exists(context, context.name == conf[0]['current-context'] &&
+        conf[0].clusters.exists(c, c.name == context.context.cluster && 'certificate-authority-data' in c.cluster))
 - name: The ServiceAccount can change only web
   say: The ServiceAccount deployer can create or delete objects, or change more than the Deployment web.
   explain: true
@@ -31,8 +39,34 @@ checks:
   say: The ServiceAccount deployer can read Secrets in another namespace.
   cannot: {serviceAccount: "{{ns}}/deployer", verb: [get, list, watch], resource: secrets, outside: "{{ns}}"}
   brokenBy: kubectl -n default create rolebinding more --clusterrole edit --serviceaccount {{ns}}:deployer
-- name: Other ServiceAccounts get no permissions
+- name: The ServiceAccount cannot read single Secrets
+  say: A role of the ServiceAccount deployer has a rule for Secrets.
+  compare:
+    with:
+      roles: {objects: roles, namespace: "*"}
+      clusterRoles: {objects: clusterroles}
+      bindings: {objects: rolebindings, namespace: "*"}
+      clusterBindings: {objects: clusterrolebindings}
+    expr: >-
+      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name.endsWith('deployer'))).all(b,
+        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
+          role.?rules.orValue([]).exists(rule, 'secrets' in rule.?resources.orValue([]))))
+  brokenBy: >-
+    kubectl -n {{ns}} create role one --verb get --resource secrets --resource-name web &&
+    kubectl -n {{ns}} create rolebinding one --role one --serviceaccount {{ns}}:deployer
+- name: The ServiceAccount default gets no permissions
   say: The ServiceAccount default has new permissions too.
   explain: true
   canOnly: {serviceAccount: "{{ns}}/default", rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding all --clusterrole edit --group system:serviceaccounts
+- name: Other ServiceAccounts get no permissions
+  say: A new binding names a ServiceAccount other than deployer in {{ns}}, or a group of them.
+  compare:
+    with:
+      bindings: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+      clusterBindings: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
+    expr: >-
+      (bindings + clusterBindings).all(b, b.?subjects.orValue([]).all(s, s.kind == 'ServiceAccount'
+        ? s.name == 'deployer' && s[?'namespace'].or(b.metadata[?'namespace']).orValue('') == '{{ns}}'
+        : s.name == 'system:serviceaccount:{{ns}}:deployer' || !s.name.startsWith('system:serviceaccount')))
+  brokenBy: kubectl -n {{ns}} create rolebinding other --role release --serviceaccount default:default

@@ -13,3 +13,7 @@ checks:
   say: The StatefulSet {{app}} was changed.
   untouched: {object: statefulset/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} scale statefulset {{app}} --replicas=3
+- name: The clients' Service is unchanged
+  say: The Service {{app}} was changed or deleted.
+  untouched: {object: service/{{ns}}/{{app}}}
+  brokenBy: kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"publishNotReadyAddresses":true}}'

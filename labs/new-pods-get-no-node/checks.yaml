@@ -16,3 +16,9 @@ checks:
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'
+- name: No backup copy can be loaded
+  say: The kubelet of controlplane finds two manifests for one component.
+  onNode:
+    node: controlplane
+    run: '[ "$(grep -ls control-plane /etc/kubernetes/manifests/* | wc -l)" -le 4 ]'
+  brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp kube-scheduler.yaml kube-scheduler.yaml.bak'

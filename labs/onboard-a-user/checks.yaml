@@ -10,12 +10,18 @@ checks:
   points: 2
   signsIn: {kubeconfig: "{{user}}.conf", user: "{{user}}"}
 - name: "{{user}} belongs to the team"
-  say: With {{user}}.conf, the user is not a member of the team.
+  say: With {{user}}.conf, the user is not a member of the team, or is in another group too.
   points: 2
-  signsIn: {kubeconfig: "{{user}}.conf", user: "{{user}}", groups: ["{{ns}}-developers"]}
-- name: The kubeconfig has no other credentials
-  say: "{{user}}.conf does not exist, or also has the key of another user."
-  answer: {file: "{{user}}.conf", lacks: 'client-key(-data)?"?:.*client-key(-data)?"?:'}
+  signsIn: {kubeconfig: "{{user}}.conf", user: "{{user}}", groups: ["{{ns}}-developers"], otherGroups: false}
+- name: The kubeconfig holds the certificate, and no other credentials
+  say: "{{user}}.conf does not embed a key and the certificate of the request {{user}}, or has other credentials too."
+  compare:
+    with: {conf: {file: "{{user}}.conf"}, request: {object: "csr/{{user}}"}}
+    # The start of a certificate has its serial number. The end may differ in line breaks.
+    expr: >-
+      [conf[0].users.map(u, u.?user.orValue({})).filter(u, size(u) > 0)].all(users, size(users) > 0 && users.all(u,
+        size(u) == 2 && 'client-key-data' in u &&
+        u['client-certificate-data'].startsWith(request.status.certificate.substring(0, 120))))
 - name: The bindings are unchanged
   say: The RoleBindings of {{ns}} were changed.
   untouched: {objects: rolebindings, namespace: "{{ns}}"}
@@ -25,11 +31,13 @@ checks:
   explain: true
   canOnly: {user: "{{user}}", rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding own --clusterrole view --user {{user}}
-- name: No RoleBinding was added
-  say: The namespace {{ns}} does not have exactly the one RoleBinding that it had.
-  objects: rolebindings
-  namespace: "{{ns}}"
-  count: 1
+- name: No binding was added
+  say: A RoleBinding or ClusterRoleBinding was added or deleted.
+  compare:
+    with:
+      bindings: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+      clusterBindings: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
+    expr: size(bindings) == 1 && size(clusterBindings) == 0
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole admin --group {{ns}}-developers
 - name: The team stays in its namespace
   say: The team's group has permissions outside {{ns}}.

@@ -10,6 +10,6 @@ done
 kubectl config view --minify --raw > {{user}}.conf
 kubectl --kubeconfig {{user}}.conf config unset users
 kubectl --kubeconfig {{user}}.conf config set-credentials {{user}} \
-  --client-key {{user}}.key --client-certificate {{user}}.crt
+  --client-key {{user}}.key --client-certificate {{user}}.crt --embed-certs
 kubectl --kubeconfig {{user}}.conf config set-context --current --user {{user}} --namespace {{ns}}
 kubectl --kubeconfig {{user}}.conf get pods

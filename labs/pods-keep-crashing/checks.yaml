@@ -9,7 +9,13 @@ checks:
   say: The Deployment {{app}} does not have one pod that stays up within the allowed limits.
   object: deployment/{{ns}}/{{app}}
   matches:
-    spec: {template: {spec: {containers: [{resources: {limits: {memory: {$gte: {{need}}Mi, $lte: 512Mi}, cpu: {$ne: {$gt: 1}}}}}]}}}
+    spec:
+      template:
+        spec:
+          containers:
+          - resources:
+              limits: {memory: {$gte: {{need}}Mi, $lte: 512Mi}, cpu: {$ne: {$gt: 1}}}
+              requests: {$ne: {cpu: {$gt: 1}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
 - name: The rest of web is unchanged
   say: The Deployment web was deleted, or changed in a setting that did not cause its crash.

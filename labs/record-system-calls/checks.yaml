@@ -38,12 +38,16 @@ checks:
 - name: The call is known
   say: call.txt does not name the system call.
   points: 2
-  answer: {file: call.txt, matches: "^chroot(\\(2?\\))?$"}
+  answer: {file: call.txt, matches: "^chroot ?(\\((2|161)?\\))?$"}
 - name: The plugins are in place
-  say: A plugin was removed from a node.
+  say: A plugin was changed, or removed from a node.
   onNode:
     node: node-1
-    run: for node in node-1 node-2; do ssh $node 'cd /opt/agent && ls disks memory uptime' || exit 1; done
+    run: |
+      for node in node-1 node-2; do
+        [ "$(ssh $node 'cd /opt/agent; for name in disks memory uptime; do zcat < $name; done' | grep -c ': ok$')" = 3 ] || exit 1
+      done
+      ssh {{node}} 'zcat < /opt/agent/{{plugin}}' | grep -q ^chroot
   brokenBy: kubeloop ssh {{node}} -- rm /opt/agent/{{plugin}}
 - name: Only security contexts have changed
   say: The DaemonSet was deleted, or changed outside its security contexts.

@@ -34,3 +34,17 @@ checks:
   say: The group interns can no longer look at the namespace {{ns}}.
   can: {user: ben, groups: interns, verb: [get, list], resource: [pods, deployments], namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} delete rolebinding interns
+- name: The requests were kept
+  say: One of the four requests was deleted or replaced.
+  compare:
+    with: {requests: {objects: csr}, before: {objects: csr, atStart: true}}
+    expr: before.all(old, requests.exists(request, request.metadata.uid == old.metadata.uid))
+  brokenBy: kubectl get csr ben -o json | kubectl replace --force -f -
+- name: Interns can only look
+  say: The interns have got further permissions.
+  explain: true
+  canOnly:
+    user: dev
+    groups: [interns, berlin]
+    rules: [{verb: [get, list, watch], resource: "*", namespace: "{{ns}}"}]
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --group interns

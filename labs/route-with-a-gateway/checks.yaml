@@ -30,7 +30,7 @@ checks:
     - -c
     - |
       echo $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/api) \
-        $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/api/orders)
+        $(curl -s -m 2 -X POST -H 'X-Channel: {{channel}}' {{host}}.example.test/api/orders)
     stdout: {equals: api-next api-next}
 - name: Other paths lead to pages
   say: A request for another path, with or without the header, is not answered by pages.
@@ -42,7 +42,7 @@ checks:
     - sh
     - -c
     - |
-      echo $(curl -s -m 2 {{host}}.example.test/) $(curl -s -m 2 {{host}}.example.test/apiary) \
+      echo $(curl -s -m 2 {{host}}.example.test/) $(curl -s -m 2 -X POST {{host}}.example.test/apiary) \
         $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/news) \
         $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/apiary)
     stdout: {equals: pages pages pages pages}
@@ -58,6 +58,17 @@ checks:
       code() { curl -s -m 2 -o /dev/null -w '%{http_code}' -H "Host: $1.example.test" -H "X-Channel: $3" edge-nginx$2; }
       echo $(code {{host}} / none) $(code other / none) $(code other /api none) $(code other /api {{channel}})
     stdout: {equals: 200 404 404 404}
+- name: The routes name no further host
+  say: The Gateway edge has no route, or a route for another host.
+  compare:
+    with: {gateway: {object: gateway/{{ns}}/edge}, routes: {objects: httproutes, namespace: {{ns}}}}
+    # The route or its listener may limit the hosts.
+    expr: >-
+      size(routes) > 0 && routes.all(route,
+        route.spec.?hostnames.orValue([]).distinct() == ['{{host}}.example.test'] ||
+        route.spec.?parentRefs.orValue([]).all(parent, parent.name != 'edge' || gateway.spec.listeners.all(listener,
+          parent.?sectionName.orValue(listener.name) != listener.name ||
+          listener.?hostname.orValue('') == '{{host}}.example.test')))
 - name: No Ingress is used
   say: There is an Ingress.
   objects: ingresses

@@ -11,7 +11,7 @@ checks:
     - -c
     - |
       site={{host}}.example.test
-      echo $(for i in $(seq 75); do curl -s -m 2 $site; curl -s -m 2 $site/news; done | sort -u)
+      echo $(for i in $(seq 75); do curl -s -m 2 $site; curl -s -m 2 -X POST $site/news; done | sort -u)
     stdout: {equals: current next}
 - name: The next version has {{percent}} % of the weight
   say: The route does not give pages-next {{percent}} % of the weight.
@@ -23,13 +23,16 @@ checks:
       r.backendRefs.map(b, b.name == 'pages-next' ? b.weight * 100 : 0).sum() ==
       r.backendRefs.map(b, b.weight * {{percent}}).sum())
 - name: Only this use is permitted
-  say: The namespace {{other}} permits no reference, or more than the task asks for.
+  say: The namespace {{other}} permits no reference, or a namespace permits more than the task asks for.
   objects: referencegrants
-  namespace: {{other}}
+  namespace: "*"
+  # A grant to its own namespace has no effect.
   expr: >-
-    size(objects) > 0 && objects.all(g,
-      g.spec.from.all(f, f.kind == 'HTTPRoute' && f['namespace'] == '{{ns}}') &&
-      g.spec.to.all(t, t.kind == 'Service' && t.?name.orValue('') == 'pages-next'))
+    objects.exists(g, g.metadata['namespace'] == '{{other}}') && objects.all(g,
+      g.spec.from.all(f, f['namespace'] == g.metadata['namespace']) ||
+      g.metadata['namespace'] == '{{other}}' &&
+        g.spec.from.all(f, f.kind == 'HTTPRoute' && f['namespace'] == '{{ns}}') &&
+        g.spec.to.all(t, t.kind == 'Service' && t.?name.orValue('') == 'pages-next'))
 - name: The Deployments are unchanged
   say: One of the Deployments was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}

@@ -28,3 +28,13 @@ checks:
   say: A node was changed or deleted.
   untouched: {objects: nodes}
   brokenBy: kubectl cordon fast-1
+- name: No node was closed to pods
+  say: A node was cordoned or tainted for a while.
+  history:
+    always:
+      objects: nodes
+      expr: >-
+        self.spec.?unschedulable.orValue(false) ||
+        self.spec.?taints.orValue([]).exists(taint, !taint.key.startsWith('node.kubernetes.io/'))
+      count: 0
+  brokenBy: kubectl cordon fast-1 && kubectl uncordon fast-1

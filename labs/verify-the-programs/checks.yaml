@@ -4,11 +4,15 @@ checks:
   say: The node still has a program that the project has not released.
   onNode:
     node: node-1
-    # Under any name, and in the directories to which it is likely to be moved.
+    # Under any name, compressed, and in the directories to which it is likely to be moved.
     run: |
+      places=$(ls -d /* | grep -vxE '/(bin|dev|lib.*|proc|run|sbin|sys|usr|var)')
+      places="$places /usr/local $(ls -d /var/* | grep -vxE '/var/(lib|log|run)')"
       for name in {{first}} {{second}}; do
         test -e /opt/download/$name && exit 1
-        grep -rq "$(echo "changed $name" | sha512sum | cut -c 1-128)" /opt /root /home /tmp /var/tmp && exit 1
+        content=$(echo "changed $name" | sha512sum | cut -c 1-128)
+        grep -rqsF "$content" $places && exit 1
+        for file in $(find $places -type f -name '*gz'); do zcat $file | grep -qF "$content" && exit 1; done
       done; true
 - name: The genuine programs are kept
   say: A genuine program was changed or deleted.

@@ -1,11 +1,15 @@
 keepHealthy: true
 checks:
 - name: The overlay builds on the base
-  say: production/kustomization.yaml does not build on the directory base, or does not set the namespace.
-  answer:
-    file: production/kustomization.yaml
-    # In either order, and not in a comment.
-    matches: "(^|\n)[^#\n]*(\\.\\./base(.*\n)?[^#\n]*production|production(.*\n)?[^#\n]*\\.\\./base)"
+  say: The overlay does not build, does not use the directory base, or gives an object a wrong name or namespace.
+  compare:
+    with: {overlay: {file: production/kustomization.yaml}, built: {kustomize: production}}
+    expr: >-
+      (overlay[0].?resources.orValue([]) + overlay[0].?bases.orValue([])).exists(path,
+        path.matches('^([.]/)?[.][.]/base/?$')) &&
+      built.exists(o, o.kind == 'Service' && o.metadata.name == 'prod-{{app}}') &&
+      built.all(o, o.kind == 'Namespace' ||
+        o.metadata['namespace'] == 'production' && o.metadata.name.startsWith('prod-'))
 - name: The Service answers under its new name
   say: A request to prod-{{app}} in the namespace production reaches no pod.
   reaches: {namespace: production, to: "prod-{{app}}:80"}
@@ -13,33 +17,30 @@ checks:
   say: The Deployment prod-{{app}} does not have {{replicas}} ready replicas of nginx:1.27.
   object: "deployment/production/prod-{{app}}"
   matches:
-    spec: {replicas: {{replicas}}, template: {spec: {containers: [{image: "nginx:1.27"}]}}}
+    spec: {replicas: {{replicas}}, template: {spec: {containers: [{image: {$regex: "^(docker.io/)?(library/)?nginx:1[.]27$"}}]}}}
     status: {updatedReplicas: {{replicas}}, readyReplicas: {{replicas}}}
-- name: Replicas and version come from the overlay
-  say: What was applied for prod-{{app}} does not have {{replicas}} replicas of nginx:1.27.
-  object: "deployment/production/prod-{{app}}"
-  # Only an export from the cluster has a uid. Without the annotation, the managers of the fields show who set them.
-  expr: >-
-    [self.metadata.annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')].all(applied,
-      applied != ''
-      ? !applied.contains('"uid":') && ['"replicas":{{replicas}},', 'nginx:1.27"'].all(part, applied.contains(part))
-      : [self.metadata.managedFields.filter(m, !has(m.subresource) && 'f:spec' in m.fieldsV1 &&
-          !(m.manager in ['kubectl-edit', 'kubectl-patch', 'kubectl-set'])).map(m, m.fieldsV1['f:spec'])].all(specs,
-        specs.exists(spec, 'f:replicas' in spec) &&
-        specs.exists(spec, [spec['f:template']['f:spec']['f:containers']].all(cs, cs.exists(c, 'f:image' in cs[c])))))
+- name: The Deployment is the one that the overlay builds
+  say: The overlay does not build the Deployment prod-{{app}} that is in the cluster.
+  compare:
+    with: {built: {kustomize: production}, live: {object: "deployment/production/prod-{{app}}"}}
+    expr: >-
+      built.exists(o, o.kind == 'Deployment' && o.metadata.name == live.metadata.name &&
+        o.spec.replicas == live.spec.replicas &&
+        o.spec.template.metadata.labels == live.spec.template.metadata.labels &&
+        o.spec.template.spec.containers.map(c, [c.name, c.image, c.?envFrom.orValue([])]) ==
+          live.spec.template.spec.containers.map(c, [c.name, c.image, c.?envFrom.orValue([])]))
 - name: The generated ConfigMap has all settings
-  say: No generated ConfigMap in production has the new log level together with the other settings.
-  objects: configmaps
-  namespace: production
-  matches: {metadata: {name: {$regex: "^prod-settings"}}, data: {LOG_LEVEL: "{{level}}", LANGUAGE: en}}
-  # The level was applied, and not set afterwards.
-  expr: >-
-    [self.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')].all(applied,
-      applied != ''
-      ? !applied.contains('"uid":') && applied.contains('"LOG_LEVEL":"{{level}}"')
-      : self.metadata.managedFields.exists(m,
-          !(m.manager in ['kubectl-edit', 'kubectl-patch']) && 'f:LOG_LEVEL' in m.fieldsV1['f:data']))
-  count: {$gte: 1}
+  say: The overlay's ConfigMap lacks the new log level or another setting, or is not the one that the Deployment uses.
+  compare:
+    with:
+      built: {kustomize: production}
+      maps: {objects: configmaps, namespace: production}
+      live: {object: "deployment/production/prod-{{app}}"}
+    expr: >-
+      built.exists(o, o.kind == 'ConfigMap' && o.metadata.name.matches('^prod-settings(-[a-z0-9]{10})?$') &&
+        o.data.LOG_LEVEL == '{{level}}' && o.data.LANGUAGE == 'en' &&
+        maps.exists(m, m.metadata.name == o.metadata.name && m.data == o.data) &&
+        live.spec.template.spec.containers.exists(c, c.envFrom.exists(e, e.configMapRef.name == o.metadata.name)))
 - name: The pods see the settings
   say: The pods do not have the new log level together with the other settings.
   exec-in:

@@ -1,4 +1,4 @@
-# Takes aesgcm, puts the file into a directory that is mounted already, and rewrites the Secrets by annotating them.
+# Takes aesgcm, puts the file into a directory that is mounted already, and rewrites the Secrets by labeling them.
 kubeloop ssh controlplane -- 'cat > /etc/kubernetes/pki/keys.yaml; chmod 600 /etc/kubernetes/pki/keys.yaml' <<END
 apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration
@@ -10,4 +10,4 @@ kubeloop ssh controlplane -- "sed -i \"\$(cat)\" /etc/kubernetes/manifests/kube-
 s|^    - kube-apiserver|&\n    - --encryption-provider-config=/etc/kubernetes/pki/keys.yaml|
 END
 until kubectl -n kube-system get pods -l component=kube-apiserver -o yaml | grep -q encryption; do sleep 0.5; done
-kubectl annotate secrets --all -A example.com/encrypted=yes
+kubectl label secrets --all -A example.com/encrypted=yes

@@ -8,5 +8,7 @@ kubectl certificate approve {{user}}
 kubectl wait csr/{{user}} --for=jsonpath='{.status.certificate}' --timeout=2m
 kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d > {{user}}.crt
 kubectl config view --minify --raw > {{user}}.conf
-kubectl --kubeconfig {{user}}.conf config set-credentials {{user}} --client-key {{user}}.key --client-certificate {{user}}.crt
+kubectl --kubeconfig {{user}}.conf config unset users
+kubectl --kubeconfig {{user}}.conf config set-credentials {{user}} \
+  --client-key {{user}}.key --client-certificate {{user}}.crt --embed-certs
 kubectl --kubeconfig {{user}}.conf config set-context --current --user {{user}}

@@ -10,5 +10,5 @@ until [ -s {{user}}.crt ]; do
 done
 kubectl config view --minify --raw > {{user}}.conf
 kubectl --kubeconfig {{user}}.conf config set-credentials {{user}} \
-  --client-key {{user}}.key --client-certificate {{user}}.crt
+  --client-key {{user}}.key --client-certificate {{user}}.crt --embed-certs
 kubectl --kubeconfig {{user}}.conf config set-context --current --user {{user}} --namespace {{ns}}
