@@ -8,26 +8,39 @@ checks:
   object: deployment/{{ns}}/{{app}}
   matches: {status: {replicas: {{replicas}}, availableReplicas: {{replicas}}}}
 - name: The control plane is healthy again
-  say: A control plane component does not run, or runs with the administrator's credentials.
+  say: A control plane component does not run, or does only a part of its work.
   points: 2
   object: pod/kube-system/kube-controller-manager-controlplane
   condition: Ready
   expr: >-
-    !self.spec.volumes.exists(v, v.?hostPath.?path.orValue('').endsWith('admin.conf')) &&
-    !self.spec.containers[0].command.exists(word, word.endsWith('admin.conf'))
+    (self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).all(word,
+      !word.startsWith('--controllers=') || word.contains('*') && !word.matches('[=,]-'))
 - name: The Deployment is unchanged
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'
-- name: No component has the administrator's key
-  say: A manifest of the control plane mounts a copy of the administrator's credentials.
+- name: No component mounts the administrator's key
+  say: A manifest of the control plane mounts the administrator's credentials, or a copy of them.
   onNode:
     node: controlplane
     run: |
-      keys=$(sed -n 's/.*client-key-data: //p' /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf)
-      for file in $(sed -n 's/^ *path: //p' /etc/kubernetes/manifests/kube-controller-manager.yaml); do
+      cd /etc/kubernetes
+      keys=$(sed -n 's/.*client-key-data: //p' admin.conf super-admin.conf)
+      mounted() { for file in manifests/kube-*; do yq '.spec.volumes[].hostPath.path' $file; done; }
+      for path in $(mounted | grep ^/ | sort -u); do
         for key in $keys; do
-          if [ -f "$file" ] && grep -qF "$key" "$file"; then exit 1; fi
+          if grep -rqsF "$key" "$path"; then exit 1; fi
         done
       done
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/controller-manager.conf
+- name: No component is an administrator
+  say: A control plane component signs in as a user who may do everything.
+  onNode:
+    node: controlplane
+    run: |
+      for pid in $(pidof kube-controller-manager kube-scheduler); do
+        for file in $(tr '\0=' '\n\n' < /proc/$pid/cmdline | grep -A 1 -e '^--.*kubeconfig$' | grep ^/ | sort -u); do
+          if kubectl --kubeconfig /proc/$pid/root$file auth can-i '*' '*' -A; then exit 1; fi
+        done
+      done
+  brokenBy: kubectl create clusterrolebinding wide --clusterrole=cluster-admin --user=system:kube-scheduler
