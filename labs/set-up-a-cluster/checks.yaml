@@ -7,20 +7,23 @@ checks:
     # Loads the settings as a boot does, and then puts all of them back.
     run: |
       forwards() { [ "$(sysctl -n net.ipv4.ip_forward)" = 1 ]; }
-      forwards || exit 1
+      forwards && grep -qs forward /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf || exit 1
       saved=$(mktemp); sysctl -a > $saved; trap 'sysctl -q -p $saved; rm $saved' EXIT
       sysctl -q -w net.ipv4.ip_forward=0; sysctl -q --system; forwards
 - name: The second machine is prepared
   say: After a reboot, node-1 would have no container runtime, or swap that keeps its kubelet from starting.
   onNode:
     node: node-1
-    # With swap on, the kubelet must be running all the same. Otherwise it turns on what a boot would, and off again.
+    # Swap may stay in /etc/fstab if a service turns it off at boot, or if the kubelet tolerates it.
     run: |
-      has_swap() { swapon -s | grep -q ^/; }
       systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
-      if has_swap; then ss -ltn | grep -q ':10250 '; exit; fi
-      trap 'swapoff -a' EXIT
-      swapon -a; ! has_swap
+      for unit in $(grep -ls '^ExecStart.*swapoff' /etc/systemd/system/*.service); do
+        systemctl is-enabled ${unit##*/} && exit 0
+      done
+      for file in $(awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ {print $1}' /etc/fstab); do
+        [ ! -e $file ] || grep -rqsE '^[^#]*(failSwapOn"?: *|fail-swap-on=)false' /var/lib/kubelet/config.yaml \
+          /var/lib/kubelet/kubeadm-flags.env /etc /usr/lib/systemd/system || exit 1
+      done
 - name: The pods have their range
   say: kubectl does not work for root on controlplane, or the pod range is not {{pods}}.0.0/16.
   points: 2
@@ -28,7 +31,9 @@ checks:
     node: controlplane
     # KUBECONFIG may be set for root's shell.
     run: |
-      for file in /etc/profile.d/*.sh ~/.profile ~/.bash_profile ~/.bashrc; do
+      set -a
+      for file in /etc/environment /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc \
+          ~/.profile ~/.bash_profile ~/.bashrc; do
         if [ -f "$file" ]; then . "$file"; fi
       done > /dev/null 2>&1
       grep -q 'cluster-cidr={{pods}}\.[0-9.]*/16' /etc/kubernetes/manifests/kube-controller-manager.yaml &&
@@ -39,7 +44,8 @@ checks:
   object: node/controlplane
   shows: {STATUS: Ready, ROLES: control-plane}
 - name: The worker is Ready
-  say: There is no Node node-1 that is Ready.
+  say: There is no Node node-1 that is Ready and only a worker.
   points: 2
   object: node/node-1
   shows: {STATUS: Ready}
+  expr: "!('node-role.kubernetes.io/control-plane' in self.metadata.labels)"
