@@ -16,6 +16,9 @@ checks:
   say: kubeadm has not recorded v{{version}} as the version of the cluster.
   object: configmap/kube-system/kubeadm-config
   matches: {data: {ClusterConfiguration: {$regex: "kubernetesVersion: v{{version}}"}}}
+- name: kubeadm has done the upgrade
+  say: kubeadm has not upgraded the control plane, or its backups are gone.
+  onNode: {node: controlplane, run: "ls /etc/kubernetes/tmp/kubeadm-backup-manifests-*/kube-*.yaml"}
 - name: The add-ons are upgraded
   say: kube-proxy is not at v{{version}}.
   object: daemonset/kube-system/kube-proxy
@@ -32,3 +35,7 @@ checks:
   say: A Kubernetes package of node-1 was changed, or is no longer on hold.
   onNode: {node: node-1, run: "dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* 1\\.35\\.0-'", equals: "3"}
   brokenBy: kubeloop ssh node-1 -- apt-get install -y --allow-change-held-packages kubelet
+- name: The worker's Node is unchanged
+  say: The Node node-1 was deleted, or has other labels or taints.
+  untouched: {object: node/node-1}
+  brokenBy: kubectl taint node node-1 upgrade=pending:NoSchedule
