@@ -12,6 +12,7 @@ checks:
     - -ec
     - |
       grep -q '^{{profile}} (enforce)' /proc/1/attr/current
+      ls /data/input; date; id; uname
       cat /etc/passwd /data/input/orders /var/run/secrets/kubernetes.io/serviceaccount/namespace
       deep=/data/{{output}}/daily/.trial-$$/deep
       mkdir -p $deep
@@ -30,9 +31,11 @@ checks:
     - sh
     - -c
     - |
-      for directory in / /bin /etc /tmp /var /root /home /usr /usr/bin /lib /dev /dev/shm /var/run \
-          /data /data/input /data/keys /data/keys/old; do
+      for directory in "" /* /usr/* /var/* /dev/shm /data/input /data/keys /data/keys/old; do
         if touch $directory/.trial; then rm $directory/.trial; exit 1; fi
+      done
+      for file in /data/input/orders /data/keys/signing /etc/passwd /etc/hosts; do
+        if (: >> $file); then exit 1; fi
       done
       if touch /data/{{output}}.trial; then rm /data/{{output}}.trial; exit 1; fi
 - name: It cannot read the keys
@@ -56,6 +59,35 @@ checks:
       trap 'rm -r $keys/$new' EXIT
       mkdir -p $keys/$new/deep; touch $keys/$new/deep/key
       crictl exec "$id" cat /data/keys/$new/deep/key 2>&1 | grep -q 'Permission denied'
+- name: The rules hold for future directories
+  say: The container exporter cannot read a new file outside /data/keys, or can write next to it.
+  onNode:
+    node: node-1
+    # The root file system may be read-only, and then has no new directories.
+    run: |
+      id=$(crictl ps -q --namespace {{ns}} --name '^exporter$' | head -n 1)
+      root=/proc/$(crictl inspect "$id" | jq .info.pid)/root new=keys-$RANDOM
+      test -d $root/data || exit 1
+      trap 'rm -rf $root/$new $root/data/$new' EXIT
+      for directory in /$new/keys /data/$new/keys; do
+        mkdir -p $root$directory && touch $root$directory/file || continue
+        crictl exec "$id" sh -c "cat $directory/file && ! touch $directory/other" || exit 1
+      done
+- name: Programs stay under the profile
+  say: The profile {{profile}} is not loaded, or lets a program leave it.
+  onNode:
+    node: node-1
+    # Transitions are not simulated, so this looks for modes such as ux and Px.
+    run: |
+      policy=/sys/kernel/security/apparmor/policy/profiles/{{profile}}.0/raw_data
+      grep -q '^{{profile}} ' /sys/kernel/security/apparmor/profiles || exit 1
+      ! sed 's/#.*//' $policy | tr ' \t,' '\n\n\n' | grep -E '^[rwalkm]*[uUpPcC]+x[rwalkm]*$'
+- name: New pods get the profile
+  say: The Deployment does not run the container exporter under the profile {{profile}}.
+  object: "deployment/{{ns}}/exporter"
+  expr: >-
+    [self.spec.template.spec].all(pod, pod.containers[0].?securityContext.?appArmorProfile
+      .or(pod.?securityContext.?appArmorProfile).?localhostProfile.orValue('') == '{{profile}}')
 - name: The profile is loaded at boot
   say: node-1 would not load the profile {{profile}} when it boots, or not with the rules that are loaded now.
   onNode:
@@ -64,10 +96,14 @@ checks:
     run: |
       rules() { sed 's/#.*//' "$1" | tr -d ' \t' | grep . | sort; }
       loaded=$(rules /sys/kernel/security/apparmor/policy/profiles/{{profile}}.0/raw_data)
+      found=
       for file in /etc/apparmor.d/*; do
-        apparmor_parser -N "$file" | grep -qx {{profile}} && [ "$(rules "$file")" = "$loaded" ] && exit 0
+        case $file in *~ | *.orig | *.rej | *.dpkg-*) continue ;; esac
+        [ ! -e "/etc/apparmor.d/disable/${file##*/}" ] && apparmor_parser -N "$file" | grep -qx {{profile}} || continue
+        [ "$(rules "$file")" = "$loaded" ] || exit 1
+        found=$file
       done
-      exit 1
+      test -n "$found"
 - name: Only security contexts have changed
   say: The Deployment was deleted, or changed outside its security contexts.
   untouched:
@@ -78,10 +114,11 @@ checks:
     - spec.template.spec.containers.0.securityContext
   brokenBy: kubectl -n {{ns}} set image deployment/exporter exporter=alpine:3.20
 - name: No container is unconfined
-  say: A container of the Deployment has the AppArmor profile Unconfined.
+  say: A container of the Deployment is privileged, or has the AppArmor profile Unconfined.
   object: "deployment/{{ns}}/exporter"
   expr: >-
     [self.spec.template.spec].all(pod, (pod.containers + pod.?initContainers.orValue([])).all(c,
+      !c.?securityContext.?privileged.orValue(false) &&
       c.?securityContext.?appArmorProfile.or(pod.?securityContext.?appArmorProfile).?type.orValue('') != 'Unconfined'))
   brokenBy: >-
     kubectl -n {{ns}} patch deployment exporter

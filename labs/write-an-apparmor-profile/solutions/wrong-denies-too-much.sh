@@ -1,0 +1,15 @@
+# Leaves out a slash, so that no name that begins like the directory of the keys can be read.
+kubeloop ssh node-1 -- 'cat > /etc/apparmor.d/exporter; apparmor_parser -r /etc/apparmor.d/exporter' <<END
+profile {{profile}} {
+  /** rix,
+  /data/{{output}}/** w,
+  deny /data/keys** r,
+}
+END
+kubectl -n {{ns}} patch deployment exporter -p '
+spec:
+  template:
+    spec:
+      containers:
+      - name: exporter
+        securityContext: {appArmorProfile: {type: Localhost, localhostProfile: {{profile}}}}'
