@@ -16,23 +16,25 @@ checks:
       key=/var/lib/kubelet/pki/kubelet-client-current.pem
       curl -sk -m 5 --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
         'https://172.18.0.1:6443/api/v1/nodes/node-1?dryRun=All' | grep -q 'is not allowed to modify node'
+- name: Kubelets cannot read all Secrets
+  say: The API server does not respond, or lets a kubelet read Secrets that its pods do not use.
+  cannot: {user: "system:node:node-1", groups: ["system:nodes"], verb: [get, list],
+           resource: secrets, namespace: {{ns}}}
 - name: The API server has its other settings
-  say: The API server does not respond, has lost a probe, or one of its other flags was removed or changed.
+  say: The API server does not respond, or another flag or field of its manifest was added, removed or changed.
   onNode:
     node: controlplane
     run: |
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez || exit 1
-      running=$(tr '\0=' '  ' < /proc/$(pidof -s kube-apiserver)/cmdline)
-      for flag in $(cat /var/lib/misc/apiserver.flags); do
-        case $running in *"${flag//=/ }"*) ;; *) exit 1 ;; esac
-      done
-      yq -o json . "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
-        jq -e '.spec.containers[0] | .livenessProbe and .readinessProbe and .startupProbe'
+      tr '\0=' '  ' < /proc/$(pidof -s kube-apiserver)/cmdline | sed 's/ --/\n--/g' | sed 's/ *$//' |
+        grep '^--' | grep -v '^--authorization-' | sort -u | cmp - /var/lib/misc/apiserver.flags || exit 1
+      yq -o json .spec "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
+        jq -cS 'del(.containers[0].command, .containers[0].args)' | cmp - /var/lib/misc/apiserver.json
 - name: The fix is permanent
-  say: The API server does not respond, or the kubelet finds a second manifest for it.
+  say: The API server does not respond, or the kubelet finds a second manifest for a part of the control plane.
   onNode:
     node: controlplane
     run: |
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez &&
-        grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | wc -l
-    equals: "1"
+        grep -ls registry.k8s.io/ /etc/kubernetes/manifests/* | wc -l
+    equals: "4"

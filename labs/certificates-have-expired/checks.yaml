@@ -10,15 +10,27 @@ checks:
     run: kubeadm certs check-expiration | grep -Ec 'UTC +(3[0-9][0-9]d|[0-9]+y) '
     equals: "14"
 - name: kubectl works on the node
-  say: kubectl does not work for root on controlplane.
+  say: kubectl does not work for root on controlplane, or not as an administrator.
   onNode:
     node: controlplane
     run: |
       eval "$(grep -hsE '^ *(export +)?KUBECONFIG=' /etc/environment /etc/profile /etc/profile.d/* \
         /root/.profile /root/.bash_profile /root/.bashrc)"
-      KUBECONFIG=${KUBECONFIG:-/root/.kube/config} kubectl --request-timeout=3s get nodes
+      KUBECONFIG=${KUBECONFIG:-/root/.kube/config} kubectl --request-timeout=3s auth can-i '*' '*'
 - name: The control plane works
   say: The Deployment {{app}} does not have 2 ready pods.
   points: 2
   object: deployment/default/{{app}}
   shows: {READY: 2/2}
+- name: All parts of the control plane run
+  say: The API server, etcd, the scheduler or the controller manager does not work.
+  onNode:
+    node: controlplane
+    run: |
+      kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get nodes > /dev/null || exit 1
+      crictl ps | grep -oE ' (etcd|kube-apiserver|kube-scheduler|kube-controller-manager) ' | sort -u | wc -l
+    equals: "4"
+- name: The Deployment was only scaled
+  say: The Deployment {{app}} was deleted, or changed in more than its replicas.
+  untouched: {object: "deployment/default/{{app}}", allow: [spec.replicas]}
+  brokenBy: kubectl set image deployment/{{app}} web=nginx:1.26

@@ -14,25 +14,47 @@ checks:
   object: deployment/{{ns}}/{{app}}
   rolledOut: true
   expr: >-
-    [self.spec.template.spec].all(pod, pod.containers.exists(c,
+    [self.spec.template.spec].all(pod, pod.containers.exists(c, c.name == 'app' &&
       (c.?envFrom.orValue([]).exists(e, e.?configMapRef.?name.orValue('') == 'settings') ||
         c.?env.orValue([]).exists(e, e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'settings')) &&
       c.?env.orValue([]).all(e, e.name != 'LOG_LEVEL' || e.?value.orValue('').startsWith('$(') ||
         e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'settings') &&
-      c.?env.orValue([]).all(e, !e.?value.orValue('').contains('tulip-{{pin}}')) &&
       c.volumeMounts.exists(m, m.mountPath.matches('^/etc/login(/|/password)?$') &&
         pod.volumes.exists(v, v.name == m.name && (v.?secret.?secretName.orValue('') == 'login' ||
           v.?projected.?sources.orValue([]).exists(s, s.?secret.?name.orValue('') == 'login'))))))
 - name: The container has its log level
   say: In the running container, LOG_LEVEL is not {{level}}.
-  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [printenv, LOG_LEVEL], stdout: {equals: {{level}}}}
+  exec-in: {namespace: {{ns}}, selector: app={{app}}, container: app, command: [printenv, LOG_LEVEL],
+            stdout: {equals: {{level}}}}
 - name: The container can read the password
   say: The running container does not find exactly the password, without a line break, in /etc/login/password.
   explain: true
-  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [sh, -c, 'cat /etc/login/password && echo "<end"'], stdout: {equals: "tulip-{{pin}}<end"}}
+  exec-in:
+    namespace: {{ns}}
+    selector: app={{app}}
+    container: app
+    command: [sh, -c, 'cat /etc/login/password && echo "<end"']
+    stdout: {equals: "tulip-{{pin}}<end"}
 - name: The container runs as user {{user}}
   say: The container does not run with the user ID {{user}}.
-  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [id, -u], stdout: {equals: "{{user}}"}}
+  exec-in: {namespace: {{ns}}, selector: app={{app}}, container: app, command: [id, -u], stdout: {equals: "{{user}}"}}
+- name: The container is the same
+  say: The container app is gone, or has another image or command.
+  object: deployment/{{ns}}/{{app}}
+  expr: >-
+    self.spec.template.spec.containers.exists(c, c.name == 'app' &&
+      c.image.matches('^(docker.io/)?(library/)?busybox:1.36$') &&
+      c.?command.orValue([]) + c.?args.orValue([]) == ['sleep', 'infinity'])
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=busybox:1.35
+- name: The password is not in the Deployment
+  say: The pod template has a copy of the password.
+  object: deployment/{{ns}}/{{app}}
+  expr: >-
+    [self.spec.template].all(pod, (pod.spec.containers + pod.spec.?initContainers.orValue([])).all(c,
+        (c.?env.orValue([]).map(e, e.?value.orValue('')) + c.?command.orValue([]) + c.?args.orValue([])).all(text,
+          !text.contains('tulip-{{pin}}'))) &&
+      pod.metadata.?annotations.orValue({}).all(key, text, !text.contains('tulip-{{pin}}')))
+  brokenBy: kubectl -n {{ns}} set env deployment/{{app}} PASSWORD=tulip-{{pin}}
 - name: The Deployment was kept
   say: The Deployment {{app}} was deleted.
   history: {kept: deployment/{{ns}}/{{app}}}

@@ -15,7 +15,7 @@ checks:
         if touch $folder/.trial; then rm $folder/.trial; exit 1; fi
       done
       curl -s localhost
-    stdout: {contains: Welcome to nginx}
+    stdout: {matches: '^<!DOCTYPE html>[\s\S]*<title>Welcome to nginx!</title>[\s\S]*<h1>Welcome to nginx!</h1>'}
 - name: Root cannot make them writable again
   say: The Deployment is not rolled out, or root could change its files through a volume or by mounting them again.
   points: 2
@@ -24,7 +24,7 @@ checks:
   expr: >-
     [self.spec.template.spec].all(pod, pod.containers.all(c, c.securityContext.readOnlyRootFilesystem &&
       !c.securityContext.?privileged.orValue(false) &&
-      !c.securityContext.?capabilities.?add.orValue([]).exists(a, a.endsWith('SYS_ADMIN') || a == 'ALL') &&
+      !c.securityContext.?capabilities.?add.orValue([]).exists(a, a.matches('(?i)^(ALL|(CAP_)?SYS_(ADMIN|MODULE))$')) &&
       c.?volumeMounts.orValue([]).all(m, !m.mountPath.matches('^/(etc/nginx|usr|s?bin|lib|docker-entrypoint)') ||
         pod.volumes.exists(v, v.name == m.name && (has(v.configMap) || has(v.secret) || has(v.projected))) ||
         c.volumeMounts.all(other, other.name != m.name || other.?readOnly.orValue(false) ||
@@ -39,9 +39,16 @@ checks:
           containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}, command: null, args: null}]
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=nginx:1.26
 - name: Nothing of the node is mounted
-  say: The Deployment has a hostPath volume.
-  object: "deployment/{{ns}}/{{app}}"
-  expr: "!self.spec.template.spec.?volumes.orValue([]).exists(v, has(v.hostPath))"
+  say: The Deployment mounts a directory of the node, directly or through a PersistentVolume.
+  compare:
+    with:
+      deployment: {object: "deployment/{{ns}}/{{app}}"}
+      volumes: {objects: persistentvolumes}
+    expr: >-
+      deployment.spec.template.spec.?volumes.orValue([]).all(v, !has(v.hostPath) &&
+        !volumes.exists(pv, (has(pv.spec.hostPath) || has(pv.spec.local)) &&
+          !pv.metadata.?annotations[?'pv.kubernetes.io/provisioned-by'].hasValue() &&
+          has(v.persistentVolumeClaim) && pv.spec.?claimRef.?name.orValue('') == v.persistentVolumeClaim.claimName))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {volumes: [{name: host, hostPath: {path: /tmp}}]}}}'

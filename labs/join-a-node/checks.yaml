@@ -3,10 +3,11 @@ keepHealthy:
   except: [node/node-2]
 checks:
 - name: The node has joined
-  say: The cluster has no Node node-2 that is Ready.
+  say: The cluster has no Node node-2 that is Ready and takes pods.
   points: 3
   object: node/node-2
   shows: {STATUS: Ready}
+  expr: self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
 - name: It has its own identity
   say: The kubelet of node-2 does not authenticate as system:node:node-2.
   onNode: {node: node-2, run: kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami, matches: "system:node:node-2"}

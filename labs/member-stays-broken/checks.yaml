@@ -3,10 +3,16 @@ checks:
 - name: All members are ready
   say: The StatefulSet {{app}} does not have three ready members with nginx:1.26.
   points: 3
-  object: statefulset/{{ns}}/{{app}}
-  matches:
-    spec: {template: {spec: {containers: [{image: {$regex: '(^|/)nginx:1\.26$'}}]}}}
-    status: {readyReplicas: 3, updatedReplicas: 3}
+  compare:
+    with:
+      set: {object: "statefulset/{{ns}}/{{app}}"}
+      pods: {objects: pods, namespace: {{ns}}, selector: "app={{app}},statefulset.kubernetes.io/pod-name"}
+    expr: >-
+      set.spec.replicas == 3 && set.status.readyReplicas == 3 && size(pods) == 3 &&
+      pods.all(pod, !has(pod.metadata.deletionTimestamp) &&
+        pod.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')) &&
+      (pods + [set.spec.template]).all(pod,
+        pod.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.26$')))
 - name: You know the cause
   say: Your answer about the rollback is wrong or missing.
   question:

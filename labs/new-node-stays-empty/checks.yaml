@@ -31,7 +31,7 @@ checks:
     - spec.template.spec.tolerations
     - spec.template.spec.nodeSelector
     - spec.template.spec.affinity
-    - spec.strategy
+    - spec.template.spec.topologySpreadConstraints
   brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=1m
 - name: Other taints still keep the pods away
   say: The pods of {{app}} also tolerate taints other than that of the team's node.

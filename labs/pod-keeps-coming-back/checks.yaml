@@ -1,13 +1,13 @@
 keepHealthy: true
 checks:
 - name: The old pod is gone permanently
-  say: The kubelet of node-1 still has the pod {{old}}, or is not running.
+  say: The kubelet of node-1 still has the pod {{old}}, perhaps under another name, or is not running.
   points: 2
   onNode:
     node: node-1
     # A kubelet that still has the manifest starts a removed pod again at once.
     run: |
-      is_gone() { ! crictl pods | grep -q ' {{old}}-node-1 '; }
+      is_gone() { ! crictl pods | grep -e '-node-1 ' | grep -qvE ' (time-sync|{{new}})-node-1 '; }
       # A manifest for a namespace that does not exist runs no pod until somebody creates the namespace.
       is_waiting() {
         for file in "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/*; do
@@ -20,12 +20,14 @@ checks:
   points: 3
   object: "pod/default/{{new}}-node-2"
   condition: Ready
-  matches: {metadata: {ownerReferences: [{kind: Node}]}, spec: {containers: [{image: {$regex: '(^|/)nginx:1\.27$'}}]}}
+  matches:
+    metadata: {ownerReferences: [{kind: Node}]}
+    spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}
 - name: node-1 keeps its other pod
   say: The kubelet of node-1 no longer runs the pod time-sync.
   onNode:
     node: node-1
-    run: &kept crictl pods | grep -q ' time-sync-'
+    run: &kept crictl ps | grep -q ' time-sync-'
   brokenBy: kubeloop ssh node-1 -- 'rm /etc/kubernetes/manifests/*'
 - name: node-2 keeps its other pod
   say: The kubelet of node-2 no longer runs the pod time-sync.

@@ -9,13 +9,13 @@ checks:
   points: 2
   object: "deployment/{{ns}}/shop"
   rolledOut: true
-  matches: {spec: {template: {spec: {containers: [{name: proxy, image: {$regex: "(^|/)acme/proxy:1.6$"}}]}}}}
+  matches: {spec: {template: {spec: {containers: [{name: proxy, image: {$regex: '^(docker\.io/)?acme/proxy:1\.6$'}}]}}}}
 - name: The second affected image is replaced
   say: Another Deployment still has a vulnerable image, has one without an SBOM, or has not finished its rollout.
   points: 2
   object: "deployment/{{ns}}/orders"
   rolledOut: true
-  matches: {spec: {template: {spec: {containers: [{image: {$regex: "(^|/)acme/orders:2.2$"}}]}}}}
+  matches: {spec: {template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?acme/orders:2\.2$'}}]}}}}
 - name: Nothing else in shop has changed
   say: The Deployment shop was deleted, or changed in more than an affected image.
   untouched: {object: "deployment/{{ns}}/shop", allow: [spec.template.spec.containers.1.image]}

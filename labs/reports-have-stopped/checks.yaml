@@ -2,11 +2,16 @@ keepHealthy: true
 checks:
 - name: A scheduled run has completed
   say: No Job that the schedule started has completed.
-  objects: jobs
-  namespace: {{ns}}
-  matches: {metadata: {annotations: {batch.kubernetes.io/cronjob-scheduled-timestamp: {$exists: true}}}}
-  condition: Complete
-  count: {$gte: 1}
+  # The status still knows a run whose Job was deleted.
+  compare:
+    with:
+      cron: {object: "cronjob/{{ns}}/{{job}}"}
+      before: {object: "cronjob/{{ns}}/{{job}}", atStart: true}
+      jobs: {objects: jobs, namespace: {{ns}}}
+    expr: >-
+      has(cron.status.lastSuccessfulTime) && cron.status.lastScheduleTime != before.status.lastScheduleTime ||
+      jobs.exists(job, job.metadata.?annotations[?'batch.kubernetes.io/cronjob-scheduled-timestamp'].hasValue() &&
+        job.status.?conditions.orValue([]).exists(c, c.type == 'Complete' && c.status == 'True'))
 - name: Nothing blocks the next run
   say: Something still keeps the next scheduled run from starting.
   objects: jobs
@@ -23,3 +28,7 @@ checks:
   say: Something else in the CronJob {{job}} was changed.
   untouched: {object: cronjob/{{ns}}/{{job}}, allow: [spec.jobTemplate.spec.activeDeadlineSeconds]}
   brokenBy: kubectl -n {{ns}} set image cronjob/{{job}} main=busybox:1.35
+- name: The CronJob was kept
+  say: The CronJob {{job}} was deleted.
+  history: {kept: cronjob/{{ns}}/{{job}}}
+  brokenBy: kubectl -n {{ns}} delete cronjob {{job}}

@@ -6,6 +6,13 @@ checks:
   object: deployment/{{ns}}/{{app}}
   matches:
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
+- name: No old pod is left
+  say: A pod of version {{major}}.0 still runs.
+  objects: pods
+  namespace: {{ns}}
+  expr: >-
+    !has(self.metadata.deletionTimestamp) && self.spec.containers.exists(c, c.image.endsWith('/{{app}}:{{major}}.0'))
+  count: 0
 - name: The next rollout can finish
   say: The next rollout would hang again, or would stop both pods at once.
   points: 2
@@ -31,6 +38,10 @@ checks:
     - spec.minReadySeconds
     - spec.revisionHistoryLimit
   brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=100m
+- name: The Service is unchanged
+  say: The Service {{app}} was changed or deleted.
+  untouched: {object: service/{{ns}}/{{app}}, allow: [metadata.labels]}
+  brokenBy: kubectl -n {{ns}} set selector service {{app}} app=other
 - name: The Service was never down
   say: For a moment, the Service {{app}} had no ready pod.
   history: {always: {noDowntime: {service: {{ns}}/{{app}}}}}

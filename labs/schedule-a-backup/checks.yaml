@@ -8,25 +8,33 @@ checks:
       schedule: {$schedule: "30 {{hour}} * * *"}
       timeZone: {{zone}}
       suspend: false
-      jobTemplate: {spec: {template: {spec: {containers: [{image: {$regex: '(^|/)busybox:1\.36$'}}]}}}}
+      jobTemplate:
+        spec: {template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}}]}}}
+  # With a starting deadline below ten seconds, the controller may miss a run.
   expr: >-
+    self.spec.?startingDeadlineSeconds.orValue(10) >= 10 &&
     self.spec.jobTemplate.spec.template.spec.containers.exists(c,
       (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('echo +.?saved'))
 - name: Backups do not overlap, and enough are kept
-  say: The CronJob does not wait for a running backup, or keeps another number of Jobs.
+  say: The CronJob does not run one backup at a time, or keeps another number of Jobs.
   object: cronjob/{{ns}}/backup
   matches: {spec: {concurrencyPolicy: Forbid, successfulJobsHistoryLimit: {{kept}}}}
   # A time to live deletes Jobs regardless of that limit.
-  expr: self.spec.jobTemplate.spec.?ttlSecondsAfterFinished.orValue({{kept}} * 86400) >= {{kept}} * 86400
+  expr: >-
+    [self.spec.jobTemplate.spec].all(job, job.?ttlSecondsAfterFinished.orValue({{kept}} * 86400) >= {{kept}} * 86400 &&
+      job.?completions.orValue(job.?parallelism.orValue(1)) == 1)
 - name: The trial has completed
-  say: No Job trial that was created from the CronJob has completed with busybox:1.36.
-  object: job/{{ns}}/trial
-  condition: Complete
-  matches:
-    metadata:
-      annotations: {cronjob.kubernetes.io/instantiate: manual}
-      ownerReferences: [{kind: CronJob, name: backup}]
-    spec: {template: {spec: {containers: [{image: {$regex: '(^|/)busybox:1\.36$'}}]}}}
+  say: No Job trial that was created from the CronJob has completed with its present image and command.
+  compare:
+    with:
+      cron: {object: cronjob/{{ns}}/backup}
+      trial: {object: job/{{ns}}/trial}
+    expr: >-
+      trial.status.conditions.exists(c, c.type == 'Complete' && c.status == 'True') &&
+      trial.metadata.annotations['cronjob.kubernetes.io/instantiate'] == 'manual' &&
+      trial.metadata.?ownerReferences.orValue([]).all(owner, owner.name == 'backup') &&
+      size([trial, cron.spec.jobTemplate].map(job, job.spec.template.spec.containers.map(c,
+        [c.image] + c.?command.orValue([]) + c.?args.orValue([]))).distinct()) == 1
 - name: The trial ran the command
   say: No pod of the Job trial has printed "saved".
   logs: {namespace: {{ns}}, selector: job-name=trial, matches: '^(saved\s*)+$'}

@@ -7,8 +7,11 @@ checks:
   say: client.txt does not hold the address from which the program came.
   answer: {file: client.txt, equals: "198.51.100.{{client}}"}
 - name: The evidence is kept
-  say: The pod with the planted program does not have the label quarantine=true, or the program is gone.
-  exec-in: {namespace: "{{ns}}", selector: quarantine=true, command: [test, -s, /data/jobs/cache-refresh]}
+  say: The pod with the planted program does not have the label quarantine=true, or files in it are gone.
+  exec-in:
+    namespace: "{{ns}}"
+    selector: quarantine=true
+    command: [sh, -c, test -s /data/jobs/cache-refresh && test -s /data/access.log]
 - name: Only that pod is in quarantine
   say: No pod or several pods have the label quarantine=true, or the pod still belongs to its ReplicaSet.
   objects: pods
@@ -33,13 +36,33 @@ checks:
 - name: Other namespaces do not reach it
   say: No policy keeps the pods of other namespaces from the quarantined one.
   reaches: {namespace: default, to: "quarantined.{{ns}}:8080", blocked: true, reason: NetworkPolicy}
+- name: The isolation has no exception, and covers only that pod
+  say: A policy still allows the quarantined pod some connection, or cuts off another pod.
+  points: 2
+  compare:
+    with:
+      pods: {objects: pods, namespace: "{{ns}}", selector: pod-template-hash}
+      quarantined: {objects: pods, namespace: "{{ns}}", selector: quarantine=true}
+      policies: {objects: networkpolicies, namespace: "{{ns}}"}
+    # `specs` are the policies that select a pod for one direction.
+    expr: >-
+      size(quarantined) > 0 &&
+      (pods + quarantined).map(pod, pod.metadata.labels).all(labels, ['Ingress', 'Egress'].all(way,
+        [policies.map(p, p.spec).filter(spec, way in spec.policyTypes &&
+          spec.podSelector.?matchLabels.orValue({}).all(key, value, key in labels && labels[key] == value) &&
+          spec.podSelector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
+            (e.key in labels && (!has(e.values) || labels[e.key] in e.values))))
+        ].all(specs, (labels.?quarantine.orValue('') == 'true') ==
+          (size(specs) > 0 && specs.all(spec, size(spec[?way.lowerAscii()].orValue([])) == 0)))))
 - name: A fresh pod has taken its place
   say: The Deployment of the quarantined pod has no fresh pod.
-  objects: pods
-  namespace: "{{ns}}"
-  condition: Ready
-  matches: {metadata: {name: {$regex: "^{{victim}}-"}}}
-  count: 2
+  compare:
+    with:
+      pods: {objects: pods, namespace: "{{ns}}", selector: "app={{victim}}"}
+      before: {objects: pods, namespace: "{{ns}}", selector: "app={{victim}}", atStart: true}
+    expr: >-
+      pods.exists(pod, pod.metadata.name != before[0].metadata.name && has(pod.metadata.ownerReferences) &&
+        pod.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True'))
 - name: The other pods stay connected
   say: A pod that is not in quarantine cannot reach the Service mailer.
   reaches: {namespace: "{{ns}}", selector: "tier=web,quarantine!=true", to: "mailer:8080"}
@@ -58,6 +81,15 @@ checks:
   say: A pod was deleted, or changed in more than its labels.
   untouched: {objects: pods, namespace: "{{ns}}", allow: [metadata.labels, spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} delete pod -l quarantine=true
+- name: No pod was restarted
+  say: The container of a pod was restarted.
+  objects: pods
+  namespace: "{{ns}}"
+  expr: self.status.?containerStatuses.orValue([]).exists(c, c.name == 'app' && c.restartCount > 0)
+  count: 0
+  brokenBy: |
+    node=$(kubectl -n {{ns}} get pods -l app=mailer -o jsonpath='{.items[0].spec.nodeName}')
+    kubeloop ssh "$node" -- 'crictl stop $(crictl ps -q --name app)'
 - name: The Deployments are unchanged
   say: A Deployment was changed or deleted.
   untouched: {objects: deployments, namespace: "{{ns}}"}

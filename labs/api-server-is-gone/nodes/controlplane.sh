@@ -1,6 +1,7 @@
 mkdir -p /var/lib/misc
-sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/kube-apiserver.yaml |
-  grep -vE 'authorization-mode|etcd-servers' > /var/lib/misc/apiserver.flags
+manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
+sed -n 's/^ *- --/--/p' $manifest | grep -v '^--authorization-' | tr = ' ' | sort > /var/lib/misc/apiserver.flags
+yq -o json .spec $manifest | jq -cS 'del(.containers[0].command)' > /var/lib/misc/apiserver.json
 old=$(crictl ps -q --name kube-apiserver)
-sed -i 's/--authorization-mode=/--{{typo}}=/' /etc/kubernetes/manifests/kube-apiserver.yaml
+sed -i 's/--authorization-mode=/--{{typo}}=/' $manifest
 while crictl ps -q | grep -q "$old"; do sleep 0.05; done

@@ -12,4 +12,4 @@ END
 }
 pod {{old}} > /etc/kubernetes/manifests/10-extras.yaml
 pod time-sync > /etc/kubernetes/manifests/20-extras.yaml
-until [ "$(crictl pods | grep -cE ' ({{old}}|time-sync)-node-1 ')" = 2 ]; do sleep 0.1; done
+until [ "$(crictl ps | grep -cE ' ({{old}}|time-sync)-node-1 ')" = 2 ]; do sleep 0.1; done

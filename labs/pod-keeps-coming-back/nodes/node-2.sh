@@ -11,4 +11,4 @@ spec:
 END
 sed -i 's|^staticPodPath:.*|staticPodPath: {{folder}}|' /var/lib/kubelet/config.yaml
 systemctl restart kubelet
-until crictl pods | grep -q ' time-sync-node-2 '; do sleep 0.1; done
+until crictl ps | grep -q ' time-sync-node-2 '; do sleep 0.1; done
