@@ -24,6 +24,13 @@ checks:
   say: No etcd member is ready on node-2.
   object: pod/kube-system/etcd-node-2
   condition: Ready
+- name: The member belongs to the cluster's etcd
+  say: The etcd of controlplane does not have node-2 as a member.
+  onNode:
+    node: controlplane
+    run: |
+      cd /etc/kubernetes/pki/etcd
+      etcdctl --cacert ca.crt --cert server.crt --key server.key member list | grep ', started, node-2,'
 - name: It has the cluster's keys for tokens
   say: node-2 lacks the keys with which the cluster signs and verifies ServiceAccount tokens.
   onNode:
@@ -37,7 +44,7 @@ checks:
     node: controlplane
     run: |
       part=$(sed -n 2p /etc/kubernetes/pki/ca.key)
-      places='/etc /root /home /opt /srv /mnt /tmp /var/tmp'
+      places='/etc /root /home /opt /srv /mnt /tmp /usr/local /var/backups /var/lib/kubelet/pki /var/tmp'
       ! ssh node-1 "grep -rlsF -e '$part' $places
         find $places -type f -name '*gz' -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
   brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > ca.key'
