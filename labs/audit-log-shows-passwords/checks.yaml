@@ -104,11 +104,31 @@ checks:
     matches: *proof
     # The kubelet renews its Lease every 10 s, so a rule for all namespaces soon shows.
     lacks: 'Request(Response)?","auditID"[^/]*/[^"]*/(default|kube-[a-z-]+)/[^"]*","verb":"(create|update|patch)"'
-- name: The corrected policy is in place
-  say: policy.yaml is missing, or its first rule still drops all reads.
-  answer:
-    file: policy.yaml
-    lacks: "rules:\n- level: None\nverbs: [[]get, list, watch]\n- "
+- name: The policy also fits other users, kinds and namespaces
+  say: policy.yaml is missing, or has the wrong level for some user, kind or namespace.
+  compare:
+    with: {policy: {file: policy.yaml}}
+    # The first rule that matches a request of a ServiceAccount must have one of the request's levels.
+    expr: >-
+      [{'ns': '{{ns}}', 'verb': 'get', 'group': '', 'kind': 'secrets', 'levels': 'Metadata Request'},
+       {'ns': '{{ns}}', 'verb': 'patch', 'group': '', 'kind': 'secrets', 'levels': 'Metadata'},
+       {'ns': '{{ns}}', 'verb': 'create', 'group': '', 'kind': 'pods', 'levels': 'RequestResponse'},
+       {'ns': '{{ns}}', 'verb': 'patch', 'group': 'example.com', 'kind': 'widgets', 'levels': 'RequestResponse'},
+       {'ns': 'later', 'verb': 'create', 'group': '', 'kind': 'secrets', 'levels': 'None Metadata'},
+       {'ns': 'later', 'verb': 'create', 'group': '', 'kind': 'configmaps', 'levels': 'None Metadata'},
+       {'ns': 'later', 'verb': 'create', 'group': '', 'kind': 'pods', 'levels': 'None Metadata'},
+       {'ns': 'later', 'verb': 'create', 'group': 'apps', 'kind': 'deployments', 'levels': 'None Metadata'}
+      ].all(request, policy[0].rules.filter(rule,
+          rule.?users.orValue([]) == [] && rule.?nonResourceURLs.orValue([]) == [] &&
+          (rule.?userGroups.orValue([]) == [] ||
+            rule.userGroups.exists(g, g in ['system:authenticated', 'system:serviceaccounts'])) &&
+          (rule.?namespaces.orValue([]) == [] || request.ns in rule.namespaces) &&
+          (rule.?verbs.orValue([]) == [] || request.verb in rule.verbs) &&
+          (rule.?resources.orValue([]) == [] || rule.resources.exists(r,
+            r.?group.orValue('') in [request.group, '*'] && r.?resourceNames.orValue([]) == [] &&
+            (r.?resources.orValue([]) == [] ||
+              r.resources.exists(kind, kind in [request.kind, request.kind + '/*', '*'])))))
+        .map(rule, rule.level).first().orValue('None') in request.levels.split(' '))
 - name: The API server still uses a corrected policy
   say: audit.log has no proof yet, or the API server now records the body of a new Secret.
   answer:

@@ -1,0 +1,15 @@
+# Exempts today's other namespaces, so the bodies of a later one are recorded.
+cat > policy.yaml <<END
+apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages: [RequestReceived]
+rules:
+- {level: Metadata, resources: [{group: "", resources: [secrets]}]}
+- {level: None, verbs: [get, list, watch]}
+- {level: None, namespaces: ["", default, kube-system, kube-public, kube-node-lease]}
+- {level: RequestResponse}
+END
+kubeloop up --apiserver-flag audit-policy-file=policy.yaml
+kubectl -n {{ns}} label secret db checked=yes
+kubectl -n {{ns}} label configmap settings checked=yes
+sh other-changes.sh
