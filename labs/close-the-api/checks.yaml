@@ -20,19 +20,23 @@ checks:
     node: controlplane
     run: |
       for path in '' version version/ api apis metrics openapi/v2 openapi/v3 livez/ping api/v1/pods openid/v1/jwks \
+          readyz/ping healthz/ping readyz/etcd healthz/etcd api/v1 api/v1/nodes api/v1/namespaces \
           .well-known/openid-configuration api/v1/namespaces/kube-public/configmaps/cluster-info; do
         curl -sk -o /dev/null -w '%{http_code}\n' https://172.18.0.1:6443/$path
       done | sort -u
     equals: "401"
 - name: Kubelets are restricted to their own nodes
-  say: The kubelet of controlplane can change the node node-1.
+  say: The kubelet of controlplane can change the node node-1, or cannot change its own.
   points: 2
   onNode:
     node: controlplane
     run: |
       key=/var/lib/kubelet/pki/kubelet-client-current.pem
-      curl -sk --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
-        'https://172.18.0.1:6443/api/v1/nodes/node-1?dryRun=All' | grep -q 'is not allowed to modify node'
+      for node in controlplane node-1; do
+        curl -sk --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
+          -o /dev/null -w '%{http_code} ' "https://172.18.0.1:6443/api/v1/nodes/$node?dryRun=All"
+      done
+    matches: ^200 (403|422)$    # an admission policy may refuse with 422
 - name: The probes get responses
   say: The API server refuses a request without credentials for /livez, /readyz or /healthz.
   onNode:
@@ -64,3 +68,16 @@ checks:
   explain: true
   canOnly: {serviceAccount: default/default, rules: []}
   brokenBy: kubectl create clusterrolebinding pods --clusterrole=view --group=system:serviceaccounts
+- name: No binding has a new subject
+  say: A binding gives new permissions to a user, group or ServiceAccount.
+  compare:
+    with:
+      wide: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
+      local: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+      wideBefore: {objects: clusterrolebindings, atStart: true}
+      localBefore: {objects: rolebindings, namespace: "*", atStart: true}
+    expr: >-
+      (wide + local).all(binding, binding.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name == 'support' ||
+        (wideBefore + localBefore).exists(old, old.roleRef == binding.roleRef &&
+          old.metadata.?namespace == binding.metadata.?namespace && s in old.?subjects.orValue([]))))
+  brokenBy: kubectl create clusterrolebinding one --clusterrole=view --user=monitor
