@@ -56,6 +56,7 @@ checks:
       grep -RqsE 'SCMP_ACT_(ALLOW|LOG)' /var/lib/kubelet/seccomp || exit 1
       id=$(crictl ps | grep ' {{app}}-' | cut -d ' ' -f 1 | head -n 1)
       crictl inspect "$id" | jq -e '.info.runtimeSpec.linux.seccomp | . != null and
+        (.defaultAction == "SCMP_ACT_ALLOW" or .defaultAction == "SCMP_ACT_LOG") and
         all(.syscalls[] | select(.action != "SCMP_ACT_ALLOW" and .action != "SCMP_ACT_LOG") | .names[];
           test("chmod|chown|symlink"))'
 - name: The vendor's manifest is unchanged
