@@ -1,13 +1,18 @@
 keepHealthy: true
 checks:
 - name: The old configuration is saved
-  say: coredns-backup.yaml does not hold the Corefile as it was at the start.
-  answer: {file: coredns-backup.yaml, matches: "kubernetes cluster.local in-addr.arpa ip6.arpa [{]", lacks: "{{domain}}|{{alias}}"}
-- name: The backup can be applied
-  say: coredns-backup.yaml is not the manifest of a ConfigMap.
-  answer: {file: coredns-backup.yaml, matches: 'kind"?: *"?ConfigMap'}
+  say: coredns-backup.yaml is not a manifest of the ConfigMap of CoreDNS as it was at the start.
+  points: 2
+  compare:
+    with:
+      backup: {file: coredns-backup.yaml}
+      before: {object: configmap/kube-system/coredns, atStart: true}
+    expr: >-
+      backup.map(document, document.?items.orValue([document])).flatten().exists(saved,
+        saved.kind == 'ConfigMap' && saved.metadata.name == 'coredns' &&
+        saved.data.Corefile.trim() == before.data.Corefile.trim())
 - name: Services resolve in the second domain
-  say: Not every Service, including later ones, has its records below svc.{{domain}}.
+  say: Not every Service resolves below svc.{{domain}}.
   points: 2
   exec-in:
     pod: client
@@ -16,12 +21,19 @@ checks:
     - sh
     - -c
     - |
-      # Only a rule for the whole domain has the SRV records, and so will have later Services.
       nslookup kubernetes.default.svc.{{domain}} | grep -q "$KUBERNETES_SERVICE_HOST$" &&
         nslookup kube-dns.kube-system.svc.{{domain}} > /dev/null &&
-        nslookup -type=SRV _http._tcp.web.{{ns}}.svc.{{domain}} | grep -q ' 80 ' &&
         wget -qO- -T 2 web.{{ns}}.svc.{{domain}}
     stdout: {equals: web}
+- name: Later Services will resolve there too
+  say: The stored configuration of CoreDNS lacks {{domain}}, or lists today's Services or namespaces.
+  objects: configmaps
+  namespace: kube-system
+  # A list that passes the check above has to name kube-dns or its namespace. The dots may be escaped.
+  expr: >-
+    self.?data.orValue({}).exists(key, text, text.matches('{{domain}}'.replace('.', r'\W+')) &&
+      !text.matches(r'(?m)^[^#\n]*kube-(dns|system)'))
+  count: {$gte: 1}
 - name: The name {{alias}} leads to the Service web
   say: The name {{alias}} does not lead to the Service web.
   points: 2

@@ -1,0 +1,23 @@
+# Rewrites exactly the names of the form SERVICE.NAMESPACE.svc.{{domain}}.
+kubectl -n kube-system get configmap coredns -o yaml > coredns-backup.yaml
+kubectl -n kube-system create configmap coredns --dry-run=client -o yaml --from-literal=Corefile=".:53 {
+    errors
+    health
+    ready
+    rewrite name {{alias}} web.{{ns}}.svc.cluster.local
+    rewrite name regex ^([a-z0-9-]+)[.]([a-z0-9-]+)[.]svc[.]{{domain}} {1}.{2}.svc.cluster.local answer auto
+    kubernetes cluster.local in-addr.arpa ip6.arpa {
+       pods insecure
+       fallthrough in-addr.arpa ip6.arpa
+       ttl 30
+    }
+    prometheus :9153
+    forward . /etc/resolv.conf
+    cache 30
+    loop
+    reload
+    loadbalance
+}" |
+  kubectl replace -f -
+kubectl -n kube-system rollout restart deployment coredns
+kubectl -n kube-system rollout status deployment coredns
