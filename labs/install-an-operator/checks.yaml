@@ -61,7 +61,10 @@ checks:
   objects: rolebindings
   namespace: "*"
   selector: "!kubernetes.io/bootstrapping"
-  expr: &others self.?subjects.orValue([]).exists(s, s.kind == 'Group' || !s.name.matches('(^|:)cache-operator$'))
+  expr: &others >-
+    !self.?subjects.orValue([]).all(s, s.kind == 'User' && s.name == 'system:serviceaccount:operators:cache-operator' ||
+      s.kind == 'ServiceAccount' && s.name == 'cache-operator' &&
+        s.?namespace.orValue(self.metadata.?namespace.orValue('')) == 'operators')
   count: 0
   brokenBy: kubectl -n {{ns}} create rolebinding other --clusterrole=view --user=other
 - name: New ClusterRoleBindings name only the operator
