@@ -12,11 +12,12 @@ checks:
   say: "{{operator}} can start a privileged container without the kubelet, now or after a reboot."
   onNode:
     node: node-1
-    # A check cannot reboot the node, so it reads which group gets the socket at the next start.
+    # A check cannot reboot the node, so it reads who gets the socket at the next start.
     run: |
       sudo -u {{operator}} test ! -w /run/containerd/containerd.sock || exit 1
-      group=$(sed -n '/^ *\[grpc\]/,/^ *\[/s/^ *gid *= *\([0-9]*\).*/\1/p' /etc/containerd/config.toml)
-      ! id -G {{operator}} | grep -w "${group:-0}"
+      owner() { sed -n "/^ *\[grpc\]/,/^ *\[/s/^ *$1 *= *\([0-9]*\).*/\1/p" /etc/containerd/config.toml; }
+      group=$(owner gid)
+      [ "$(owner uid)" != "$(id -u {{operator}})" ] && ! id -G {{operator}} | grep -w "${group:-0}"
 - name: sudo allows one command
   say: The sudo rules do not give {{operator}} exactly the one command as root, or that user can edit them.
   points: 2
@@ -28,11 +29,26 @@ checks:
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u {{operator}} test ! -w "$file" || exit 1; done
       ! sudo -l -U {{operator}} | grep '^ *(' | grep -vE ' !|[):] (/usr)?/bin/systemctl restart kubelet(\.service)?$'
 - name: The admin keeps all permissions
-  say: The user admin can no longer run any command as root, or has left the group adm.
+  say: The user admin can no longer run any command as any user, or has left the group adm.
   onNode:
     node: node-1
-    run: sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial && id -Gn admin | grep -w adm
+    run: |
+      sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial &&
+        sudo -l -U admin -u nobody /usr/bin/id && id -Gn admin | grep -w adm
   brokenBy: kubeloop ssh node-1 -- sed -i /^%sudo/d /etc/sudoers
+- name: Root's files stay protected
+  say: "{{operator}} can change a file or directory that leads to root."
+  onNode:
+    node: node-1
+    run: |
+      sudo -u {{operator}} sh -c 'for file in /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env \
+        /etc/default/kubelet /etc/kubernetes/manifests /etc/containerd/config.toml /etc/systemd/system \
+        /etc/passwd /etc/group; do test ! -w $file || exit 1; done'
+  brokenBy: kubeloop ssh node-1 -- chown {{operator}} /var/lib/kubelet/config.yaml
+- name: Other users gain nothing
+  say: Every user of the node may use sudo.
+  onNode: {node: node-1, run: "! sudo -l -U nobody | grep 'may run'"}
+  brokenBy: kubeloop ssh node-1 -- "echo 'ALL ALL=(root) /usr/bin/id' >> /etc/sudoers"
 - name: "{{operator}} can read logs"
   say: "{{operator}} is no longer in the group adm."
   onNode: {node: node-1, run: "id -Gn {{operator}} | grep -w adm"}
