@@ -5,9 +5,9 @@ checks:
   points: 2
   objects: pods
   namespace: kube-system
-  selector: k8s-app=kube-dns
   expr: >-
-    objects.filter(p, p.?status.?containerStatuses.orValue([]).exists(c, c.ready && has(c.state.running))).size() >= 2
+    objects.filter(p, p.?status.?containerStatuses.orValue([]).exists(c,
+      c.image.contains('coredns') && c.ready && has(c.state.running))).size() >= 2
 - name: Names of Services resolve
   say: The pod client does not reach the Service web by its name.
   points: 2
@@ -18,16 +18,19 @@ checks:
 - name: Other pods resolve other names
   say: A new pod in another namespace would not reach example.org.
   reaches: {namespace: default, to: "example.org:80"}
+- name: Other pods resolve other Services
+  say: A new pod in another namespace would not reach the Service kubernetes by its name.
+  reaches: {namespace: default, to: "kubernetes:443"}
 - name: Future name servers get requests too
-  say: The Service kube-dns would not select the next pods of CoreDNS.
-  onNode:
-    node: controlplane
-    run: |
-      kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s -n kube-system \
-        get service/kube-dns deployment/coredns -o json |
-        jq '.items[1].spec.template.metadata.labels as $labels | .items[0].spec.selector // {} |
-          length > 0 and $labels + . == $labels'
-    equals: "true"
+  say: The Service kube-dns would not select two pods of CoreDNS after they are replaced.
+  compare:
+    with:
+      service: {object: service/kube-system/kube-dns}
+      deployments: {objects: deployments, namespace: kube-system}
+    expr: >-
+      size(service.spec.selector) > 0 && deployments.filter(d,
+        service.spec.selector.all(key, value, d.spec.template.metadata.labels[?key].orValue('') == value))
+        .map(d, d.spec.replicas).sum() >= 2
 - name: The pod client was kept
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
