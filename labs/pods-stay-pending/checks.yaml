@@ -8,8 +8,9 @@ checks:
       template:
         spec:
           $in:    # without a request, the limit is reserved
-          - {containers: [{resources: {requests: {cpu: {{cpu}}m}}}]}
-          - {containers: [{resources: {limits: {cpu: {{cpu}}m}, requests: {$ne: {cpu: {$exists: true}}}}}]}
+          - {containers: [{image: {$regex: nginx}, resources: {requests: {cpu: {{cpu}}m}}}]}
+          - containers:
+            - {image: {$regex: nginx}, resources: {limits: {cpu: {{cpu}}m}, requests: {$ne: {cpu: {$exists: true}}}}}
           - {resources: {requests: {cpu: {{cpu}}m}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: self.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))
@@ -22,7 +23,10 @@ checks:
         spec:
           $allowsNode: {name: fast-2, labels: {disk: ssd}}
           $refusesNode: {name: general-1, labels: {disk: hdd}}
-          $ne: {$allowsNode: {name: added-later}}
+          $ne:
+            $in:
+            - $allowsNode: {name: added-later}
+            - $allowsNode: {name: diskless-1, labels: {disk: none}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: self.spec.template.spec.containers.exists(c, c.image.endsWith('redis:7.4'))
 - name: The nodes are unchanged
