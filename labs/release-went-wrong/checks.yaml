@@ -8,12 +8,25 @@ checks:
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
   expr: self.status.observedGeneration == self.metadata.generation
 - name: No other release runs
-  say: A pod in {{ns}} still runs another release of {{app}}.
+  say: A pod in {{ns}} still runs {{app}} with the image or the settings of another release.
   objects: pods
   namespace: {{ns}}
   expr: >-
     objects.all(pod, has(pod.metadata.deletionTimestamp) ||
-      pod.spec.containers.all(c, !c.image.contains('acme/{{app}}:') || c.image.endsWith(':1.1')))
+      pod.spec.containers.all(c, !c.image.matches('acme/{{app}}($|[:@])') || c.image.endsWith(':1.1') &&
+        c.env.filter(e, e.name == 'PRICE_RULES').last().value().value == 'classic'))
+- name: The Service leads to the good release
+  say: The Service {{app}} does not select the pods of the Deployment, or selects a pod without the good release.
+  compare:
+    with:
+      service: {object: service/{{ns}}/{{app}}}
+      deployment: {object: deployment/{{ns}}/{{app}}}
+      pods: {objects: pods, namespace: {{ns}}}
+    expr: >-
+      service.spec.selector.all(key, value, deployment.spec.template.metadata.labels[key] == value) &&
+      pods.filter(pod, !has(pod.metadata.deletionTimestamp) &&
+          service.spec.selector.all(key, value, pod.metadata.?labels[?key].orValue('') == value))
+        .all(pod, pod.spec.containers.exists(c, c.image.endsWith('acme/{{app}}:1.1')))
 - name: The Service was never down
   say: For a moment, the Service {{app}} had no ready pod.
   history: {always: {noDowntime: {service: {{ns}}/{{app}}}}}
