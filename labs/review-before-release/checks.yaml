@@ -4,14 +4,14 @@ checks:
   say: The two stages of the Dockerfile do not both begin with an approved image.
   answer:
     file: Dockerfile
-    matches: "(^|\n)(FROM|from) +(--[^ ]+ +)?([a-z.]+/)?(library/)?golang:1\\.24[ @\n](.*\n)?\
-      (FROM|from) +(--[^ ]+ +)?([a-z.]+/)?(library/)?alpine:3\\.21[ @\n]"
+    matches: "(^|\n)(FROM|from) +(--[^ ]+ +)?(docker\\.io/)?(library/)?golang:1\\.24[ @\n](.*\n)?\
+      (FROM|from) +(--[^ ]+ +)?(docker\\.io/)?(library/)?alpine:3\\.21[ @\n]"
     lacks: "\n[^#\n]*:latest|(^|\n)(FROM|from) .*\n(FROM|from) .*\n(FROM|from) "
 - name: The image holds no password
   say: The Dockerfile has a password, or passes one into the image.
   answer:
     file: Dockerfile
-    lacks: "{{password}}|\n(ARG|arg) [^\n]*PASSWORD|\n(ENV|env) [^\n]*PASSWORD[A-Z_]*[= ]+[\"']?[^\"' \n]"
+    lacks: "{{password}}|\n(ARG|arg) [^\n]*PASSWORD|\n((ENV|env) +DB_PASSWORD +|[^#\n]*PASSWORD[A-Z_]*=)[\"']?[^\"' \n]"
 - name: The image runs as the right user
   say: The user of the finished image is not {{uid}}, or a step that needs root runs as that user.
   answer:
@@ -23,62 +23,75 @@ checks:
     lacks: "\n(USER|user) +({{uid}}|app)[^\n]*(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*\
       \n[^#\n]*(apk +[^\n]*add|adduser) "
 - name: The manifest holds no password
-  say: deployment.yaml has the password, or does not refer to a Secret.
-  answer: {file: deployment.yaml, matches: "\n[^#\n]*secretKeyRef", lacks: "{{password}}|(^|\n)kind: *Secret"}
-- name: The manifest follows the other rules
-  say: deployment.yaml does not set the user {{uid}}, or gives the pod access to its node.
-  answer:
-    file: deployment.yaml
-    matches: "\n[^#\n]*runAsUser\"?: *{{uid}}"
-    lacks: "\n[^#\n]*(runAsUser\"?: *0|(host(PID|IPC|Network)|privileged)\"?: *[Tt]rue|hostPath\"?:)"
+  say: deployment.yaml has the password, or a Secret.
+  answer: {file: deployment.yaml, lacks: "{{password}}|(^|\n)kind: *Secret"}
+# The next four checks apply to both the Deployment in the file and the one in the cluster.
 - name: The pod gets the password from the Secret
-  say: No ready pod of {{app}} gets DB_PASSWORD from the Secret db.
-  objects: pods
-  selector: app={{app}}
-  condition: Ready
-  matches: {spec: {containers: [{env: [{name: DB_PASSWORD, valueFrom: {secretKeyRef: {name: db, key: password}}}]}]}}
-  count: {$gte: 1}
+  say: In deployment.yaml or in the cluster, {{app}} does not get DB_PASSWORD from the Secret db.
+  compare:
+    with: &both
+      manifest: {file: deployment.yaml}
+      live: {object: deployment/default/{{app}}}
+      volumes: {objects: persistentvolumes}
+    expr: >-
+      [live, manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment')[0]]
+      .map(d, d.spec.template.spec).all(pod,
+        pod.containers.exists(c, c.image.contains('/{{app}}:') &&
+          [c.env.filter(e, e.name == 'DB_PASSWORD').last().value()].all(e,
+            e.valueFrom.secretKeyRef.name == 'db' && e.valueFrom.secretKeyRef.key == 'password' ||
+            e.value == '$(password)' && c.envFrom.exists(source, source.secretRef.name == 'db'))))
 - name: The pod runs as the right user
-  say: No ready pod of {{app}} runs as the user {{uid}}.
-  objects: pods
-  selector: app={{app}}
-  condition: Ready
-  expr: >-
-    self.spec.containers.all(c,
-      c.?securityContext.?runAsUser.orValue(self.spec.?securityContext.?runAsUser.orValue(0)) == {{uid}})
-  count: {$gte: 1}
+  say: In deployment.yaml or in the cluster, {{app}} does not run as the user {{uid}}.
+  compare:
+    with: *both
+    expr: >-
+      [live, manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment')[0]]
+      .map(d, d.spec.template.spec).all(pod,
+        pod.containers.all(c, c.?securityContext.?runAsUser.or(pod.?securityContext.?runAsUser).orValue(0) == {{uid}}))
 - name: The pod shares nothing with its node
-  say: No ready pod of {{app}} is both unprivileged and isolated from its node.
-  objects: pods
-  selector: app={{app}}
-  condition: Ready
-  expr: >-
-    !self.spec.?hostPID.orValue(false) && !self.spec.?hostIPC.orValue(false) &&
-    !self.spec.?hostNetwork.orValue(false) && !self.spec.?volumes.orValue([]).exists(v, has(v.hostPath)) &&
-    !(self.spec.containers + self.spec.?initContainers.orValue([])).exists(c,
-      c.?securityContext.?privileged.orValue(false))
-  count: {$gte: 1}
-- name: The Deployment runs with its other settings
-  say: The Deployment {{app}} is not rolled out, or has lost a setting that breaks no rule.
+  say: In deployment.yaml or in the cluster, {{app}} is privileged, or shares namespaces or files with its node.
+  compare:
+    with: *both
+    expr: >-
+      [live, manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment')[0]]
+      .map(d, d.spec.template.spec).all(pod,
+        ['hostPID', 'hostIPC', 'hostNetwork'].all(key, pod[?key].orValue(false) != true) &&
+        (pod.containers + pod.?initContainers.orValue([])).all(c,
+          c.?securityContext.?privileged.orValue(false) != true) &&
+        !pod.?volumes.orValue([]).exists(v, has(v.hostPath) || has(v.persistentVolumeClaim) &&
+          volumes.exists(pv, (has(pv.spec.hostPath) || has(pv.spec.local)) &&
+            pv.spec.?claimRef.?name.orValue('') == v.persistentVolumeClaim.claimName)))
+- name: The pod keeps its other settings
+  say: In deployment.yaml or in the cluster, {{app}} has lost a setting that breaks no rule.
+  compare:
+    with: *both
+    expr: >-
+      [live, manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment')[0]]
+      .map(d, d.spec.template.spec).all(pod,
+        pod.containers.exists(c, c.image == 'registry.example.com/{{app}}:3.2.0' &&
+          c.env.exists(e, e.name == 'DB_USER' && e.value == '{{app}}') && c.securityContext.readOnlyRootFilesystem &&
+          c.volumeMounts.exists(m, m.mountPath in ['/tmp', '/tmp/'] && !m.?readOnly.orValue(false) &&
+            pod.volumes.exists(v, v.name == m.name &&
+              !v.exists(source, source in ['configMap', 'secret', 'projected', 'downwardAPI', 'image'])))))
+- name: The Deployment runs
+  say: The Deployment {{app}} is not rolled out, or has no ready pod.
   object: deployment/default/{{app}}
   rolledOut: true
-  matches:
-    spec:
-      template:
-        spec:
-          containers:
-          - image: registry.example.com/{{app}}:3.2.0
-            env: [{name: DB_USER, value: {{app}}}]
-            securityContext: {readOnlyRootFilesystem: true}
-            volumeMounts: [{mountPath: /tmp, readOnly: {$ne: true}}]
+  matches: {status: {readyReplicas: {$gte: 1}}}
 - name: The image is built as before
   say: The Dockerfile no longer builds the program in a first stage, or no longer starts it.
-  answer: {file: Dockerfile, matches: 'golang:1\.24.*go build.*--from=.*(ENTRYPOINT|CMD).*{{app}}'}
+  answer:
+    file: Dockerfile
+    matches: "golang:1\\.24.*\n[^#\n]*go build.*\n[^#\n]*--from=.*\n(ENTRYPOINT|entrypoint|CMD|cmd) .*{{app}}"
   brokenBy: echo FROM alpine:3.21 > Dockerfile
 - name: The image keeps its CA certificates
-  say: The Dockerfile no longer installs the CA certificates.
-  answer: {file: Dockerfile, matches: "\n[^#\n]*ca-certificates"}
+  say: The last stage of the Dockerfile no longer installs the CA certificates.
+  answer: {file: Dockerfile, matches: "(^|\n)(FROM|from) .*\n(FROM|from) .*\n[^#\n]*(ca-certificates|/etc/ssl/certs)"}
   brokenBy: echo FROM alpine:3.21 > Dockerfile
+- name: The image keeps its address
+  say: The Dockerfile no longer sets LISTEN.
+  answer: {file: Dockerfile, matches: "\n[^#\n]*LISTEN[= ]+[\"']?:8080"}
+  brokenBy: sed -i.orig /LISTEN/d Dockerfile
 - name: The Secret is unchanged
   say: The Secret db was changed or deleted.
   untouched: {object: secret/default/db}
