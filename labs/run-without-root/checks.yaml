@@ -41,12 +41,34 @@ checks:
     container: monitor
     command: [cat, /proc/1/status]
     stdout: {matches: 'NoNewPrivs:\s+1'}
+- name: The next pod gets the same settings
+  say: The Deployment ledger lacks some of the settings, or a pod of ledger has other security contexts.
+  compare:
+    with:
+      ledger: {object: "deployment/{{ns}}/ledger"}
+      pods: {objects: pods, namespace: "{{ns}}", selector: app=ledger}
+    expr: >-
+      [ledger.spec.template.spec].all(next,
+        next.containers.exists(c, c.name == 'writer' && next.?securityContext.?fsGroup
+          .or(c.?securityContext.?runAsGroup).or(next.?securityContext.?runAsGroup).orValue(0) == {{gid}}) &&
+        pods.all(pod, has(pod.metadata.deletionTimestamp) ||
+          pod.spec.?securityContext.orValue({}) == next.?securityContext.orValue({}) &&
+          next.containers.all(c, pod.spec.containers.exists(own,
+            own.name == c.name && own.?securityContext == c.?securityContext))))
 - name: Only security contexts have changed
   say: The Deployment was deleted, or changed outside its security contexts.
   untouched:
     object: "deployment/{{ns}}/ledger"
-    allow:
-    - spec.template.spec.securityContext
-    - spec.template.spec.containers.0.securityContext
-    - spec.template.spec.containers.1.securityContext
+    allow: [spec.template.spec.securityContext, spec.template.spec.containers]
+  brokenBy: kubectl -n {{ns}} scale deployment ledger --replicas=2
+- name: The containers are otherwise unchanged
+  say: A container was added, removed, or changed outside its security context.
+  compare:
+    with:
+      now: {object: "deployment/{{ns}}/ledger"}
+      before: {object: "deployment/{{ns}}/ledger", atStart: true}
+    # A patch may change the order of the containers.
+    expr: >-
+      [now, before].map(d, d.spec.template.spec.containers.sortBy(c, string(c.name)).map(c,
+        c.transformMap(key, value, key != 'securityContext' && value != {}, value))).distinct().size() == 1
   brokenBy: kubectl -n {{ns}} set image deployment/ledger writer=alpine:3.20
