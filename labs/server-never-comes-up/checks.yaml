@@ -21,16 +21,20 @@ checks:
   untouched:
     object: deployment/{{ns}}/{{app}}
     allow:
+    - metadata.labels
+    - spec.template.metadata.annotations
+    - spec.template.spec.containers.0.ports    # for a probe that names its port
     - spec.template.spec.containers.0.startupProbe
     - spec.template.spec.containers.0.livenessProbe.initialDelaySeconds
     - spec.template.spec.containers.0.readinessProbe.initialDelaySeconds
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'
 - name: The probes still take effect
-  say: A probe begins more than five minutes after the container starts.
+  say: A probe is delayed by more than five minutes.
   object: deployment/{{ns}}/{{app}}
   expr: >-
     self.spec.template.spec.containers.all(c,
-      [c.?livenessProbe, c.?readinessProbe, c.?startupProbe].all(p, p.?initialDelaySeconds.orValue(0) <= 300))
+      [c.?livenessProbe, c.?readinessProbe, c.?startupProbe].all(p,
+        p.?initialDelaySeconds.orValue(0) <= 300 && p.?periodSeconds.orValue(0) <= 300))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec:
