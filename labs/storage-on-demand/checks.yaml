@@ -27,11 +27,14 @@ checks:
   selector: app={{app}}
   condition: Ready
   matches:
-    spec:
+    spec: &uses
       volumes: [{name: data, persistentVolumeClaim: {claimName: data, readOnly: {$ne: true}}}]
-      containers: [{volumeMounts: [{name: data, mountPath: {$regex: "^/data/?$"}, readOnly: {$ne: true}}]}]
+      containers:
+      - image: {$regex: nginx}
+        volumeMounts: [{name: data, mountPath: {$regex: "^/data/?$"}, readOnly: {$ne: true}, subPathExpr: null}]
   count: {$gte: 1}
 - name: Future pods use the PVC too
-  say: The Deployment {{app}} does not have the PVC as its volume data.
+  say: The Deployment {{app}} is not rolled out with the PVC as its volume data, writable at /data.
   object: deployment/{{ns}}/{{app}}
-  matches: {spec: {template: {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}}}
+  rolledOut: true
+  matches: {spec: {template: {spec: *uses}}}
