@@ -4,17 +4,25 @@ checks:
   say: The pod {{app}}-2 is not ready with nginx:1.27.
   object: pod/{{ns}}/{{app}}-2
   condition: Ready
-  matches: {spec: {containers: [{image: {$regex: '(^|/)nginx:1\.27$'}}]}}
-- name: Each member keeps its version
-  say: The StatefulSet does not have 3 members that would each come back with the right version.
-  object: statefulset/{{ns}}/{{app}}
   matches:
-    spec:
-      replicas: 3
-      updateStrategy: {rollingUpdate: {partition: 2}}
-      template: {spec: {containers: [{image: {$regex: '(^|/)nginx:1\.27$'}}]}}
-  # The members below the partition are created from the current revision.
-  expr: self.status.currentRevision != self.status.updateRevision
+    spec: &new
+      containers: {$any: {image: {$regex: '(^|/)nginx:1\.27$'}}, $none: {image: {$regex: 'nginx:1\.26$'}}}
+- name: The last member keeps the new version
+  say: The StatefulSet does not have 3 members, of which only {{app}}-2 would come back with the new version.
+  object: statefulset/{{ns}}/{{app}}
+  matches: {spec: {replicas: 3, updateStrategy: {rollingUpdate: {partition: 2}}, template: {spec: *new}}}
+  expr: self.spec.?ordinals.?start.orValue(0) == 0
+- name: The other members would come back with the old version
+  say: The StatefulSet has no update, or no longer has the old version for the other members.
+  compare:
+    with:
+      members: {object: statefulset/{{ns}}/{{app}}}
+      revisions: {objects: controllerrevisions, namespace: {{ns}}}
+    # The members below the partition are created from the current revision.
+    expr: >-
+      members.status.currentRevision != members.status.updateRevision &&
+      revisions.exists(r, r.metadata.name == members.status.currentRevision &&
+        r.data.spec.template.spec.containers.all(c, c.image.endsWith('nginx:1.26')))
 - name: The other members keep the old version
   say: Another member got a version other than nginx:1.26.
   history:
