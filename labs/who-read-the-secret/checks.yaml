@@ -6,10 +6,14 @@ checks:
 - name: The way is closed
   say: The same trick would work again.
   cannot: {user: anybody, groups: support, verb: impersonate, resource: serviceaccounts, name: backup, namespace: "{{ns}}"}
-- name: The group impersonates no other account
-  say: The same trick would work with another service account.
-  cannot:
-    {user: anybody, groups: support, verb: impersonate, resource: serviceaccounts, name: default, namespace: "{{ns}}"}
+- name: The group impersonates nobody
+  say: The group support can still impersonate somebody, or has a new permission that does more than read.
+  canOnly:
+    user: anybody
+    groups: support
+    rules:
+    - {verb: [get, list, watch], resource: ["*", "/*"]}
+    - {verb: [create, update, patch, delete, deletecollection], resource: serviceaccounts, namespace: "{{ns}}"}
 - name: The backup works
   say: The account backup cannot read Secrets.
   can: {serviceAccount: "{{ns}}/backup", verb: [get, list], resource: secrets, namespace: "{{ns}}"}
@@ -24,8 +28,22 @@ checks:
   brokenBy: kubectl -n {{ns}} delete rolebinding support
 - name: No other way was opened
   say: The group support can read Secrets, or get into pods, with permissions of its own.
-  cannot: {user: anybody, groups: support, verb: [get, list, watch, create], resource: [secrets, pods/exec], name: db, namespace: "{{ns}}"}
+  cannot:
+    user: anybody
+    groups: support
+    verb: [get, list, watch, create]
+    resource: [secrets, pods/exec, pods/attach]
+    name: db
+    namespace: "{{ns}}"
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --group support
+- name: The other Secret stays closed
+  say: The group support can read the Secret smtp.
+  cannot: {user: anybody, groups: support, verb: [get, list, watch], resource: secrets, name: smtp, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} create rolebinding smtp --role backup --group support
+- name: Secrets elsewhere stay closed
+  say: The group support can read Secrets in another namespace.
+  cannot: {user: anybody, groups: support, verb: [get, list, watch], resource: secrets, outside: "{{ns}}"}
+  brokenBy: kubectl -n default create rolebinding elsewhere --clusterrole edit --group support
 - name: The group gets no token of the backup
   say: The group support can create tokens, pods or RoleBindings, each of which leads to the Secret.
   cannot:
@@ -61,10 +79,14 @@ checks:
   explain: true
   canOnly: {user: anybody, rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding all --clusterrole view --group system:authenticated
-- name: No user gets permissions by name
-  say: A RoleBinding gives permissions to a single user.
-  objects: rolebindings
-  namespace: "{{ns}}"
-  expr: self.?subjects.orValue([]).exists(s, s.kind == 'User' && s.name != 'system:serviceaccount:{{ns}}:backup')
-  count: 0
+- name: No binding has a new subject
+  say: A binding gives permissions to somebody other than the group support and the account backup.
+  compare:
+    with:
+      wide: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
+      local: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+    expr: >-
+      (wide + local).all(binding, binding.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name == 'support' ||
+        s.kind == 'User' && s.name == 'system:serviceaccount:{{ns}}:backup' ||
+        s.kind == 'ServiceAccount' && s.name == 'backup' && s.?namespace.orValue('{{ns}}') == '{{ns}}'))
   brokenBy: kubectl -n {{ns}} create rolebinding single --role backup --user lars
