@@ -241,8 +241,7 @@ awaitable<std::optional<Result<StoredObjectPtr>>> commit_attempt(HubPtr hub, Req
   }
   const bool is_stale = hub->store.is_stale(current->revision);
   auto make_write = [&]() -> std::optional<Write> {
-    // A write to a Scale can remove the time of a manager, and Kubernetes stores that.
-    const bool is_same = object == old || (!call->scale && api::is_same_but_times(old, object));
+    const bool is_same = object == old || api::is_same_but_times(old, object);
     if (!is_removal && !is_stale && is_same) return std::nullopt;
     return make_put(*hub, call->endpoint, current->key, current, std::move(object), size);
   };

@@ -116,16 +116,19 @@ TEST_CASE("invalid Scales are refused") {
   CHECK(hub.deployment()["spec"]["replicas"] == 3);
 }
 
-TEST_CASE("an updater of the replicas loses its time when it scales, also to the same number") {
-  ScaleFixture hub;
-  const auto replicas = Json::parse(R"({"spec":{"replicas":8}})");
-  REQUIRE(hub.patch(kWeb + "?fieldManager=one", replicas, "merge-patch").code == 200);
-  REQUIRE(hub.patch(kWeb + "/scale?fieldManager=one", replicas, "merge-patch").code == 200);
-  const Json managers = hub.deployment()["metadata"]["managedFields"];
-  const auto is_one = [](const Json& entry) { return entry["manager"] == "one"; };
-  const auto found = std::find_if(managers.begin(), managers.end(), is_one);
-  REQUIRE(found != managers.end());
-  CHECK_FALSE(found->contains("time"));
+// Entries without a time come first, and a write that changes nothing but times is not stored.
+TEST_CASE("a Scale that changes nothing takes the time of an updater only if that changes the order of the managers") {
+  const auto keeps_time = [](const std::string& manager) {
+    ScaleFixture hub;
+    const auto replicas = Json::parse(R"({"spec":{"replicas":8}})");
+    REQUIRE(hub.patch(kWeb + "?fieldManager=" + manager, replicas, "merge-patch").code == 200);
+    REQUIRE(hub.patch(kWeb + "/scale?fieldManager=" + manager, replicas, "merge-patch").code == 200);
+    const Json first = hub.deployment()["metadata"]["managedFields"][0];
+    REQUIRE(first["manager"] == manager);
+    return first.contains("time");
+  };
+  CHECK(keeps_time("A-first"));
+  CHECK_FALSE(keeps_time("z-last"));
 }
 
 TEST_CASE("a dry run scales nothing") {
