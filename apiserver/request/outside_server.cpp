@@ -1,6 +1,8 @@
 // Implements OutsideServer. Source of the time limit and the retries: k8s.io/apiserver/pkg/util/webhook.
 #include "apiserver/request/outside_server.hpp"
 
+#include <fmt/format.h>
+
 #include <nlohmann/json.hpp>
 
 #include "apiserver/request/webhook_kubeconfig.hpp"
@@ -13,11 +15,12 @@
 namespace kubeloop::apiserver {
 namespace {
 
-// Adds what the kubeconfig's user sends with each call.
+// Adds what the kubeconfig's user sends with each call. As in Go, the error of a call names its URL.
 class IdentifiedTransport final : public http::Transport {
  public:
-  IdentifiedTransport(const Clock& clock, std::unique_ptr<http::Transport> inner, WebhookKubeconfig file)
-      : clock_(clock), inner_(std::move(inner)), file_(std::move(file)) {}
+  IdentifiedTransport(const Clock& clock, std::unique_ptr<http::Transport> inner, WebhookKubeconfig file,
+                      std::string origin)
+      : clock_(clock), inner_(std::move(inner)), file_(std::move(file)), origin_(std::move(origin)) {}
 
   awaitable<Result<http::Response>> send(http::Request request) override {
     constexpr Duration kTokenLifetime = 1min;  // as in client-go
@@ -28,13 +31,17 @@ class IdentifiedTransport final : public http::Transport {
     }
     for (const auto& [name, value] : file_.headers.fields()) request.headers.add(name, value);
     if (!token.empty()) request.headers.set("Authorization", "Bearer " + token);
-    return inner_->send(std::move(request));
+    const auto call = fmt::format("{} \"{}{}\": ", request.method == "GET" ? "Get" : "Post", origin_, request.target);
+    auto answer = co_await inner_->send(std::move(request));
+    if (!answer) answer.error().message.insert(0, call);
+    co_return answer;
   }
 
  private:
   const Clock& clock_;
   std::unique_ptr<http::Transport> inner_;
   WebhookKubeconfig file_;
+  std::string origin_;
   Instant token_read_at_ = clock_.now();
 };
 
@@ -51,7 +58,7 @@ Result<std::shared_ptr<OutsideServer>> open_outside_server(Env env, WebhookKubec
   options.client.max_waiting = kMaxWaitingCalls;
   auto client = http::make_web_client(env.child("http"), std::move(options));
   if (!client) return failure(client.error());
-  auto transport = std::make_unique<IdentifiedTransport>(env.clock, std::move(*client), std::move(file));
+  auto transport = std::make_unique<IdentifiedTransport>(env.clock, std::move(*client), std::move(file), url->origin());
   return std::make_shared<OutsideServer>(std::move(env), std::move(transport), url->target);
 }
 
