@@ -129,6 +129,7 @@ std::string match_one(const std::string& name, const json& document, const json&
 bool holds_for_missing_value(const std::string& name, const json& operand) {
   if (name == "$exists") return operand == false;
   if (name == "$ne") return !operand.is_null();
+  if (name == "$in") return std::count(operand.begin(), operand.end(), json()) > 0;
   return name == "$none" || (name == "$size" && passes(0, operand));
 }
 

@@ -35,6 +35,8 @@ TEST_CASE("$ne, $in and $regex") {
   CHECK(match_texts(R"({})", R"({"a":{"$ne":"y"}})") == "");
   CHECK(match_texts(R"({"a":"y"})", R"({"a":{"$in":["x","y"]}})") == "");
   CHECK(match_texts(R"({"a":"z"})", R"({"a":{"$in":["x","y"]}})") == R"(a is "z", expected one of "x", "y")");
+  CHECK(match_texts(R"({})", R"({"a":{"$in":[null,"y"]}})") == "");
+  CHECK(match_texts(R"({})", R"({"a":{"$in":["x","y"]}})") != "");
   CHECK(match_texts(R"({"a":"web-7f"})", R"({"a":{"$regex":"^web-[0-9a-f]+$"}})") == "");
   CHECK(match_texts(R"({"a":"db-1"})", R"({"a":{"$regex":"^web"}})") == R"(a is "db-1", expected matching /^web/)");
   CHECK(match_texts(R"({"a":1})", R"({"a":{"$regex":"1"}})") == "a is 1, expected a string");
