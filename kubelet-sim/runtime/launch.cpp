@@ -167,12 +167,7 @@ std::shared_ptr<Container> Runtime::make_inside(PodRuntime& pod, const api::Pod&
     if (const auto& context = spec.spec.securityContext) {
       for (const auto& [name, value] : context->sysctls) pod.network->sysctls[replace_all(name, "/", ".")] = value;
     }
-    if (!spec.spec.runtimeClassName.empty() && links_.objects) {
-      const auto& classes = links_.objects->runtime_classes;
-      const auto found = classes.find(spec.spec.runtimeClassName);
-      if (found != classes.end() && found->second->handler == "runsc")
-        pod.network->sysctls["kernel.osrelease"] = "4.4.0";
-    }
+    if (runtime_handler(spec) == "runsc") pod.network->sysctls["kernel.osrelease"] = "4.4.0";
   }
   if (!pod.network->pod.empty()) pod.network->address = pod.sandbox ? pod.sandbox->ip : spec.status.podIP;
   // The id stays the same after a restart of kubelet-sim, and so do the random numbers.

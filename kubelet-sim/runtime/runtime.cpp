@@ -195,6 +195,12 @@ std::string Runtime::take_address(Node& entry) {
   return fmt::format("{}{}", entry.cidr_prefix, kLastHost);
 }
 
+std::string Runtime::runtime_handler(const api::Pod& pod) const {
+  if (!links_.objects) return "";
+  const auto found = links_.objects->runtime_classes.find(pod.spec.runtimeClassName);
+  return found == links_.objects->runtime_classes.end() ? "" : found->second->handler;
+}
+
 void Runtime::create_sandbox(Node& entry, PodRuntime& pod, const api::Pod& spec, const CreateSandbox& op, Instant now) {
   pod.sandbox_error = entry_for(sandbox_errors(spec), pod.sandboxes_made++);
   if (const auto files = spec.spec.runtimeClassName.empty() ? nullptr : files_of_node(pod.node);

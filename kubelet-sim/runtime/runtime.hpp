@@ -68,6 +68,8 @@ class Runtime {
   PodRuntime& follow(const std::string& node, const PodPtr& newest);
   // "" if the pod has no sandbox.
   std::string sandbox_id(const PodRuntime& pod) const;
+  // That of the pod's RuntimeClass; "" if it has none.
+  std::string runtime_handler(const api::Pod& pod) const;
   const PodRuntime* find(const std::string& node, const std::string& uid) const;
   // Recreates the pod's containers from its status, after the process was restarted.
   void adopt(const std::string& node, const api::Pod& pod, Instant now, WallTime wall);

@@ -35,6 +35,26 @@ TEST_CASE("sudo allows only the commands of a user's rules") {
         "kim\nAdding user kim to group ops\nkim ops\n");
 }
 
+TEST_CASE("a program sees only the variables that are exported") {
+  CHECK(NodeShell().run("TMPDIR=/var/log; dirname $(mktemp); export TMPDIR; dirname $(mktemp)") == "/tmp\n/var/log\n");
+}
+
+TEST_CASE("systemd joins the lines of an EnvironmentFile, and names what it does not simulate") {
+  NodeShell node;
+  node.run(R"(cat > /etc/words <<'END'
+# Don't add more.
+A=one \
+  two
+B="three
+four"
+END
+printf '%s\n' '[Service]' Type=oneshot EnvironmentFile=/etc/words ExecStartPre=/bin/false 'ExecStart=/bin/echo $A $B' \
+  > /etc/systemd/system/words.service; systemctl daemon-reload)");
+  CHECK(node.run("systemctl start words") == Contains("ExecStartPre is not simulated"));
+  CHECK(node.run("journalctl -u words") == Contains(": one two three four\n"));
+  CHECK(node.run("systemctl mask swap.target") == Contains("the unit swap.target is unknown or not simulated"));
+}
+
 TEST_CASE("a program that is not simulated fails on a node") {
   CHECK(NodeShell().run("chage -l root; echo $?") == "kubeloop: `chage -l root` is not simulated\n1\n");
 }
@@ -98,6 +118,7 @@ TEST_CASE("settings, modules and swap of a node's kernel") {
         Contains("Module nope not found"));
   CHECK(node.run("fallocate -l 2M /swap; echo '/swap none swap sw 0 0' >> /etc/fstab; swapon -a\n"
                  "free -m | awk '{print $2}'; swapoff -a; swapon --show; wc -l < /proc/swaps") == "used\n8192\n2\n1\n");
+  CHECK(node.run("sed -i 's/ sw / sw,noauto /' /etc/fstab; swapon -a; wc -l < /proc/swaps") == "1\n");
   CHECK(node.run("whereis kubelet; printf 'ab\\0hello\\1' | strings") == "kubelet: /usr/bin/kubelet\nhello\n");
 }
 

@@ -90,6 +90,9 @@ TEST_CASE("an AppArmor profile decides about the files of a container") {
   CHECK(node.in("box", "touch /tmp/a; touch /etc/a; cat /proc/1/attr/current") ==
         "touch: /etc/a: Permission denied\np (complain)\n");
   CHECK(node.run("grep -c 'ALLOWED.*/tmp/a' /var/log/syslog") == "1\n");
+  CHECK(node.run("head -n 1 p; sed -i 's/(/(attach_disconnected,/' p; aa-enforce p > /dev/null; cat p") ==
+        "profile p flags=(complain) {\nprofile p flags=(attach_disconnected) {\n /** rix,\n deny /etc/** w,\n}\n");
+  CHECK(node.run("test -e /sys/kernel/security/apparmor/policy/profiles/q.0; echo $?") == "1\n");
   CHECK(node.run("apparmor_parser -R p; apparmor_parser -R p") == Contains("Profile doesn't exist"));
   CHECK(node.in("box", "touch /etc/a") == "");
 }

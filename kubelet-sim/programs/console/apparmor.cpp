@@ -56,6 +56,22 @@ int for_each_profile(Shell& shell, const Words& line, const Words& files,
   return status;
 }
 
+// The first line of a profile, with or without the flag "complain". Other lines stay as they are.
+std::string line_in_mode(std::string_view line, bool complains) {
+  const std::size_t body = line.find(" {");
+  if (body == std::string_view::npos || (!trim(line).starts_with("profile ") && !trim(line).starts_with('/')))
+    return std::string(line);
+  const std::string_view head = line.substr(0, body);
+  std::string listed(head.contains('(') ? trim(head.substr(head.find('(')), "() ") : "");
+  std::ranges::replace(listed, ' ', ',');
+  auto flags = split(listed, ',');
+  std::erase_if(flags, [](std::string_view flag) { return flag.empty() || flag == "complain" || flag == "enforce"; });
+  if (complains) flags.emplace_back("complain");
+  const std::string_view name = head.substr(0, std::min(head.find(" flags"), head.find(" (")));
+  const std::string written = flags.empty() ? "" : fmt::format(" flags=({})", fmt::join(flags, ", "));
+  return concatenated({name, written, line.substr(body)});
+}
+
 int refuse_without_root(Shell& shell, const Words& line) {
   return shell.fail(line[0] + ": Permission denied. You need policy admin privileges to manage profiles.");
 }
@@ -89,7 +105,11 @@ int run_apparmor_mode(Machine& /*machine*/, Shell& shell, const Words& line) {
   const std::string file = shell.find_file(line[1]) ? line[1] : absolute_path("/etc/apparmor.d", line[1]);
   return for_each_profile(shell, line, {file}, [&](const AppArmorProfile& profile, const std::string& policy) {
     shell.print(fmt::format("Setting {} to {} mode.\n", file, complains ? "complain" : "enforce"));
-    load_profile(shell, profile, policy, complains);
+    Words lines;
+    for (const auto one : split(policy, '\n')) lines.push_back(line_in_mode(one, complains));
+    const std::string changed = fmt::format("{}", fmt::join(lines, "\n"));
+    shell.write_file(file, changed);
+    load_profile(shell, profile, changed, complains);
     return 0;
   });
 }

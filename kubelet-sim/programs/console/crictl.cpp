@@ -209,8 +209,9 @@ struct Crictl {
       const std::string state = pod.sandbox->is_ready(now()) ? "Ready" : "NotReady";
       if (!is_selected(pod.name, pod.namespace_, state)) continue;
       if (!has_labels(pod.spec ? pod.spec->metadata.labels : api::StringMap(), pod.namespace_, pod.name)) continue;
+      const std::string handler = pod.spec ? machine.runtime.runtime_handler(*pod.spec) : "";
       rows.push_back({machine.runtime.sandbox_id(pod), created_ago(now() - pod.sandbox->ready_at), state, pod.name,
-                      pod.namespace_, "0", "(default)"});
+                      pod.namespace_, "0", handler.empty() ? "(default)" : handler});
     }
     return print_rows(std::move(rows), 0);
   }

@@ -273,6 +273,7 @@ int run_swapon(Machine&, Shell& shell, const Words& line) {
   if (options.has('s')) return swap_areas(shell).empty() ? 0 : play_cat(shell, {"cat", std::string(kSwapsFile)});
   Words paths = options.operands;
   for (const Words& row : rows_of_words(options.has('a') ? node_file_text(*shell.process().files, "/etc/fstab") : "")) {
+    if (row.size() > 3 && std::ranges::count(split(row[3], ','), "noauto") > 0) continue;
     if (row.size() > 2 && row[2] == "swap" && !has_proc_row(shell, kSwapsFile, row[0])) paths.push_back(row[0]);
   }
   if (paths.empty() && !options.has('a')) {

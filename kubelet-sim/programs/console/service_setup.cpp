@@ -65,6 +65,27 @@ void add_assignment(Settings& settings, std::string_view text) {
   if (equals != std::string_view::npos) settings[std::string(text.substr(0, equals))] = text.substr(equals + 1);
 }
 
+// The lines of an EnvironmentFile, without quotes. A backslash or an open quote continues a line.
+Words environment_lines(std::string_view text) {
+  Words lines(1);
+  char quote = 0;
+  for (std::string_view line : split(text, '\n')) {
+    if (lines.back().empty() && trim(line).starts_with('#')) continue;
+    const bool is_continued = line.ends_with('\\');
+    for (const char c : line.substr(0, line.size() - (is_continued ? 1 : 0))) {
+      if (c != '"' && c != '\'') {
+        lines.back() += c;
+      } else if (quote == 0 || quote == c) {
+        quote = quote == 0 ? c : '\0';
+      }
+    }
+    if (is_continued) continue;
+    if (quote == 0) lines.emplace_back();
+    if (quote != 0) lines.back() += ' ';
+  }
+  return lines;
+}
+
 // The text at a JSON pointer; "" if there is none.
 std::string config_text_at(const nlohmann::json& config, const char* pointer) {
   const nlohmann::json::json_pointer path(pointer);
@@ -187,9 +208,8 @@ Words unit_command(FileSystem& files, const UnitFiles& unit) {
     for (const auto& word : unit_words(value)) add_assignment(variables, word);
   }
   for (const auto& path : unit_values(unit, "EnvironmentFile")) {
-    auto text = read_node_config(files, path.substr(path.starts_with('-') ? 1 : 0)).value_or("");
-    std::erase_if(text, [](char c) { return c == '"' || c == '\''; });
-    for (auto line : split(text, '\n')) add_assignment(variables, line);
+    const auto text = read_node_config(files, path.substr(path.starts_with('-') ? 1 : 0)).value_or("");
+    for (const auto& line : environment_lines(text)) add_assignment(variables, line);
   }
   Words command;
   for (const auto& word : unit_words(unit_setting(unit, "ExecStart"))) {

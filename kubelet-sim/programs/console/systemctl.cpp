@@ -57,6 +57,16 @@ struct UnitCommand {
                     service.name));
   }
 
+  // Only in the administrator's own files: those of packages need no such command here.
+  void warn_of_other_commands() {
+    UnitFiles own = service.unit;
+    std::erase_if(own, [](const auto& file) { return !file.first.starts_with("/etc/"); });
+    for (const char* setting : {"ExecCondition", "ExecStartPre", "ExecStartPost"}) {
+      if (unit_setting(own, setting).empty()) continue;
+      shell.fail(fmt::format("kubeloop: {} is not simulated, so {}.service starts without it", setting, service.name));
+    }
+  }
+
   int refuse_masked(std::string_view verb) {
     return shell.fail(fmt::format("Failed to {0} {1}.service: Unit {1}.service is masked.", verb, service.name));
   }
@@ -66,6 +76,7 @@ struct UnitCommand {
     if (is_masked(files(), service.name)) return refuse_masked("start");
     start_service(machine, service);
     warn_of_changes();
+    warn_of_other_commands();
     if (options.has("no-block")) return 0;
     shell.process().sleep(kSystemdJob);
     while (unit_state(service).second == "start") shell.process().sleep(kSystemdJob);
@@ -266,6 +277,9 @@ int run_systemctl(Machine& machine, Shell& shell, const Words& line) {
   if (words.size() == 1) return shell.fail("Too few arguments.");
   int code = 0;
   for (std::size_t i = 1; i < words.size() && shell.take_step(); ++i) {
+    const auto is_its_type = [&unit = words[i]](std::string_view type) { return unit.ends_with(type); };
+    if (std::ranges::any_of(split(".mount .path .slice .socket .swap .target .timer", ' '), is_its_type))
+      refuse_unknown(shell, "systemctl", "the unit " + words[i]);
     const std::string name = service_name(words[i]);
     SystemService* service = find_service(machine, name);
     SystemService absent{.name = name, .state = SystemService::State::kInactive};

@@ -35,8 +35,8 @@ constexpr std::string_view kEtcdFlags =
 
 class EtcdProgram {
  public:
-  EtcdProgram(Shell& shell, const Words& line)
-      : shell_(shell), line_(line), plane_(*shell.container().kernel.control_plane) {}
+  EtcdProgram(Shell& shell, Words line)
+      : shell_(shell), line_(std::move(line)), plane_(*shell.container().kernel.control_plane) {}
 
   int run() {
     for (const auto& word : line_) {
@@ -45,6 +45,7 @@ class EtcdProgram {
       if (!kEtcdFlags.contains(" " + name + " ") && !name.starts_with("experimental-"))
         return shell_.fail("flag provided but not defined: -" + name, 2);
     }
+    if (!add_flags_of_variables()) return 1;
     if (const auto offer = tls_offer_of_etcd(line_); !offer) {
       log("warn", "failed to verify flags", offer.error());
       return 1;
@@ -71,6 +72,20 @@ class EtcdProgram {
   }
 
  private:
+  bool add_flags_of_variables() {
+    for (const auto& [variable, value] : shell_.container().variables.unpacked()) {
+      if (!variable.starts_with("ETCD_") || value.empty()) continue;
+      const std::string name = etcd_flag_of(variable).substr(2);
+      if (!kEtcdFlags.contains(" " + name + " ")) continue;
+      if (!flag(name).empty()) {
+        log("fatal", "conflicting environment variable is shadowed by corresponding command-line flag", variable);
+        return false;
+      }
+      line_.push_back(fmt::format("--{}={}", name, value));
+    }
+    return true;
+  }
+
   std::string flag(std::string_view name, std::string otherwise = "") const {
     return component_flag(line_, name, std::move(otherwise));
   }
@@ -169,7 +184,7 @@ class EtcdProgram {
   }
 
   Shell& shell_;
-  const Words& line_;
+  Words line_;
   ControlPlane& plane_;
 };
 

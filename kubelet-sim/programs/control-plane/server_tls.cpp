@@ -47,14 +47,18 @@ TlsPointer tls_of_component(Process& server) {
 }
 
 TlsPointer tls_of_etcd(Process& server, std::int64_t port) {
+  Words line = server.line;
+  for (const auto& [variable, value] : server.container().variables.unpacked()) {
+    if (variable.starts_with("ETCD_")) line.push_back(etcd_flag_of(variable) + "=" + value);
+  }
   for (const std::string side : {"client", "peer"}) {
-    const std::string urls = component_flag(server.line, "listen-" + side + "-urls");
+    const std::string urls = component_flag(line, "listen-" + side + "-urls");
     for (const auto url : split(urls, ',')) {
       if (!url.starts_with("https://") || host_and_port(url).second != port) continue;
       const std::string prefix = side == "peer" ? "peer-" : "";
-      TlsSettings tls{tls_offer_of_etcd(server.line).value_or(TlsOffer())};
-      read_key_pair(tls, server, absolute_path("/", component_flag(server.line, prefix + "cert-file")),
-                    absolute_path("/", component_flag(server.line, prefix + "key-file")));
+      TlsSettings tls{tls_offer_of_etcd(line).value_or(TlsOffer())};
+      read_key_pair(tls, server, absolute_path("/", component_flag(line, prefix + "cert-file")),
+                    absolute_path("/", component_flag(line, prefix + "key-file")));
       return std::make_shared<const TlsSettings>(std::move(tls));
     }
   }
@@ -128,6 +132,12 @@ void publish_api_server_trust(Shell& shell, const Words& line) {
   if (!problem.empty()) shell.fail("kubeloop: " + problem);
   plane.trust = trust;
   plane.trust_changed.notify();
+}
+
+std::string etcd_flag_of(std::string_view variable) {
+  std::string flag = to_lower(variable.substr(variable.find('_')));
+  std::ranges::replace(flag, '_', '-');
+  return "-" + flag;
 }
 
 std::expected<TlsOffer, std::string> tls_offer_of_etcd(const Words& line) {

@@ -15,5 +15,7 @@ void publish_api_server_trust(Shell& shell, const Words& line);
 
 // By etcd's command line, or the error with which it exits.
 std::expected<TlsOffer, std::string> tls_offer_of_etcd(const Words& line);
+// ETCD_DATA_DIR stands for --data-dir.
+std::string etcd_flag_of(std::string_view variable);
 
 }  // namespace kubeloop::kubelet_sim

@@ -207,6 +207,7 @@ bool may_contain(const KnownImage* image, std::string_view path) {
   auto begins_with = [&](std::initializer_list<std::string_view> folders) {
     return std::ranges::any_of(folders, [&](std::string_view folder) { return path.starts_with(folder); });
   };
+  if (begins_with({"/sys/kernel/security/apparmor/policy/profiles/"})) return false;
   if (begins_with({"/sys/", "/etc/ssl/", "/usr/share/zoneinfo/"})) return true;
   if (image && image->name.starts_with("bitnami/") && path.starts_with("/opt/bitnami/")) return true;
   if (!image || image->has_every_program) return !begins_with({"/tmp/", "/dev/", "/proc/"});
