@@ -27,6 +27,24 @@ constexpr const char* kFirstSteps =
   {wait: {object: namespace/kube-system, within: 1m}},
   {patch: {object: namespace/kube-system, with: {metadata: {annotations: {kubeloop.dev/hide-rules: "true"}}}}}]}})";
 
+// In virtual time, the API server stores the default roles and bindings only when a client asks for them.
+constexpr const char* kRoleSteps = R"({apiVersion: kubeloop.dev/v1, kind: Scenario, metadata: {name: lab},
+  spec: {steps: [{wait: {object: clusterrolebinding/cluster-admin, within: 1m}}]}})";
+
+bool needs_roles_of_start(const LabCheck& check) {
+  const auto is_rbac = [](const ObjectChoice& choice) {
+    const auto kind = simulator::find_resource(choice.path);
+    return kind && kind->group == "rbac.authorization.k8s.io";
+  };
+  if (const auto* untouched = std::get_if<UntouchedCheck>(&check.what)) return is_rbac(untouched->objects);
+  if (const auto* kept = std::get_if<KeptCheck>(&check.what)) return is_rbac(kept->object);
+  if (const auto* answer = std::get_if<AnswerCheck>(&check.what)) return is_rbac(answer->objects);
+  const auto* comparison = std::get_if<CompareCheck>(&check.what);
+  return comparison != nullptr && std::ranges::any_of(comparison->values, [&is_rbac](const ComparedValue& value) {
+           return value.origin == ComparedValue::Origin::kStart && is_rbac(value.objects);
+         });
+}
+
 // The latest change of each object that exists.
 struct LatestChanges final : simulator::Observer {
   void committed(const Change& change, Instant /*at*/) override {
@@ -164,6 +182,8 @@ Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now) {
   if (!scenario) return failure(scenario.error());
   const auto first = simulator::parse_scenario(path, kFirstSteps).value().steps;
   scenario->steps.insert(scenario->steps.begin(), first.begin(), first.end());
+  if (std::ranges::any_of(lab.checks, needs_roles_of_start))
+    scenario->steps.insert(scenario->steps.begin(), simulator::parse_scenario(path, kRoleSteps).value().steps.at(0));
   simulator::VirtualRunOptions options;
   options.seed = seed;
   options.has_checkers = false;

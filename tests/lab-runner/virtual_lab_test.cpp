@@ -144,6 +144,27 @@ TEST_CASE("compare reads objects, the start of the lab and files") {
   CHECK(load_lab(lab.path(), 1).error().message.contains("undeclared reference to 'c'"));
 }
 
+TEST_CASE("a lab that protects the default bindings has them in the record of its start") {
+  const SloppyLab lab;
+  lab.write("checks.yaml", R"(checks:
+- {name: a, say: It is missing., object: configmap/default/sizes}
+- {name: b, say: b, untouched: {objects: clusterrolebindings}}
+)");
+  CHECK(lab.start().objects->objects("clusterrolebindings").size() > 30);
+}
+
+TEST_CASE("crictl shows the runtime handler of each pod") {
+  CHECK(learner_sees(R"(
+echo '{"apiVersion":"node.k8s.io/v1","kind":"RuntimeClass","metadata":{"name":"own"},"handler":"runc"}' > class.json
+{
+  kubectl create -f class.json
+  kubectl run a --image=nginx:1.27 --overrides='{"spec": {"runtimeClassName": "own"}}'
+  kubectl run b --image=nginx:1.27
+  kubectl wait --for=condition=Ready pod/a pod/b --timeout=30s
+} > /dev/null
+kubeloop ssh node-1 -- crictl pods --namespace default | awk 'NR > 1 {print $NF}' | sort)") == "(default)\nrunc\n");
+}
+
 TEST_CASE("signsIn can forbid further groups, apart from those that the API server adds") {
   SignInCheck check{.user = "jane", .groups = {"dev"}};
   nlohmann::json user{{"username", "jane"}, {"groups", {"dev", "system:masters", "system:authenticated"}}};
