@@ -24,6 +24,19 @@ checks:
       .map(part, quantity(part.resources.requests.cpu).asApproximateFloat()).sum() ==
       quantity('{{request}}').asApproximateFloat()
   count: {$gte: 3}
+- name: This also holds for future pods
+  say: The load of the Deployment's next pod would not be compared with {{request}}.
+  compare:
+    with:
+      deployment: {object: "deployment/{{ns}}/{{app}}"}
+      ranges: {objects: limitranges, namespace: "{{ns}}"}
+    # A missing request is taken from the limit, or else from a LimitRange.
+    expr: >-
+      [deployment.spec.template.spec].all(pod,
+        (pod.?resources.?requests.?cpu.hasValue() ? [pod] : pod.containers)
+          .map(part, part.?resources.?requests.?cpu.or(part.?resources.?limits.?cpu)
+            .or(ranges.map(r, r.spec.limits).flatten().map(l, l.?defaultRequest.?cpu).unwrapOpt().first()).value())
+          .map(cpu, quantity(cpu).asApproximateFloat()).sum() == quantity('{{request}}').asApproximateFloat())
 - name: The HPA has its bounds and its metric
   say: The HPA was deleted, or has other bounds or another metric.
   untouched: {object: hpa/{{ns}}/{{app}}, allow: [spec.scaleTargetRef, spec.behavior, metadata.labels]}
