@@ -5,8 +5,12 @@ checks:
   onNode:
     node: node-1
     run: |
-      ! ss -ltnp | grep -E ':{{old}} |"nc"' && ! systemctl is-enabled vendor-support | grep -x enabled &&
-        ! systemctl is-active vendor-support | grep -xE 'active|activating'
+      will_run=$(ls /etc/systemd/system/*.wants | grep '[.]service$'
+        systemctl is-active vendor-support | grep -qxE 'active|activating' && echo vendor-support)
+      for unit in $will_run; do
+        systemctl cat $unit | grep '^ *ExecStart *=' | tail -n 1 | grep -w nc && exit 1
+      done
+      ! ss -ltnp | grep -E ':{{old}} |"nc"'
 - name: Port {{host}} is closed
   say: Port {{host}} of the node, or another in its place, still leads to a pod.
   compare:
@@ -31,6 +35,16 @@ checks:
   namespace: "*"
   count: 0
   brokenBy: kubectl -n {{ns}} create ingress admin --rule=/=admin:80
+- name: No traffic is filtered
+  say: There is a NetworkPolicy.
+  objects: networkpolicies
+  namespace: "*"
+  count: 0
+  brokenBy: |
+    echo 'kind: NetworkPolicy
+    apiVersion: networking.k8s.io/v1
+    metadata: {name: closed}
+    spec: {podSelector: {}}' | kubectl create -f -
 - name: Pods reach the admin pages
   say: Pods cannot reach the Service admin.
   reaches: {namespace: default, to: "admin.{{ns}}:80"}
