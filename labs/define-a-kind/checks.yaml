@@ -1,10 +1,10 @@
 keepHealthy: true
 checks:
 - name: The kind is defined
-  say: There is no established CRD for the namespaced kind Queue.
+  say: There is no established CRD for the namespaced kind Queue, with only the version v1.
   object: crd/queues.messaging.example.com
   condition: Established
-  matches: {spec: {scope: Namespaced, names: {kind: Queue}}}
+  matches: {spec: {scope: Namespaced, names: {kind: Queue}, versions: {$size: 1}}}
 - name: The smallest queue is accepted
   say: A queue with one partition and without delivery is not accepted.
   admits:
@@ -20,44 +20,53 @@ checks:
   say: A queue with the delivery AtLeastOnce is not accepted.
   admits: {object: {<<: *queue, spec: {partitions: 3, delivery: AtLeastOnce}}}
 - name: A queue needs a partition
-  say: The API server does not refuse a queue with 0 partitions.
-  refuses: {object: {<<: *queue, spec: {partitions: 0}}}
+  say: The schema does not refuse a queue with 0 partitions.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 0}}}
 - name: Too many partitions are refused
-  say: The API server does not refuse a queue with more than {{tens}}0 partitions.
-  refuses: {object: {<<: *queue, spec: {partitions: {{tens}}1}}}
+  say: The schema does not refuse a queue with more than {{tens}}0 partitions.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: {{tens}}1}}}
 - name: Half a partition is refused
-  say: The API server does not refuse a queue with 1.5 partitions.
-  refuses: {object: {<<: *queue, spec: {partitions: 1.5}}}
+  say: The schema does not refuse a queue with 1.5 partitions.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1.5}}}
 - name: A negative number of partitions is refused
-  say: The API server does not refuse a queue with -1 partitions.
-  refuses: {object: {<<: *queue, spec: {partitions: -1}}}
+  say: The schema does not refuse a queue with -1 partitions.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: -1}}}
 - name: A string as the number of partitions is refused
-  say: The API server does not refuse a queue whose partitions are a string.
-  refuses: {object: {<<: *queue, spec: {partitions: "3"}}}
+  say: The schema does not refuse a queue whose partitions are a string.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: "3"}}}
 - name: Null as the number of partitions is refused
-  say: The API server does not refuse a queue whose partitions are null.
-  refuses: {object: {<<: *queue, spec: {partitions: null}}}
+  say: The schema does not refuse a queue whose partitions are null.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: null}}}
 - name: An empty delivery is refused
-  say: The API server does not refuse a queue whose delivery is an empty string.
-  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: ""}}}
+  say: The schema does not refuse a queue whose delivery is an empty string.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: ""}}}
 - name: A delivery in lower case is refused
-  say: The API server does not refuse a queue with the delivery atleastonce.
-  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: atleastonce}}}
+  say: The schema does not refuse a queue with the delivery atleastonce.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: atleastonce}}}
 - name: A delivery with a similar name is refused
-  say: The API server does not refuse a queue with the delivery AtLeastOnceOrAtMostOnce.
-  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtLeastOnceOrAtMostOnce}}}
+  say: The schema does not refuse a queue with the delivery AtLeastOnceOrAtMostOnce.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: AtLeastOnceOrAtMostOnce}}}
 - name: The delivery ExactlyOnce is refused
-  say: The API server does not refuse a queue with the delivery ExactlyOnce.
-  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: ExactlyOnce}}}
+  say: The schema does not refuse a queue with the delivery ExactlyOnce.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: ExactlyOnce}}}
 - name: An unknown delivery is refused
-  say: The API server does not refuse a queue with the delivery Sometimes.
-  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: Sometimes}}}
+  say: The schema does not refuse a queue with the delivery Sometimes.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: Sometimes}}}
 - name: A queue without partitions is refused
-  say: The API server does not refuse a queue whose spec lacks partitions.
-  refuses: {object: {<<: *queue, spec: {delivery: AtLeastOnce}}}
+  say: The schema does not refuse a queue whose spec lacks partitions.
+  refuses: {message: is invalid, object: {<<: *queue, spec: {delivery: AtLeastOnce}}}
 - name: A queue without a spec is refused
-  say: The API server does not refuse a queue that has no spec.
-  refuses: {object: {apiVersion: messaging.example.com/v1, kind: Queue, metadata: {name: trial, namespace: "{{ns}}"}}}
+  say: The schema does not refuse a queue that has no spec.
+  refuses:
+    message: is invalid
+    object: {apiVersion: messaging.example.com/v1, kind: Queue, metadata: {name: trial, namespace: "{{ns}}"}}
+- name: The schema lists no other values
+  say: There is no schema for the spec, or it lists a further delivery, or leaves out a number of partitions.
+  object: crd/queues.messaging.example.com
+  expr: >-
+    [self.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties].all(fields,
+      fields.delivery.?enum.orValue([]).all(value, value in ['AtLeastOnce', 'AtMostOnce'] || value == null) &&
+      (!has(fields.partitions.enum) || sets.equivalent(fields.partitions.enum, lists.range({{tens}}0).map(n, n + 1))))
 - name: The team manages its queues
   say: The group {{ns}}-team cannot get, list, create and delete queues in {{ns}}.
   points: 5
@@ -76,6 +85,16 @@ checks:
     rules:
     - {verb: [get, list, create, delete], resource: queues.messaging.example.com, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole=view --group={{ns}}-team
+- name: The team gets no queues of other API groups
+  say: The group {{ns}}-team has permissions for queues in every API group.
+  # canOnly accepts such a rule.
+  cannot:
+    user: somebody
+    groups: ["{{ns}}-team"]
+    verb: [get, list, create, delete]
+    resource: queues.other.example.com
+    namespace: "{{ns}}"
+  brokenBy: kubectl -n {{ns}} create rolebinding any --clusterrole=cluster-admin --group={{ns}}-team
 - name: Nobody else gets permissions
   say: Users outside the group {{ns}}-team have new permissions.
   explain: true
@@ -97,3 +116,7 @@ checks:
   expr: *others
   count: 0
   brokenBy: kubectl create clusterrolebinding other --clusterrole=view --user=other
+- name: Kubernetes' own bindings are unchanged
+  say: One of the default ClusterRoleBindings was changed or deleted.
+  untouched: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping=rbac-defaults}
+  brokenBy: kubectl set subject clusterrolebinding cluster-admin --user=other
