@@ -5,15 +5,20 @@ checks:
   onNode:
     node: node-1
     run: |
-      getent passwd | awk -F: '$1 !~ /^#/ && ($3 == 0 || $1 == "{{account}}" && $7 !~ /(nologin|false)$/) {print $1}'
+      getent passwd |
+        awk -F: '$1 !~ /^#/ && ($3 == 0 || $1 == "{{account}}" && $7 !~ /(nologin|false|true)$/) {print $1}'
     equals: root
 - name: No unknown program listens on a node
   say: An unknown program listens on a node, or will after a reboot.
   onNode:
     node: node-1
     run: |
-      ! ss -ltnp | grep '"nc"' && ! systemctl is-enabled {{unit}} | grep -x enabled &&
-        ! systemctl is-active {{unit}} | grep -xE 'active|activating'
+      will_run=$(ls /etc/systemd/system/*.wants | grep '[.]service$'
+        systemctl is-active {{unit}} | grep -qxE 'active|activating' && echo {{unit}})
+      for unit in $will_run; do
+        systemctl cat $unit | grep '^ *ExecStart *=' | tail -n 1 | grep -w nc && exit 1
+      done
+      ! ss -ltnp | grep '"nc"'
 - name: No privileged container runs
   say: A node still has the intruder's pod or its manifest, or its kubelet is stopped.
   onNode:
@@ -28,18 +33,22 @@ checks:
   canOnly: {serviceAccount: kube-public/default, rules: []}
 - name: Nobody else is an administrator
   say: cluster-admin is bound to a subject that should not have it.
-  objects: clusterrolebindings
-  expr: >-
-    self.roleRef.name == 'cluster-admin' &&
-    self.?subjects.orValue([]).exists(s, s.kind != 'Group' || !(s.name in ['system:masters', 'platform']))
-  count: 0
+  compare:
+    with: {global: {objects: clusterrolebindings}, local: {objects: rolebindings, namespace: "*"}}
+    expr: >-
+      (global + local).all(binding, binding.roleRef.name != 'cluster-admin' ||
+        binding.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name in ['system:masters', 'platform']))
 - name: The platform team keeps its permissions
   say: The group platform is no longer an administrator.
   can: {user: somebody, groups: [platform], verb: "*", resource: [secrets, nodes, deployments, clusterrolebindings]}
   brokenBy: kubectl delete clusterrolebinding platform
 - name: What belongs on node-1 stays
-  say: The account admin is gone, or the service time-sync does not run or would not start at boot.
-  onNode: {node: node-1, run: id admin && systemctl is-active time-sync && systemctl is-enabled time-sync}
+  say: root or admin cannot log in, or the service time-sync does not run or would not start at boot.
+  onNode:
+    node: node-1
+    run: |
+      getent passwd root | grep 'sh$' && getent passwd admin | grep 'sh$' &&
+        systemctl is-active time-sync && systemctl is-enabled time-sync
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync
 - name: Kubernetes' own bindings are unchanged
   say: One of the default ClusterRoleBindings was changed or deleted.
@@ -50,7 +59,7 @@ checks:
   objects: pods
   namespace: "*"
   expr: >-
-    !self.metadata.?annotations[?'kubernetes.io/config.mirror'].hasValue() &&
+    self.metadata.name != '{{pod}}-node-2' &&
     !has(self.metadata.deletionTimestamp) && self.status.phase in ['Pending', 'Running'] &&
     self.spec.containers.exists(c, c.?securityContext.?privileged.orValue(false))
   count: 0
