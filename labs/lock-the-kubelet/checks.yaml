@@ -53,15 +53,19 @@ checks:
     - {verb: [get, list, watch], resource: nodes/metrics}
   brokenBy: kubectl create clusterrolebinding more --clusterrole=system:kubelet-api-admin --serviceaccount={{ns}}:collector
 - name: No other ServiceAccount gets permissions
-  say: A ClusterRoleBinding gives permissions to a ServiceAccount other than the collector's.
-  objects: clusterrolebindings
-  selector: "!kubernetes.io/bootstrapping"
-  expr: >-
-    self.?subjects.orValue([])
-      .map(s, s.kind == 'ServiceAccount' ? 'system:serviceaccount:' + s.namespace + ':' + s.name : s.name)
-      .exists(name, name.matches('^system:(serviceaccount|authenticated)') &&
-        name != 'system:serviceaccount:{{ns}}:collector')
-  count: 0
+  say: A binding gives permissions to a ServiceAccount other than the collector's.
+  compare:
+    with:
+      global: {objects: clusterrolebindings}
+      local: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+      before: {objects: clusterrolebindings, atStart: true}
+    expr: >-
+      (global + local).all(b, before.exists(old, old.roleRef == b.roleRef && old.?subjects == b.?subjects) ||
+        b.?subjects.orValue([])
+          .map(s, s.kind != 'ServiceAccount' ? s.name :
+            'system:serviceaccount:' + (has(s.namespace) ? s.namespace : b.metadata.namespace) + ':' + s.name)
+          .all(name, !name.matches('^system:(serviceaccount|authenticated)') ||
+            name == 'system:serviceaccount:{{ns}}:collector'))
   brokenBy: kubectl create clusterrolebinding other --clusterrole=view --serviceaccount=default:default
 - name: The kubelet still accepts client certificates
   say: The kubelet no longer has the CA with which it authenticates the API server.
@@ -69,8 +73,8 @@ checks:
     node: node-1
     # The certificates of this cluster are placeholders, so none can be tried.
     run: |
-      ca=$({ cat /var/lib/kubelet/config.yaml; pgrep -a kubelet; } | tr -d "\"'" |
-        sed -nE 's/^[^#]*(clientCAFile: *|--client-ca-file[= ])([^ ,}]*).*/\2/p' | tail -n 1)
+      ca=$({ yq .authentication.x509.clientCAFile /var/lib/kubelet/config.yaml
+        pgrep -a kubelet | sed -nE 's/.*--client-ca-file[= ]([^ ]*).*/\1/p'; } | tail -n 1 | tr -d '"')
       cmp -s "$ca" /etc/kubernetes/pki/ca.crt
   brokenBy: kubeloop ssh node-1 -- sed -i /clientCAFile/d /var/lib/kubelet/config.yaml
 - name: The pods are unchanged
