@@ -3,6 +3,20 @@ checks:
 - name: The Service answers from every node
   say: At least one pod of the DaemonSet client does not reach the Service web.
   reaches: {selector: app=client, namespace: {{ns}}, to: "web:80"}
+- name: The repair lasts
+  say: What was broken does not run on every node, or its next pod would fail again.
+  compare:
+    with:
+      proxy: {object: daemonset/kube-system/kube-proxy}
+      before: {object: daemonset/kube-system/kube-proxy, atStart: true}
+      files: {object: configmap/kube-system/kube-proxy}
+    # With other volumes, the file may come from somewhere else.
+    expr: >-
+      proxy.status.observedGeneration == proxy.metadata.generation &&
+      proxy.status.numberReady == 3 && proxy.status.updatedNumberScheduled == 3 &&
+      (proxy.spec.template.spec.volumes != before.spec.template.spec.volumes ||
+        proxy.spec.template.spec.containers.all(c, (c.?command.orValue([]) + c.?args.orValue([])).join(' ')
+          .findAll('/var/lib/kube-proxy/[^ ]+').all(path, path.split('/')[4] in files.data)))
 - name: The DaemonSets in {{ns}} are unchanged
   say: One of the DaemonSets in {{ns}} was changed or deleted.
   untouched: {objects: daemonsets, namespace: {{ns}}}
