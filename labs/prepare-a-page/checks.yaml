@@ -5,14 +5,17 @@ checks:
   object: pod/{{ns}}/{{pod}}
   matches: {spec: {volumes: {$any: [{name: pages, emptyDir: {$exists: true}}, {name: pages, ephemeral: {$exists: true}}]}}}
 - name: The page is prepared first
-  say: No container prepare with busybox:1.36 and the volume has finished before the web server.
+  say: No container prepare with busybox:1.36, the volume and the text has finished before the web server.
   object: pod/{{ns}}/{{pod}}
   matches:
     spec:
       initContainers:
-      - {name: prepare, image: {$regex: '(^|/)busybox:1\.36$'}, volumeMounts: [{name: pages}]}
+      - {name: prepare, image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}, volumeMounts: [{name: pages}]}
     status: {initContainerStatuses: [{name: prepare, state: {terminated: {exitCode: 0}}}]}
-  expr: self.spec.initContainers.exists(c, c.name == 'prepare' && c.?restartPolicy.orValue('') != 'Always')
+  expr: >-
+    self.spec.initContainers.exists(c, c.name == 'prepare' && c.?restartPolicy.orValue('') != 'Always' &&
+      [(c.?command.orValue([]) + c.?args.orValue([]) + c.?env.orValue([]).map(e, e.?value.orValue(''))).join(' ')]
+        .all(words, words.contains('Open') && words.contains('{{hour}}') && words.contains('index.html')))
 - name: The web server can only read the volume
   say: >-
     No container web with nginx:1.27 has only the read-only volume at /usr/share/nginx/html, or a container other
@@ -22,7 +25,7 @@ checks:
     spec:
       containers:
       - name: web
-        image: {$regex: '(^|/)nginx:1\.27$'}
+        image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}
         volumeMounts: [{name: pages, mountPath: {$regex: "^/usr/share/nginx/html/?$"}, readOnly: true}]
   expr: >-
     (self.spec.containers + self.spec.?initContainers.orValue([]) + self.spec.?ephemeralContainers.orValue([])).all(c,
