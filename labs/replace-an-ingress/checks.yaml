@@ -28,20 +28,27 @@ checks:
         grep -qxE 'pages|api' || echo and no other host
     stdout: {contains: pages api api pages pages pages api and no other host}
 - name: The routes do no more than the Ingress
-  say: There is no route, or one rewrites requests, splits them between applications, or serves a further host.
+  say: >-
+    There is no route, or one is in another namespace, has other matches, rewrites, copies or splits requests, or
+    serves a further host or port.
   compare:
     with:
       gateway: {object: gateway/{{ns}}/edge}
       routes: {objects: httproutes, namespace: "*"}
     # The applications answer every path alike, so no request shows a rewrite.
     expr: >-
-      size(routes) > 0 && routes.all(route, route.spec.?rules.orValue([]).all(rule,
-        [rule.?backendRefs.orValue([]).filter(b, b.weight > 0)].all(backends, size(backends) == 0 ||
-          backends.all(b, b.name == backends[0].name) &&
-          (backends + [rule]).all(part, part.?filters.orValue([]).all(f, f.type != 'URLRewrite')) &&
-          (route.spec.?hostnames.orValue([]).all(h, h == '{{host}}.example.test') ||
-            gateway.spec.listeners.all(l, l.protocol != 'HTTPS' ||
-              l.?hostname.orValue('') == '{{host}}.example.test')))))
+      gateway.spec.listeners.all(l, l.port == (l.protocol == 'HTTPS' ? 443 : 80)) &&
+      size(routes) > 0 && routes.all(route, route.metadata.namespace == '{{ns}}' &&
+        route.spec.?rules.orValue([]).all(rule,
+          rule.?matches.orValue([]).all(m, !has(m.method) && !has(m.headers) && !has(m.queryParams) &&
+            m.?path.?type.orValue('PathPrefix') == 'PathPrefix' &&
+            m.?path.?value.orValue('/') in ['/', '/api', '/api/']) &&
+          [rule.?backendRefs.orValue([]).filter(b, b.weight > 0)].all(backends, size(backends) == 0 ||
+            backends.all(b, b.name == backends[0].name && b.port == backends[0].port) &&
+            (backends + [rule]).all(part, part.?filters.orValue([]).all(f, f.type.endsWith('HeaderModifier'))) &&
+            (route.spec.?hostnames.orValue([]) == ['{{host}}.example.test'] ||
+              gateway.spec.listeners.all(l, l.protocol != 'HTTPS' ||
+                l.?hostname.orValue('') == '{{host}}.example.test')))))
 - name: The Gateway redirects HTTP to HTTPS
   say: Through the Gateway, a request over plain HTTP is not redirected to HTTPS.
   points: 2
