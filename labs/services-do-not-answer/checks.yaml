@@ -18,14 +18,16 @@ checks:
     - {metadata: {labels: {kubernetes.io/service-name: {{app}}}}, endpoints: [{targetRef: {name: {$regex: "^{{app}}-"}}}]}
     - {metadata: {labels: {kubernetes.io/service-name: orders}}, endpoints: [{targetRef: {name: {$regex: "^orders-"}}}]}
 - name: The Services will find future pods too, and no others
-  say: At least one Service would not find the pods of the next rollout, or selects a pod of something else.
+  say: At least one Service would not reach the pods of the next rollout, or selects a pod of something else.
   compare:
     with:
       services: {objects: services, namespace: {{ns}}}
       pods: {objects: pods, namespace: {{ns}}, selector: app}
     expr: >-
       ['{{app}}', 'orders'].all(name,
-        services.exists(s, s.metadata.name == name && s.spec.selector == {'app': name}) &&
+        services.exists(s, s.metadata.name == name && s.spec.selector == {'app': name} &&
+          s.spec.ports.exists(p, p.port == 80 &&
+            string(p.targetPort) in (name == 'orders' ? ['{{port}}', 'http'] : ['80']))) &&
         pods.all(p, p.metadata.labels.app != name || has(p.metadata.deletionTimestamp) ||
           p.metadata.ownerReferences[0].name == name + '-' + p.metadata.labels['pod-template-hash']))
 - name: The Deployments are unchanged
