@@ -4,7 +4,7 @@ checks:
   say: The Deployment {{app}}-green does not have 3 ready replicas of nginx:1.27.
   object: "deployment/{{ns}}/{{app}}-green"
   matches:
-    spec: {template: {spec: {containers: [{image: {$regex: '(^|/)nginx:1\.27$'}}]}}}
+    spec: {template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}}}
     status: {updatedReplicas: 3, readyReplicas: 3}
 - name: The green pods are checked like the blue ones
   say: The Deployment {{app}}-green does not have the readiness probe of the blue one.
@@ -23,6 +23,17 @@ checks:
   selector: kubernetes.io/service-name={{app}}
   matches: {endpoints: {$size: 3, $all: {targetRef: {name: {$regex: "^{{app}}-green-"}}, conditions: {ready: true}}}}
   count: 1
+- name: The switch survives a rollout
+  say: After a rollout, the Service would lack the green pods, or also select the blue ones.
+  compare:
+    with:
+      service: {object: "service/{{ns}}/{{app}}"}
+      deployments: {objects: deployments, namespace: "{{ns}}"}
+    expr: >-
+      !('pod-template-hash' in service.spec.selector) &&
+      deployments
+        .filter(d, service.spec.selector.all(key, value, d.spec.template.metadata.labels[?key] == optional.of(value)))
+        .map(d, d.metadata.name) == ['{{app}}-green']
 - name: The versions were never mixed
   say: At one moment, the Service led to ready pods of both versions.
   history:
@@ -44,22 +55,14 @@ checks:
   reaches: {namespace: "{{ns}}", to: "{{app}}:80"}
   brokenBy: >-
     kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
-- name: The Service survives a rollout
-  say: The Service would lose its pods in the next rollout of their Deployment.
-  object: "service/{{ns}}/{{app}}"
-  expr: "!('pod-template-hash' in self.spec.selector)"
-  brokenBy: kubectl -n {{ns}} set selector service {{app}} pod-template-hash=1
-- name: The green pods get their labels from their Deployment
-  say: A green pod has a label that was set by hand, which the pods of the next rollout would lack.
-  objects: pods
-  namespace: "{{ns}}"
-  matches: {metadata: {ownerReferences: [{name: {$regex: "^{{app}}-green-"}}]}}
-  expr: >-
-    self.metadata.?managedFields.orValue([]).exists(m,
-      m.manager.startsWith('kubectl') && m.fieldsV1[?'f:metadata'][?'f:labels'].hasValue())
-  count: 0
-  brokenBy: kubectl -n {{ns}} label pods -l colour=green live=true
 - name: The blue version stays
   say: The Deployment {{app}}-blue was changed or deleted.
   untouched: {object: "deployment/{{ns}}/{{app}}-blue"}
   brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=0
+- name: The blue version was always there
+  say: At one moment, the Deployment {{app}}-blue was deleted or scaled, or had another image.
+  history:
+    always:
+      object: "deployment/{{ns}}/{{app}}-blue"
+      matches: {spec: {replicas: 3, template: {spec: {containers: [{image: "nginx:1.26"}]}}}}
+  brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=2
