@@ -27,13 +27,14 @@ checks:
 - name: The node has the configuration of the cluster
   say: >-
     kubeadm or the kubelet of node-1 has another version than the control plane, or the kubelet does not run with a
-    configuration that kubeadm has upgraded.
+    configuration that the new kubeadm has written.
   onNode:
     node: node-1
     # The old configuration has a lower maxPods, and kubeadm keeps a backup of it.
     run: |
+      backup=/etc/kubernetes/tmp/kubeadm-kubelet-config/config.yaml
       kubeadm version -o short | grep -qx v1.35.0 && kubelet --version | grep -q 'v1.35.0$' &&
-        [ -d /etc/kubernetes/tmp/kubeadm-kubelet-config ] &&
+        [ -f $backup ] && ! [ /usr/bin/kubeadm -nt $backup ] &&
         kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node node-1 -o 'jsonpath={.status.capacity.pods}'
     equals: "110"
 - name: The node is back with the new kubelet
