@@ -15,6 +15,10 @@ checks:
             $size: 1
             $all: {weight: 1, preference: {matchExpressions: [{key: disk, operator: In, values: [ssd]}]}}
       containers: [{image: "nginx:1.27", resources: {requests: {cpu: "1", memory: 1Gi}}}]
+  # A manifest that names the node bypasses the scheduler.
+  expr: >-
+    size(self.spec.containers) == 1 &&
+    !self.metadata.?managedFields.orValue([]).exists(m, m.fieldsV1[?'f:spec'][?'f:nodeName'].hasValue())
 - name: You found the node that was refused
   say: refused.txt does not name the node that a filter refused, or also names another.
   answer: {file: refused.txt, matches: "^(nodes?/)?{{pool}}-1([^0-9a-z]|$)", lacks: "{{pool}}-2|spare-1|plain-1"}
