@@ -15,22 +15,27 @@ checks:
   points: 2
   objects: pods
   namespace: "{{ns}}"
-  selector: app=node-agent
   condition: Ready
-  matches: {spec: {serviceAccountName: node-agent, containers: [{image: "mirror.example.com/node-agent:2.3.1"}]}}
+  matches:
+    metadata: {ownerReferences: [{kind: DaemonSet, name: node-agent}]}
+    spec: {serviceAccountName: node-agent, containers: [{name: agent, image: "mirror.example.com/node-agent:2.3.1"}]}
   count: {$gte: 3}
 - name: It has all arguments
-  say: The DaemonSet in {{ns}} does not pass both the vendor's arguments and the interval.
+  say: The container agent in {{ns}} does not get both the vendor's arguments and the interval on every node.
   points: 2
   object: "daemonset/{{ns}}/node-agent"
+  matches: {status: {updatedNumberScheduled: 3}}
   expr: >-
-    sets.equivalent(self.spec.template.spec.containers[0].args.filter(a, a.matches('^--(port|collect|interval)')),
-      ['--port=9100', '--collect=cpu,memory', '--interval={{interval}}'])
+    self.spec.template.spec.containers.exists(c, c.name == 'agent' &&
+      sets.equivalent(c.args.filter(a, a.matches('^--(port|collect|interval)')),
+        ['--port=9100', '--collect=cpu,memory', '--interval={{interval}}']))
 - name: It is installed only in {{ns}}
-  say: The DaemonSet node-agent is not in {{ns}}, or also in another namespace.
-  objects: daemonsets
-  namespace: "*"
-  expr: objects.filter(d, d.metadata.name == 'node-agent').map(d, d.metadata.namespace) == ['{{ns}}']
+  say: The DaemonSet or the ServiceAccount node-agent is not in {{ns}}, or also in another namespace.
+  compare:
+    with: {agents: {objects: daemonsets, namespace: "*"}, accounts: {objects: serviceaccounts, namespace: "*"}}
+    expr: >-
+      [agents, accounts].all(objects,
+        objects.filter(o, o.metadata.name == 'node-agent').map(o, o.metadata.namespace) == ['{{ns}}'])
 - name: The changes come from the kustomization
   say: The agent in {{ns}} does not exist, or differs from what the directory site builds.
   compare:
@@ -45,6 +50,8 @@ checks:
         [o.spec.template.spec].all(wanted, [live.spec.template.spec].all(pod,
           pod.all(field, field in wanted || pod[field] == {} || field in
             ['dnsPolicy', 'restartPolicy', 'schedulerName', 'serviceAccount', 'terminationGracePeriodSeconds']) &&
+          wanted.?nodeSelector == pod.?nodeSelector && wanted.?affinity == pod.?affinity &&
+          wanted.serviceAccountName == pod.serviceAccountName &&
           pod.tolerations.all(t, wanted.tolerations.exists(w, t.all(field, t[field] == w[field]))) &&
           pod.containers.all(c, wanted.containers.exists(w,
             w.image == c.image && w.?args == c.?args && c.all(field, field in w || c[field] == {} ||
