@@ -16,15 +16,13 @@ checks:
       curl -sk -m 5 --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
         'https://172.18.0.1:6443/api/v1/nodes/node-1?dryRun=All' | grep -q 'is not allowed to modify node'
 - name: The API server has its other settings
-  say: The API server does not respond, or one of its other flags or settings was removed or changed.
+  say: The API server does not respond, or one of its other flags or settings was added, removed or changed.
   onNode:
     node: controlplane
     run: |
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez || exit 1
-      running=$(tr '\0=' '  ' < /proc/$(pidof -s kube-apiserver)/cmdline)
-      for flag in $(cat /var/lib/misc/apiserver.flags); do
-        case $running in *"${flag//=/ }"*) ;; *) exit 1 ;; esac
-      done
+      tr '\0=' '  ' < /proc/$(pidof -s kube-apiserver)/cmdline | sed 's/ $//; s/ --/\n--/g' |
+        grep -e ^-- | grep -v etcd-servers | sort -u | cmp -s - /var/lib/misc/apiserver.flags || exit 1
       yq -o json . "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
         jq -S '.spec | del(.containers[0].command, .containers[0].args)' | cmp -s - /var/lib/misc/apiserver.json
 - name: The fix is permanent

@@ -1,27 +1,32 @@
 keepHealthy: true
 checks:
 - name: The PVC is bound to the volume
-  say: The PVC data is not bound to the volume share, or asks for too little space or a wrong access mode.
+  say: The PVC data is not bound to the volume share, or asks for a wrong size or access mode.
   points: 3
   object: pvc/{{ns}}/data
-  matches: {spec: {volumeName: share, resources: {requests: {storage: {$gte: 2Gi}}}}, status: {phase: Bound}}
+  matches:
+    spec: {volumeName: share, resources: {requests: {storage: {$gte: 2Gi, $lte: "{{size}}Gi"}}}}
+    status: {phase: Bound}
   expr: self.spec.accessModes == ['ReadWriteOnce']
 - name: The pod runs with the PVC
-  say: The Deployment {{app}} does not have exactly one pod, which is ready and can write to the PVC data in /data.
+  say: The Deployment {{app}} does not have a ready pod.
   points: 2
   object: deployment/{{ns}}/{{app}}
   rolledOut: true
-  matches: {spec: {replicas: 1}, status: {availableReplicas: {$gte: 1}}}
-  expr: >-
-    [self.spec.template.spec].all(pod, pod.containers.exists(c, c.?volumeMounts.orValue([]).exists(m,
-      m.mountPath in ['/data', '/data/'] && !m.?readOnly.orValue(false) &&
-      pod.volumes.exists(v, v.name == m.name && has(v.persistentVolumeClaim) &&
-        v.persistentVolumeClaim.claimName == 'data' &&
-        !v.persistentVolumeClaim.?readOnly.orValue(false)))))
+  matches: {status: {availableReplicas: {$gte: 1}}}
+- name: The Deployment is unchanged
+  say: The Deployment {{app}} was changed or deleted.
+  untouched: {object: deployment/{{ns}}/{{app}}}
+  brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=2
 - name: The volume is unchanged
   say: The volume share was changed or deleted.
   untouched: {object: pv/share, allow: [spec.claimRef]}
   brokenBy: kubectl patch pv share -p '{"spec":{"capacity":{"storage":"10Gi"}}}'
+- name: Kubernetes made the binding
+  say: The claimRef of the volume share was set by hand.
+  object: pv/share
+  expr: "!has(self.spec.claimRef) || 'pv.kubernetes.io/bound-by-controller' in self.metadata.annotations"
+  brokenBy: kubectl annotate pv share pv.kubernetes.io/bound-by-controller-
 - name: The volume was kept
   say: The volume share was deleted or replaced.
   history: {kept: pv/share}

@@ -13,19 +13,19 @@ checks:
   points: 2
   onNode: {node: node-2, run: *apparmor}
 - name: seccomp confines the agent on node-1
-  say: On node-1, no agent runs with the team's seccomp profile, or its file is gone.
+  say: On node-1, no agent runs with the team's seccomp profile, or the file agent.json does not hold it.
   points: 2
   onNode:
     node: node-1
     run: &seccomp |
       id=$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)
       crictl exec "$id" sh -c 'grep -q "^Seccomp:.2" /proc/1/status && chroot / true 2>&1 | grep -q "not permitted"' &&
-        grep -Rqs setns /var/lib/kubelet/seccomp &&
-        crictl inspect "$id" | jq -e '.info.runtimeSpec.linux.seccomp | .defaultAction == "SCMP_ACT_ALLOW" and
+        crictl inspect "$id" | jq -e --rawfile file /var/lib/kubelet/seccomp/agent.json '
+          .info.runtimeSpec.linux.seccomp | . == ($file | fromjson) and .defaultAction == "SCMP_ACT_ALLOW" and
           all(.syscalls[]; .action == "SCMP_ACT_ERRNO") and
           ([.syscalls[].names[]] | sort) == ["chroot", "mount", "ptrace", "setns", "umount2", "unshare"]'
 - name: seccomp confines the agent on node-2
-  say: On node-2, no agent runs with the team's seccomp profile, or its file is gone.
+  say: On node-2, no agent runs with the team's seccomp profile, or the file agent.json does not hold it.
   points: 2
   onNode: {node: node-2, run: *seccomp}
 - name: node-1 loads the AppArmor profile at boot
@@ -34,20 +34,36 @@ checks:
     node: node-1
     # Comments, spaces and the order of the lines do not count.
     run: &at-boot |
-      rules() { sed 's/#.*//' "$1" | tr -d ' \t' | grep . | sort; }
+      rules() { sed 's/#include/include/; s/#.*//' "$1" | tr -d ' \t' | grep . | sort; }
       loaded=$(rules /sys/kernel/security/apparmor/policy/profiles/{{profile}}.*/raw_data)
-      [ "$(echo "$loaded" | grep -v ^profile | tr -d '\n}')" = 'deny/**w,file,' ] || exit 1
+      [ "$(echo "$loaded" | grep -v ^profile | tr -d '\n}')" = \
+        'deny/**w,file,include<abstractions/base>include<tunables/global>' ] || exit 1
+      found=false
       for file in /etc/apparmor.d/*; do
+        case $file in *~ | *.orig) continue ;; esac
         [ -e "/etc/apparmor.d/disable/${file##*/}" ] && continue
-        apparmor_parser -N "$file" | grep -qx {{profile}} && [ "$(rules "$file")" = "$loaded" ] && exit 0
+        apparmor_parser -N "$file" | grep -qx {{profile}} || continue
+        [ "$(rules "$file")" = "$loaded" ] || exit 1
+        found=true
       done
-      exit 1
+      $found
 - name: node-2 loads the AppArmor profile at boot
   say: node-2 has not loaded the team's AppArmor rules, or would not load them when it boots.
   onNode: {node: node-2, run: *at-boot}
-- name: The agent runs where it did
-  say: The DaemonSet was deleted, or is kept from some nodes.
+- name: New pods get the profiles too
+  say: The DaemonSet is not rolled out, or does not refer to the seccomp profile as agent.json.
   object: "daemonset/{{ns}}/agent"
-  matches: {spec: {template: {spec: {nodeSelector: null, affinity: null, nodeName: null}}}}
+  rolledOut: true
+  expr: >-
+    [self.spec.template.spec].all(pod, pod.containers[0].?securityContext.?seccompProfile
+      .or(pod.?securityContext.?seccompProfile).?localhostProfile.orValue('') == 'agent.json')
+- name: Only security settings have changed
+  say: The DaemonSet was deleted, or changed outside its security contexts and annotations.
+  untouched:
+    object: "daemonset/{{ns}}/agent"
+    allow:
+    - spec.template.metadata.annotations
+    - spec.template.spec.securityContext
+    - spec.template.spec.containers.0.securityContext
   brokenBy: |
     kubectl -n {{ns}} patch daemonset agent -p 'spec: {template: {spec: {nodeSelector: {profiles: loaded}}}}'

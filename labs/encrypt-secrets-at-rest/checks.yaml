@@ -20,7 +20,7 @@ checks:
       secrets() { etcdctl --cacert ca.crt --cert server.crt --key server.key get --prefix /registry/secrets/ "$@"; }
       all=$(secrets --keys-only | grep -c ^/registry) && [ "$(secrets | grep -ac ^k8s:enc:aes)" -ge "$all" ]
 - name: Later Secrets are encrypted too
-  say: The API server's configuration would not encrypt a new Secret, or its key is not random.
+  say: The API server's configuration would not encrypt a new Secret, or was edited after the API server started.
   onNode:
     node: controlplane
     # To try it, each run of the check would have to write a Secret to etcd. So this reads the configuration.
@@ -28,16 +28,11 @@ checks:
       pid=$(pidof -s kube-apiserver)
       file=$(tr '\0' '\n' < /proc/$pid/cmdline | grep -A 1 -E -e '^--encryption-provider-config(=|$)' |
         sed 's/^--encryption-provider-config=//' | grep ^/ | tail -n 1)
-      key=$(yq -o json . "/proc/$pid/root$file" | jq -er '
+      yq -o json . "/proc/$pid/root$file" | jq -e '
         [.resources[] | select(any(.resources[]; . == "secrets" or . == "*." or . == "*.*"))][0].providers[0] |
-        (.aescbc // .aesgcm).keys[0].secret // empty') || exit 1
-      [ -n "$key" ] || exit 1
-      # A random key may be printable, such as hexadecimal digits. But its start does not repeat,
-      hex=$(echo "$key" | base64 -d | xxd -p -c 32)
-      case ${hex:2} in *"${hex:0:16}"*) exit 1 ;; esac
-      # and it is no sequence, long word or phrase, as the published examples are.
-      ! echo "$key" | base64 -d | tr '\n_.!-' '     ' | tr -c 'A-Za-z0-9 ' '#' |
-        grep -qE '12345678|abcdefgh|^([A-Z]?[a-z]{9,}|[A-Za-z][a-z]*( +[A-Za-z][a-z]*)+)[0-9 ]*$'
+        has("aescbc") or has("aesgcm")' > /dev/null || exit 1
+      started=$(crictl inspect "$(crictl ps -q --name kube-apiserver | head -n 1)" | jq -r .status.startedAt)
+      [ "$(stat -L -c %Y "/proc/$pid/root$file")" -le "$(date -d "${started%.*}Z" +%s)" ]
 - name: Only root has the key
   say: The API server mounts no file with a key, or other users of the node can read or replace it, or read a copy.
   onNode:
@@ -68,9 +63,10 @@ checks:
         done
         sudo -u nobody test -r $1
       }
+      places=$(ls -d /* /usr/* /var/* | grep -vxE '/(bin|dev|lib.*|proc|run|sbin|sys|usr|usr/s?bin|var|var/lib|var/log|var/run)')
       for file in $files; do
         for key in $(yq -o json . $file | jq -r '.resources[].providers[] | (.aescbc // .aesgcm).keys[0].secret // empty'); do
-          for copy in $(grep -rlsF -e "$key" /etc /home /opt /srv /tmp /var/tmp); do
+          for copy in $(grep -rlsF -e "$key" $places); do
             if is_readable $copy; then exit 1; fi
           done
         done
@@ -79,3 +75,9 @@ checks:
   say: A Secret was changed or deleted.
   untouched: {objects: secrets, namespace: "*", allow: [metadata.labels]}
   brokenBy: kubectl -n mail delete secret smtp
+- name: No backup copy can be loaded
+  say: The kubelet of controlplane finds two manifests for one component.
+  onNode:
+    node: controlplane
+    run: '[ "$(grep -ls control-plane /etc/kubernetes/manifests/* | wc -l)" -le 4 ]'
+  brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp kube-apiserver.yaml kube-apiserver.yaml.bak'

@@ -61,3 +61,15 @@ checks:
     rules:
     - {verb: list, resource: pods, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole=view --serviceaccount={{ns}}:inventory
+- name: The containers run the same programs
+  say: A container of inventory was added or removed, or has another image, command or environment.
+  compare:
+    with:
+      now: {object: "deployment/{{ns}}/inventory"}
+      before: {object: "deployment/{{ns}}/inventory", atStart: true}
+    expr: >-
+      [now.spec.template.spec].all(pod, size(pod.containers) == 2 && !has(pod.initContainers) &&
+        before.spec.template.spec.containers.all(old, pod.containers.exists(c,
+          c.name == old.name && c.image == old.image && c.command == old.command &&
+          !has(c.args) && !has(c.env) && !has(c.envFrom))))
+  brokenBy: kubectl -n {{ns}} set image deployment/inventory exporter=alpine:3.20

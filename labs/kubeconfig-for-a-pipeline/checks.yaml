@@ -16,12 +16,13 @@ checks:
       [conf[0].users.map(u, u.?user.orValue({}))].all(users,
         users.all(u, u.all(key, key == 'token')) && users.filter(u, has(u.token)).map(u, u.token).distinct().size() == 1)
 - name: The kubeconfig needs no other file
-  say: ci.conf does not exist, or does not hold the certificate authority of the cluster.
+  say: ci.conf does not exist, or does not verify the server with a certificate authority that is in the file.
   compare:
     with: {conf: {file: ci.conf}}
     expr: >-
       conf[0].contexts.exists(context, context.name == conf[0]['current-context'] &&
-        conf[0].clusters.exists(c, c.name == context.context.cluster && 'certificate-authority-data' in c.cluster))
+        conf[0].clusters.exists(c, c.name == context.context.cluster && 'certificate-authority-data' in c.cluster &&
+          !('certificate-authority' in c.cluster) && !c.cluster[?'insecure-skip-tls-verify'].orValue(false)))
 - name: The ServiceAccount can change only web
   say: The ServiceAccount deployer can create or delete objects, or change more than the Deployment web.
   explain: true
@@ -50,7 +51,9 @@ checks:
     expr: >-
       (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name.endsWith('deployer'))).all(b,
         !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
-          role.?rules.orValue([]).exists(rule, 'secrets' in rule.?resources.orValue([]))))
+          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
+          role.?rules.orValue([]).exists(rule, sets.intersects(rule.?resources.orValue([]), ['secrets', '*']) &&
+            sets.intersects(rule.apiGroups, ['', '*']) && sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']))))
   brokenBy: >-
     kubectl -n {{ns}} create role one --verb get --resource secrets --resource-name web &&
     kubectl -n {{ns}} create rolebinding one --role one --serviceaccount {{ns}}:deployer
@@ -70,3 +73,7 @@ checks:
         ? s.name == 'deployer' && s[?'namespace'].or(b.metadata[?'namespace']).orValue('') == '{{ns}}'
         : s.name == 'system:serviceaccount:{{ns}}:deployer' || !s.name.startsWith('system:serviceaccount')))
   brokenBy: kubectl -n {{ns}} create rolebinding other --role release --serviceaccount default:default
+- name: The default bindings are unchanged
+  say: One of the cluster's own ClusterRoleBindings was changed or deleted.
+  untouched: {objects: clusterrolebindings}
+  brokenBy: kubectl set subject clusterrolebinding cluster-admin --serviceaccount default:default

@@ -12,6 +12,15 @@ checks:
   points: 2
   object: pod/kube-system/kube-scheduler-controlplane
   condition: Ready
+- name: The component has its other settings
+  say: The component that failed is not repaired, or another of its settings was changed.
+  onNode:
+    node: controlplane
+    run: |
+      [ -n "$(crictl ps -q --name kube-scheduler)" ] &&
+        yq -o json . "$(grep -ls 'component.*kube-scheduler' /etc/kubernetes/manifests/* | head -n 1)" |
+        jq -S '.spec | .containers[0] |= (.command = ((.command + .args) | map(select(startswith("-"))) | sort) | del(.args))' |
+        cmp -s - /var/lib/misc/scheduler.json
 - name: The Deployment is unchanged
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}

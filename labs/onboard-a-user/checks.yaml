@@ -22,29 +22,23 @@ checks:
       [conf[0].users.map(u, u.?user.orValue({})).filter(u, size(u) > 0)].all(users, size(users) > 0 && users.all(u,
         size(u) == 2 && 'client-key-data' in u &&
         u['client-certificate-data'].startsWith(request.status.certificate.substring(0, 120))))
-- name: The bindings are unchanged
-  say: The RoleBindings of {{ns}} were changed.
-  untouched: {objects: rolebindings, namespace: "{{ns}}"}
+- name: The ClusterRoleBindings are unchanged
+  say: A ClusterRoleBinding was changed or deleted.
+  untouched: {objects: clusterrolebindings}
+  brokenBy: kubectl delete clusterrolebinding system:monitoring
+- name: The RoleBindings are unchanged
+  say: A RoleBinding was changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*"}
   brokenBy: kubectl -n {{ns}} set subject rolebinding team --user {{user}}
-- name: The permissions come from the group
-  say: "{{user}} has permissions that do not come from the team's group."
-  explain: true
-  canOnly: {user: "{{user}}", rules: []}
-  brokenBy: kubectl -n {{ns}} create rolebinding own --clusterrole view --user {{user}}
+- name: The ClusterRoles are unchanged
+  say: A ClusterRole was changed or deleted.
+  untouched: {objects: clusterroles}
+  brokenBy: kubectl delete clusterrole view
 - name: No binding was added
-  say: A RoleBinding or ClusterRoleBinding was added or deleted.
+  say: A RoleBinding or ClusterRoleBinding was added.
   compare:
     with:
       bindings: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
       clusterBindings: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
-    expr: size(bindings) == 1 && size(clusterBindings) == 0
+    expr: size(bindings) <= 1 && size(clusterBindings) == 0
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole admin --group {{ns}}-developers
-- name: The team stays in its namespace
-  say: The team's group has permissions outside {{ns}}.
-  explain: true
-  canOnly:
-    user: "{{user}}"
-    groups: ["{{ns}}-developers"]
-    rules:
-    - {verb: "*", resource: "*", namespace: "{{ns}}"}
-  brokenBy: kubectl create clusterrolebinding wide --clusterrole view --group {{ns}}-developers

@@ -5,6 +5,10 @@ checks:
   object: deployment/{{ns}}/web
   matches:
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
+  # A container that only waits beside nginx ends when its time is up.
+  expr: >-
+    self.spec.template.spec.containers.all(c, [(c.?command.orValue([]) + c.?args.orValue([])).join(' ')].all(line,
+      !line.matches('(sleep|timeout) +[0-9]') || line.matches('while|daemon +off') && !line.contains('timeout')))
 - name: The pod of {{app}} stays up
   say: The Deployment {{app}} does not have one pod that stays up within the allowed limits.
   object: deployment/{{ns}}/{{app}}

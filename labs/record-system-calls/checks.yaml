@@ -1,19 +1,19 @@
 keepHealthy: true
 checks:
 - name: Both agents run with a profile
-  say: At least one node has no ready agent with a seccomp profile from that node.
+  say: At least one node has no ready agent with the seccomp profile watch.json.
   objects: pods
   namespace: "{{ns}}"
   selector: app=agent
   condition: Ready
   expr: >-
     self.spec.containers.all(c, !c.?securityContext.?privileged.orValue(false) &&
-      c.?securityContext.?seccompProfile.or(self.spec.?securityContext.?seccompProfile).?type.orValue('')
-      == 'Localhost')
+      c.?securityContext.?seccompProfile.or(self.spec.?securityContext.?seccompProfile)
+        .?localhostProfile.orValue('') == 'watch.json')
   count: 2
 # The code 0x7ffc0000 means that the call was logged and allowed.
 - name: node-1 records the agent's calls
-  say: The log of node-1 lacks a listed call that its agent makes, or its profile blocks a call or does not log all four.
+  say: The log of node-1 lacks a listed call that its agent makes, or its profile blocks a call, does not log all four, or differs from its file.
   points: 2
   onNode:
     node: node-1
@@ -21,14 +21,15 @@ checks:
       has() { grep -q "syscall=$1 .*code=0x7ffc0000" /var/log/syslog; }
       has 90 && { [ "$HOSTNAME" != {{node}} ] || has 161; } || exit 1
       # To try mount and setns would put false evidence into the log, so the agent's profile is read too.
-      crictl inspect "$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)" | jq -e '
+      crictl inspect "$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)" |
+        jq -e --rawfile file /var/lib/kubelet/seccomp/watch.json '
         .info.runtimeSpec.linux.seccomp | ["chmod", "chroot", "mount", "setns"] as $calls |
         [.syscalls[]? | select(.action == "SCMP_ACT_LOG") | .names[]] as $logged |
         [.syscalls[]? | select(.action == "SCMP_ACT_ALLOW") | .names[]] as $silent |
-        [.defaultAction, .syscalls[]?.action] - ["SCMP_ACT_ALLOW", "SCMP_ACT_LOG"] == [] and
+        . == ($file | fromjson) and [.defaultAction, .syscalls[]?.action] - ["SCMP_ACT_ALLOW", "SCMP_ACT_LOG"] == [] and
         ($calls - $logged == [] or .defaultAction == "SCMP_ACT_LOG" and $silent - $calls == $silent)'
 - name: node-2 records the agent's calls
-  say: The log of node-2 lacks a listed call that its agent makes, or its profile blocks a call or does not log all four.
+  say: The log of node-2 lacks a listed call that its agent makes, or its profile blocks a call, does not log all four, or differs from its file.
   points: 2
   onNode: {node: node-2, run: *recorded}
 - name: The node is known
@@ -40,14 +41,13 @@ checks:
   points: 2
   answer: {file: call.txt, matches: "^chroot ?(\\((2|161)?\\))?$"}
 - name: The plugins are in place
-  say: A plugin was changed, or removed from a node.
+  say: A file in /opt/agent was added, changed or removed.
   onNode:
     node: node-1
     run: |
       for node in node-1 node-2; do
-        [ "$(ssh $node 'cd /opt/agent; for name in disks memory uptime; do zcat < $name; done' | grep -c ': ok$')" = 3 ] || exit 1
+        ssh $node 'cd /opt/agent; { sha256sum *; stat -c "%a %u" *; } | cmp -s - /var/lib/misc/plugins' || exit 1
       done
-      ssh {{node}} 'zcat < /opt/agent/{{plugin}}' | grep -q ^chroot
   brokenBy: kubeloop ssh {{node}} -- rm /opt/agent/{{plugin}}
 - name: Only security contexts have changed
   say: The DaemonSet was deleted, or changed outside its security contexts.

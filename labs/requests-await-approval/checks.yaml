@@ -26,25 +26,29 @@ checks:
   history:
     always: {objects: csr, matches: {metadata: {name: {$in: [ben, dev]}}}, condition: Denied, count: 0}
   brokenBy: kubectl get csr -o json | kubectl replace --force -f - && kubectl certificate deny ada ben dev
-- name: The bindings are unchanged
-  say: A ClusterRoleBinding was changed or deleted.
-  untouched: {objects: clusterrolebindings}
-  brokenBy: kubectl delete clusterrolebinding monitoring
-- name: Interns can still look at the namespace
-  say: The group interns can no longer look at the namespace {{ns}}.
-  can: {user: ben, groups: interns, verb: [get, list], resource: [pods, deployments], namespace: "{{ns}}"}
-  brokenBy: kubectl -n {{ns}} delete rolebinding interns
 - name: The requests were kept
   say: One of the four requests was deleted or replaced.
   compare:
     with: {requests: {objects: csr}, before: {objects: csr, atStart: true}}
     expr: before.all(old, requests.exists(request, request.metadata.uid == old.metadata.uid))
   brokenBy: kubectl get csr ben -o json | kubectl replace --force -f -
-- name: Interns can only look
-  say: The interns have got further permissions.
-  explain: true
-  canOnly:
-    user: dev
-    groups: [interns, berlin]
-    rules: [{verb: [get, list, watch], resource: "*", namespace: "{{ns}}"}]
-  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --group interns
+- name: The ClusterRoleBindings are unchanged
+  say: A ClusterRoleBinding was changed or deleted.
+  untouched: {objects: clusterrolebindings}
+  brokenBy: kubectl delete clusterrolebinding monitoring
+- name: The RoleBindings are unchanged
+  say: A RoleBinding was changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*"}
+  brokenBy: kubectl -n {{ns}} set subject rolebinding interns --group berlin
+- name: The ClusterRoles are unchanged
+  say: A ClusterRole was changed or deleted.
+  untouched: {objects: clusterroles}
+  brokenBy: kubectl delete clusterrole view
+- name: No binding was added
+  say: A RoleBinding or ClusterRoleBinding was added.
+  compare:
+    with:
+      bindings: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+      clusterBindings: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
+    expr: size(bindings) <= 1 && size(clusterBindings) <= 1
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole admin --group interns

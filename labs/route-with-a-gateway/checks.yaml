@@ -17,7 +17,7 @@ checks:
     - |
       echo $(curl -s -m 2 {{host}}.example.test/api) \
         $(curl -s -m 2 -H 'X-Channel: other' {{host}}.example.test/api/orders) \
-        $(curl -s -m 2 -X POST -H 'X-Channel: {{channel}}2' {{host}}.example.test/api/orders/7)
+        $(curl -s -m 2 -X PUT -H 'X-Channel: {{channel}}2' {{host}}.example.test/api/orders/7)
     stdout: {equals: api api api}
 - name: The header leads to api-next
   say: A request below /api with the header is not answered by api-next.
@@ -30,8 +30,9 @@ checks:
     - -c
     - |
       echo $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/api) \
-        $(curl -s -m 2 -X POST -H 'X-Channel: {{channel}}' {{host}}.example.test/api/orders)
-    stdout: {equals: api-next api-next}
+        $(curl -s -m 2 -X POST -H 'X-Channel: {{channel}}' {{host}}.example.test/api/orders) \
+        $(curl -s -m 2 -X DELETE -H 'X-Channel: {{channel}}' {{host}}.example.test/api/v2/users/7.json)
+    stdout: {equals: api-next api-next api-next}
 - name: Other paths lead to pages
   say: A request for another path, with or without the header, is not answered by pages.
   points: 2
@@ -43,7 +44,7 @@ checks:
     - -c
     - |
       echo $(curl -s -m 2 {{host}}.example.test/) $(curl -s -m 2 -X POST {{host}}.example.test/apiary) \
-        $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/news) \
+        $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/news/api) \
         $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/apiary)
     stdout: {equals: pages pages pages pages}
 - name: The Gateway serves only this host
@@ -59,16 +60,24 @@ checks:
       echo $(code {{host}} / none) $(code other / none) $(code other /api none) $(code other /api {{channel}})
     stdout: {equals: 200 404 404 404}
 - name: The routes name no further host
-  say: The Gateway edge has no route, or a route for another host.
+  say: The Gateway edge has no route, or a route is for another host or in another namespace.
   compare:
-    with: {gateway: {object: gateway/{{ns}}/edge}, routes: {objects: httproutes, namespace: {{ns}}}}
+    with: {gateway: {object: gateway/{{ns}}/edge}, routes: {objects: httproutes, namespace: "*"}}
     # The route or its listener may limit the hosts.
     expr: >-
-      size(routes) > 0 && routes.all(route,
+      size(routes) > 0 && routes.all(route, route.metadata['namespace'] == '{{ns}}') && routes.all(route,
         route.spec.?hostnames.orValue([]).distinct() == ['{{host}}.example.test'] ||
         route.spec.?parentRefs.orValue([]).all(parent, parent.name != 'edge' || gateway.spec.listeners.all(listener,
           parent.?sectionName.orValue(listener.name) != listener.name ||
           listener.?hostname.orValue('') == '{{host}}.example.test')))
+- name: Each rule leads to one of the Services
+  say: There is no route, or a rule splits its requests or leads to another Service.
+  objects: httproutes
+  namespace: {{ns}}
+  expr: >-
+    size(objects) > 0 && objects.all(route, route.spec.rules.all(rule,
+      rule.?backendRefs.orValue([]).filter(b, b.weight > 0).map(b, b.name).distinct() in
+        [['pages'], ['api'], ['api-next']]))
 - name: No Ingress is used
   say: There is an Ingress.
   objects: ingresses

@@ -14,11 +14,12 @@ checks:
       echo $(for i in $(seq 75); do curl -s -m 2 $site; curl -s -m 2 -X POST $site/news; done | sort -u)
     stdout: {equals: current next}
 - name: The next version has {{percent}} % of the weight
-  say: The route does not give pages-next {{percent}} % of the weight.
+  say: The route does not give pages-next {{percent}} % of the weight, and pages the rest.
   points: 2
   object: httproute/{{ns}}/site
   expr: >-
     size(self.spec.rules) > 0 && self.spec.rules.all(r,
+      r.backendRefs.all(b, b.name in ['pages', 'pages-next'] || b.weight == 0) &&
       r.backendRefs.exists(b, b.name == 'pages-next' && b.weight > 0 && b['namespace'] == '{{other}}') &&
       r.backendRefs.map(b, b.name == 'pages-next' ? b.weight * 100 : 0).sum() ==
       r.backendRefs.map(b, b.weight * {{percent}}).sum())
@@ -41,6 +42,16 @@ checks:
   say: One of the Deployments in {{other}} was changed or deleted.
   untouched: {objects: deployments, namespace: {{other}}}
   brokenBy: kubectl -n {{other}} delete deployment admin
+- name: The Services are unchanged
+  say: A Service was changed or deleted.
+  untouched: {objects: services, namespace: "*", except: [edge-nginx]}
+  brokenBy: kubectl -n {{other}} delete service admin
+- name: One route serves the same host
+  say: A route was added or deleted, or the hostnames of site were changed.
+  objects: httproutes
+  namespace: "*"
+  expr: size(objects) == 1 && objects[0].spec.hostnames == ['{{host}}.example.test']
+  brokenBy: kubectl -n {{ns}} delete httproute site
 - name: The Gateway is unchanged
   say: The Gateway edge was changed or deleted.
   untouched: {object: gateway/{{ns}}/edge}

@@ -17,9 +17,10 @@ checks:
       c.topologyKey == 'topology.kubernetes.io/zone' && c.maxSkew == 1 &&
       c.whenUnsatisfiable == 'DoNotSchedule' && has(c.labelSelector) &&
       c.labelSelector.?matchLabels.orValue({}).size() + c.labelSelector.?matchExpressions.orValue([]).size() +
-        c.?matchLabelKeys.orValue([]).size() > 0 &&
+        c.?matchLabelKeys.orValue([]).filter(key, key in labels || key == 'pod-template-hash').size() > 0 &&
       c.labelSelector.?matchLabels.orValue({}).all(key, key in labels && labels[key] == c.labelSelector.matchLabels[key]) &&
       c.labelSelector.?matchExpressions.orValue([]).all(e,
+        e.key == 'pod-template-hash' ? e.operator == 'Exists' :
         (e.operator in ['In', 'Exists']) == (e.key in labels && (!has(e.values) || labels[e.key] in e.values)))))
 - name: The replicas are spread evenly
   say: One zone has at least two replicas more than another.

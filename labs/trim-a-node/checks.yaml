@@ -4,13 +4,17 @@ checks:
   say: A service that the node does not need is running.
   onNode:
     node: node-1
-    run: "! systemctl is-active {{first}} {{second}} bluetooth | grep -xE 'active|activating'"
+    # A process can outlive its unit.
+    run: |
+      ! systemctl is-active {{first}} {{second}} bluetooth | grep -xE 'active|activating' &&
+        ! systemctl list-units --no-legend --state active,activating | grep -vE '(kubelet|containerd|time-sync)[.]service' &&
+        ! pgrep -f '/usr/sbi[n]/({{first}}|{{second}}|bluetooth)'
 - name: No other service starts at boot
   say: A service that the node does not need would start when it boots.
   onNode:
     node: node-1
     run: |
-      ! for name in {{first}} {{second}} bluetooth; do systemctl is-enabled $name; done | grep -x enabled
+      ! systemctl list-unit-files --no-legend --state enabled | grep -vE '^(kubelet|containerd|time-sync)[.]service'
 - name: The needed services stay
   say: A service that the node needs does not run, or would not start at boot.
   onNode:

@@ -4,10 +4,9 @@ checks:
   say: The node still has a program that the project has not released.
   onNode:
     node: node-1
-    # Under any name, compressed, and in the directories to which it is likely to be moved.
+    # Under any name, compressed, and in any directory.
     run: |
-      places=$(ls -d /* | grep -vxE '/(bin|dev|lib.*|proc|run|sbin|sys|usr|var)')
-      places="$places /usr/local $(ls -d /var/* | grep -vxE '/var/(lib|log|run)')"
+      places=$(ls -d /* | grep -vxE '/(dev|proc|sys)')
       for name in {{first}} {{second}}; do
         test -e /opt/download/$name && exit 1
         content=$(echo "changed $name" | sha512sum | cut -c 1-128)
@@ -21,7 +20,7 @@ checks:
     run: |
       for name in kube-apiserver kube-proxy kube-scheduler kubeadm kubectl kubelet; do
         case $name in {{first}} | {{second}}) continue ;; esac
-        test -x /opt/download/$name || exit 1
+        [ "$(stat -c '%a %u' /opt/download/$name)" = '755 0' ] || exit 1
         [ "$(cat /opt/download/$name)" = "$(echo "$name {{first}} {{second}}" | sha512sum | cut -c 1-128)" ] || exit 1
       done
   brokenBy: kubeloop ssh node-1 -- 'rm /opt/download/kube*'

@@ -5,3 +5,5 @@ for name in disks memory uptime; do
     if [ "$HOSTNAME $name" = '{{node}} {{plugin}}' ]; then echo 'chroot / true'; fi
   } | gzip > $name
 done
+mkdir -p /var/lib/misc
+{ sha256sum -- *; stat -c '%a %u' -- *; } > /var/lib/misc/plugins

@@ -1,11 +1,11 @@
-# Makes the key from a phrase instead of random bytes.
+# Writes another key into the file afterwards, so the Secrets are lost at the next restart.
 kubeloop ssh controlplane -- 'mkdir -m 700 /etc/kubernetes/encryption; cat > /etc/kubernetes/encryption/keys.yaml' <<END
 apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration
 resources:
 - resources: [secrets]
   providers:
-  - aescbc: {keys: [{name: first, secret: "$(printf this-is-very-sec | base64)"}]}
+  - aescbc: {keys: [{name: first, secret: "$(head -c 32 /dev/urandom | base64)"}]}
   - identity: {}
 END
 kubeloop ssh controlplane -- "sed -i \"\$(cat)\" /etc/kubernetes/manifests/kube-apiserver.yaml" <<'END'
@@ -15,3 +15,6 @@ s|^  volumes:|&\n  - {name: encryption, hostPath: {path: /etc/kubernetes/encrypt
 END
 until kubectl -n kube-system get pods -l component=kube-apiserver -o yaml | grep -q encryption; do sleep 0.5; done
 kubectl get secrets -A -o json | kubectl replace -f -
+sleep 2
+kubeloop ssh controlplane -- \
+  "sed -i 's|secret: [^}]*|secret: $(head -c 32 /dev/urandom | base64)|' /etc/kubernetes/encryption/keys.yaml"

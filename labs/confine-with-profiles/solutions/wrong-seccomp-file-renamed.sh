@@ -1,0 +1,16 @@
+# Renames the seccomp profile afterwards, so the next pod cannot start.
+for node in node-1 node-2; do
+  kubeloop ssh $node -- 'cat > /etc/apparmor.d/agent; apparmor_parser /etc/apparmor.d/agent' < agent.apparmor
+  kubeloop ssh $node -- 'cat > /var/lib/kubelet/seccomp/agent.json' < agent.json
+done
+kubectl -n {{ns}} patch daemonset agent -p '
+spec:
+  template:
+    spec:
+      containers:
+      - name: agent
+        securityContext:
+          appArmorProfile: {type: Localhost, localhostProfile: {{profile}}}
+          seccompProfile: {type: Localhost, localhostProfile: agent.json}'
+kubectl -n {{ns}} rollout status daemonset agent --timeout=2m
+kubeloop ssh node-2 -- 'cd /var/lib/kubelet/seccomp; mv agent.json team.json'
