@@ -63,33 +63,40 @@ checks:
     - -c
     - |
       similar=$(echo {{registry}} | sed 's/[.]/-/')
-      for registry in $similar my-{{registry}} other.{{registry}} docker.io/library registry.k8s.io ghcr.io; do
-        kubectl -n {{ns}} set image pod/web "*=$registry/shop/web:1.5" --dry-run=server 2>&1 |
+      for image in $similar/shop/web:1.5 my-{{registry}}/shop/web:1.5 other.{{registry}}/shop/web:1.5 \
+          docker.io/library/nginx:1.27 registry.k8s.io/pause:3.10 ghcr.io/shop/web:1.5 quay.io/shop/web:1.5 nginx; do
+        kubectl -n {{ns}} set image pod/web "*=$image" --dry-run=server 2>&1 |
           grep -q ValidatingAdmissionPolicy || exit 1
       done
-# A later namespace cannot be tried. To select today's namespaces by name, one must list accounts or exclude playground.
-- name: The binding covers later namespaces with the label
-  say: There is no binding, or it selects namespaces by their names or by other stages.
-  objects: validatingadmissionpolicybindings
-  expr: >-
-    [self.spec.?matchResources.?namespaceSelector.orValue({})].all(s,
-      !s.?matchLabels.orValue({}).exists(key, key.endsWith('/metadata.name')) &&
-      !s.?matchExpressions.orValue([]).exists(e, e.key.endsWith('/metadata.name') && (e.operator == 'In' ||
-        'playground' in e.?values.orValue([]) && 'preview' in e.values)) &&
-      !s.?matchExpressions.orValue([]).exists(e, e.key == 'stage' && has(e.values) && e.values != ['production']))
-  count: {$gte: 1}
-- name: The policy covers later namespaces with the label
-  say: There is no policy, or it selects namespaces by their names or by other stages.
+# Later namespaces, and all users and pods, cannot be tried. So these checks look at what the policy reads.
+- name: Only the label selects what is checked
+  say: There is no binding, or a binding or policy selects by something other than stage=production.
+  compare:
+    with:
+      policies: {objects: validatingadmissionpolicies}
+      bindings: {objects: validatingadmissionpolicybindings}
+    expr: >-
+      size(bindings) > 0 &&
+      (policies.map(p, p.spec.matchConstraints) + bindings.map(b, b.spec.?matchResources.orValue({}))).all(m,
+        size(m.?objectSelector.?matchLabels.orValue({})) == 0 &&
+        size(m.?objectSelector.?matchExpressions.orValue([])) == 0 &&
+        m.?excludeResourceRules.orValue([]).all(rule, !has(rule.resourceNames)) &&
+        m.?namespaceSelector.?matchLabels.orValue({}).all(key, key == 'stage') &&
+        m.?namespaceSelector.?matchExpressions.orValue([]).all(e,
+          e.key == 'stage' && e.?values.orValue(['production']) == ['production']))
+- name: The policy makes no exceptions
+  say: There is no policy, or it looks at users, at names of namespaces, or at more of a pod than its images.
   objects: validatingadmissionpolicies
   expr: >-
     size(objects) > 0 && objects.all(policy,
-      [policy.spec.matchConstraints.?namespaceSelector.orValue({})].all(s,
-        !s.?matchLabels.orValue({}).exists(key, key.endsWith('/metadata.name')) &&
-        !s.?matchExpressions.orValue([]).exists(e, e.key.endsWith('/metadata.name') && (e.operator == 'In' ||
-          'playground' in e.?values.orValue([]) && 'preview' in e.values)) &&
-        !s.?matchExpressions.orValue([]).exists(e, e.key == 'stage' && has(e.values) && e.values != ['production'])) &&
       !(policy.spec.?matchConditions.orValue([]) + policy.spec.?variables.orValue([]) +
-        policy.spec.?validations.orValue([])).exists(rule, rule.expression.matches('accounts|playground')))
+        policy.spec.?validations.orValue([])).exists(rule, [
+          'userInfo|authorizer',
+          'accounts|playground|preproduction|kube-',
+          '(^|[^a-z]|old)[oO]bject[.?]+metadata[.?]+(labels|annotations|ownerReferences|generateName)',
+          'serviceAccount|priorityClass|nodeName|restartPolicy',
+          '(^|[^.a-zA-Z])([a-zA-Z]+|object[.]metadata)[.]name( *[=!]=| in |[.](starts|ends)With|[.]matches|[.]contains)'
+        ].exists(pattern, rule.expression.matches(pattern))))
 - name: Our images are admitted
   say: A pod with one container from the company's registry is refused.
   admits: {object: {<<: *pod, spec: {containers: [*ours]}}}
@@ -102,7 +109,10 @@ checks:
       metadata: {name: trial, namespace: accounts}
       spec:
         containers: [*ours, {name: side, image: "{{registry}}/proxy"}]
-        initContainers: [{name: first, image: "{{registry}}/tools/setup:1"}]
+        initContainers:
+        - {name: first, image: "{{registry}}/tools/setup:latest"}
+        - name: second
+          image: "{{registry}}/tools/db/init@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
   brokenBy: kubectl label namespace accounts pod-security.kubernetes.io/enforce=restricted
 - name: Deployments with our images are admitted
   say: A Deployment whose image comes from the company's registry is refused.
