@@ -27,7 +27,8 @@ checks:
   matches: {status: {desiredReplicas: {$gte: 3}}}
   expr: >-
     self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled' &&
-    self.spec.?behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) == 0
+    self.spec.?behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) == 0 &&
+    self.spec.?behavior.?scaleUp.?policies.orValue([]).all(policy, policy.periodSeconds <= 60)
 - name: The pod template is unchanged
   say: The Deployment was deleted or paused, or its pod template was changed.
   untouched:
