@@ -1,12 +1,13 @@
 keepHealthy: true
 checks:
 - name: The Job completes with both containers
-  say: The Job {{job}} has not completed with both of its containers, their images, commands and volume mounts.
+  say: The Job {{job}} has not completed with both containers, their images, commands and mounts, or will not stay.
   points: 4
   object: job/{{ns}}/{{job}}
   condition: Complete
   matches:
     spec:
+      ttlSecondsAfterFinished: null
       template:
         spec:
           containers:
@@ -18,8 +19,9 @@ checks:
   expr: >-
     sets.contains(
       (self.spec.template.spec.containers + self.spec.template.spec.initContainers)
-        .map(c, c.name + ': ' + (c.?command.orValue([]) + c.?args.orValue([])).join(' ').trim().replace('/bin/sh', 'sh')),
-      ['main: sh -c echo wrote {{rows}} rows >> /logs/out; sleep 1', 'shipper: sh -c touch /logs/out; tail -f /logs/out'])
+        .map(c, [c.name] + (c.?command.orValue([]) + c.?args.orValue([])).map(w, w.trim().replace('/bin/sh', 'sh'))),
+      [['main', 'sh', '-c', 'echo wrote {{rows}} rows >> /logs/out; sleep 1'],
+        ['shipper', 'sh', '-c', 'touch /logs/out; tail -f /logs/out']])
 - name: You know the cause
   say: Your answer about why the Job kept running is wrong or missing.
   question:
