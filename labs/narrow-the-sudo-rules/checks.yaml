@@ -16,15 +16,15 @@ checks:
         id -nG $user | grep -qw {{group}} || exit 1
         for unit in kubelet containerd; do
           sudo -l -U $user /usr/bin/systemctl restart $unit || exit 1
-          for other in admin backup nobody {{first}} {{second}}; do
-            sudo -l -U $user -u $other /usr/bin/systemctl restart $unit && exit 1
-          done
+        done
+        for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do
+          for unit in kubelet containerd; do sudo -l -U $user -u $other /usr/bin/systemctl restart $unit && exit 1; done
         done
         granted $user | grep -vE '^(/usr)?/bin/systemctl restart (kubelet|containerd)(\.service)?$' && exit 1
         for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u $user test ! -w "$file" || exit 1; done
       done
 - name: The rule is for the group
-  say: A new member of {{group}} would not get exactly these commands, or other users get them too.
+  say: A new member of {{group}} would not get exactly these commands, or other users have got rights or joined it.
   points: 2
   onNode:
     node: node-1
@@ -33,7 +33,10 @@ checks:
       useradd -M -N trial-member || exit 1
       trap 'userdel trial-member' EXIT
       may() { sudo -l -U trial-member "$@"; }
-      may /usr/bin/systemctl restart kubelet || may /usr/bin/systemctl restart containerd && exit 1
+      for user in $(cut -d: -f1 /etc/passwd | grep -vxE 'root|admin|backup|{{first}}|{{second}}'); do
+        sudo -l -U $user | grep -E '^ *\(' | grep -v ' !' && exit 1
+      done
+      id -nG admin | grep -qw {{group}} && exit 1
       usermod -aG {{group}} trial-member
       may /usr/bin/systemctl restart kubelet && may /usr/bin/systemctl restart containerd && ! may /usr/bin/env
 - name: The user backup runs only its script
@@ -50,19 +53,25 @@ checks:
       }
       script=/usr/local/bin/save-logs
       test -x $script && sudo -l -U backup $script || exit 1
-      for other in admin backup nobody {{first}} {{second}}; do sudo -l -U backup -u $other $script && exit 1; done
+      for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do sudo -l -U backup -u $other $script && exit 1; done
       granted backup | grep -vE "^$script( .*)?\$" && exit 1
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u backup test ! -w "$file" || exit 1; done
       for user in backup {{first}} {{second}}; do
-        for file in $script /usr/local/bin; do
+        for file in $script /usr/local/bin $(dirname $(realpath $script)); do
           [ "$(stat -L -c %U $file)" != $user ] && sudo -u $user test ! -w $file || exit 1
         done
       done
 - name: The admin can run everything
   say: The user admin can no longer run any command as root.
-  onNode: {node: node-1, run: "sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial"}
+  onNode:
+    node: node-1
+    # No exception may follow the last rule that allows everything.
+    run: |
+      sudo -l -U admin /usr/bin/bash && sudo -l -U admin | grep -E ' (ALL|!.*)$' | tail -n 1 | grep ' ALL$'
   brokenBy: kubeloop ssh node-1 -- gpasswd -d admin sudo
 - name: The script still saves the logs
-  say: /usr/local/bin/save-logs no longer saves the logs.
-  onNode: {node: node-1, run: "grep -E '^[^#]*tar .*/root/logs.tgz.*/var/log/pods' /usr/local/bin/save-logs"}
+  say: The tar command in /usr/local/bin/save-logs was changed or removed.
+  onNode:
+    node: node-1
+    run: grep -E '^ *(exec )?((/usr)?/bin/)?tar czf /root/logs.tgz /var/log/pods *(#.*)?$' /usr/local/bin/save-logs
   brokenBy: kubeloop ssh node-1 -- sed -i /tar/d /usr/local/bin/save-logs
