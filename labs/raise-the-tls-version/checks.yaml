@@ -13,12 +13,23 @@ checks:
   say: The kubelet of {{worker}} accepts TLS 1.2, would after a restart, or does not accept TLS 1.3.
   points: 3
   onNode:
-    node: "{{worker}}"
-    run: |
-      grep -rqs '^[^#]*VersionTLS13' /etc /var/lib/kubelet /usr/lib/systemd/system || exit 1
+    node: controlplane
+    # For each node, beginning with the one to change: curl's exit codes with TLS 1.3 and 1.2, and the minimum version
+    # at the next start. The configuration file, its drop-ins and the flags override each other in this order.
+    run: &kubelets |
+      for node in {{worker}} $(printf '%s\n' controlplane node-1 node-2 | grep -vx {{worker}}); do
+        ssh $node bash <<'END'
       try() { curl -sk -o /dev/null "$@" https://127.0.0.1:10250/healthz; echo $?; }
-      echo $(try --tlsv1.3) $(try --tls-max 1.2)
-    equals: 0 35
+      lines() { grep -hsv '^ *[#;]' /dev/null "$@" | sed 's/ #.*//'; }
+      unit=$(lines /{usr/lib,etc}/systemd/system/kubelet.service{,.d/*.conf})
+      flags="$unit $(lines $(echo "$unit" | sed -n 's/^EnvironmentFile=-*//p'))"
+      flag() { echo "$flags" | grep -oE -e "--$1[= ]+[^ \"']+" | tail -n 1 | sed 's/.*[= ]//'; }
+      folder=$(flag config-dir)
+      next=$(echo "$(lines $(flag config) ${folder:+$folder/*.conf})" "$flags" | grep -o 'VersionTLS1.' | tail -n 1)
+      printf '%s %s %s;' $(try --tlsv1.3) $(try --tls-max 1.2) ${next:-default}
+      END
+      done
+    matches: ^0 35 VersionTLS13;
 - name: etcd accepts only the two cipher suites
   say: etcd does not accept TLS 1.3, and TLS 1.2 with exactly the two suites, or the API server is not ready.
   points: 4
@@ -34,13 +45,8 @@ checks:
   say: The kubelet of another node no longer accepts TLS 1.2, or would not after a restart.
   onNode:
     node: controlplane
-    run: |
-      for node in controlplane node-1 node-2; do
-        [ $node = {{worker}} ] && continue
-        ssh $node curl -sk -o /dev/null --tls-max 1.2 https://127.0.0.1:10250/healthz || exit 1
-        if ssh $node 'cat /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet' |
-          grep '^[^#]*VersionTLS13'; then exit 1; fi
-      done
+    run: *kubelets
+    matches: ;([0-9]+ 0 (default|VersionTLS1[0-2]);){2}$
   brokenBy: >-
     kubeloop ssh controlplane -- 'echo "tlsMinVersion: VersionTLS13" >> /var/lib/kubelet/config.yaml;
     systemctl restart kubelet'
