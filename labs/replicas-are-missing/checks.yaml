@@ -19,6 +19,7 @@ checks:
   object: deployment/{{ns}}/{{app}}
   # Without a request, the limit is reserved. A rolling update must have room for a further pod, or remove one first.
   expr: >-
+    !self.spec.?paused.orValue(false) &&
     [self.spec.template.spec].map(pod, (pod.?resources.?requests.?memory.hasValue() ? [pod] : pod.containers)
       .map(c, quantity(c.resources.?requests.?memory.or(c.resources.?limits.?memory).value()).asApproximateFloat())
       .sum() / 1048576.0
