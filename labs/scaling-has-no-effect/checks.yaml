@@ -15,6 +15,19 @@ checks:
   expr: >-
     (self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).all(word,
       !word.startsWith('--controllers=') || word.contains('*') && !word.matches('[=,]-'))
+- name: The control plane has its other flags
+  say: The controller manager does not run, or a control plane component has lost a flag or its value.
+  compare:
+    with:
+      before: {objects: pods, namespace: kube-system, selector: tier=control-plane, atStart: true}
+      now: {objects: pods, namespace: kube-system, selector: tier=control-plane}
+    # A kubeconfig may be mounted at another path.
+    expr: >-
+      size(before) > 0 && before.all(old, now.exists(pod, pod.metadata.name == old.metadata.name &&
+        (!pod.metadata.name.contains('controller-manager') || pod.status.containerStatuses[0].ready) &&
+        [(pod.spec.containers[0].command + pod.spec.containers[0].?args.orValue([]) + ['']).join('=')].all(line,
+          old.spec.containers[0].command.all(flag,
+            line.contains((flag.contains('kubeconfig=') ? flag.split('=')[0] : flag) + '=')))))
 - name: The Deployment is unchanged
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}
@@ -26,7 +39,7 @@ checks:
     run: |
       cd /etc/kubernetes
       keys=$(sed -n 's/.*client-key-data: //p' admin.conf super-admin.conf)
-      mounted() { for file in manifests/kube-*; do yq '.spec.volumes[].hostPath.path' $file; done; }
+      mounted() { for file in manifests/*; do yq '.spec.volumes[].hostPath.path' $file; done; }
       for path in $(mounted | grep ^/ | sort -u); do
         for key in $keys; do
           if grep -rqsF "$key" "$path"; then exit 1; fi
