@@ -4,45 +4,55 @@ checks:
   say: controlplane does not forward IPv4 packets, or would not after a reboot.
   onNode:
     node: controlplane
-    # Loads the settings as a boot does, and then puts all of them back.
+    # Unless a service sets it, this loads the settings as a boot does, and then puts all of them back.
     run: |
       forwards() { [ "$(sysctl -n net.ipv4.ip_forward)" = 1 ]; }
-      forwards && grep -qs forward /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf || exit 1
+      forwards || exit 1
+      for unit in $(grep -lsE '^ExecStart.*ip_forward *= *1' /etc/systemd/system/*.service); do
+        systemctl is-enabled ${unit##*/} && exit 0
+      done
+      grep -qs forward /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf || exit 1
       saved=$(mktemp); sysctl -a > $saved; trap 'sysctl -q -p $saved; rm $saved' EXIT
       sysctl -q -w net.ipv4.ip_forward=0; sysctl -q --system; forwards
 - name: The second machine is prepared
   say: After a reboot, node-1 would have no container runtime, or swap that keeps its kubelet from starting.
   onNode:
     node: node-1
-    # Swap may stay in /etc/fstab if a service turns it off at boot, or if the kubelet tolerates it.
+    # Swap may stay in /etc/fstab if a service turns it off at boot, its unit is masked, or the kubelet tolerates it.
     run: |
       systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
       for unit in $(grep -ls '^ExecStart.*swapoff' /etc/systemd/system/*.service); do
         systemctl is-enabled ${unit##*/} && exit 0
       done
+      grep -qs '^ExecStartPre=.*swapoff' /{etc,usr/lib}/systemd/system/{kubelet,containerd}.service{,.d/*.conf} &&
+        exit 0
+      for unit in swap.target swap.img.swap; do [ "$(readlink /etc/systemd/system/$unit)" = /dev/null ] && exit 0; done
       for file in $(awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ {print $1}' /etc/fstab); do
         [ ! -e $file ] || grep -rqsE '^[^#]*(failSwapOn"?: *|fail-swap-on=)false' /var/lib/kubelet/config.yaml \
           /var/lib/kubelet/kubeadm-flags.env /etc /usr/lib/systemd/system || exit 1
       done
 - name: The pods have their range
-  say: kubectl does not work for root on controlplane, or the pod range is not {{pods}}.0.0/16.
+  say: root's kubectl on controlplane does not act as the administrator, or the pod range is not {{pods}}.0.0/16.
   points: 2
   onNode:
     node: controlplane
     # KUBECONFIG may be set for root's shell.
     run: |
-      set -a
-      for file in /etc/environment /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc \
-          ~/.profile ~/.bash_profile ~/.bashrc; do
+      if [ -f /etc/environment ]; then set -a; . /etc/environment; set +a; fi
+      for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_profile ~/.bashrc; do
         if [ -f "$file" ]; then . "$file"; fi
       done > /dev/null 2>&1
       grep -q 'cluster-cidr={{pods}}\.[0-9.]*/16' /etc/kubernetes/manifests/kube-controller-manager.yaml &&
-        kubectl get node controlplane -o jsonpath={.spec.podCIDR}
+        kubectl auth can-i '*' '*' -A > /dev/null 2>&1 && kubectl get node controlplane -o jsonpath={.spec.podCIDR}
     matches: "^{{pods}}\\."
 - name: The control-plane node is Ready
   say: There is no control-plane node that is Ready.
   object: node/controlplane
   shows: {STATUS: Ready, ROLES: control-plane}
+- name: The CNI plugin runs
+  say: The CNI plugin does not run on both nodes.
+  object: daemonset/kube-system/network-plugin
+  matches: {status: {numberReady: 2}}
 - name: The worker is Ready
   say: There is no Node node-1 that is Ready and only a worker.
   points: 2
