@@ -18,7 +18,9 @@ checks:
   matches: {data: {ClusterConfiguration: {$regex: "kubernetesVersion: v{{version}}"}}}
 - name: kubeadm has done the upgrade
   say: kubeadm has not upgraded the control plane, or its backups are gone.
-  onNode: {node: controlplane, run: "ls /etc/kubernetes/tmp/kubeadm-backup-manifests-*/kube-*.yaml"}
+  onNode:
+    node: controlplane
+    run: ls /etc/kubernetes/tmp/kubeadm-backup-manifests-*/kube-{apiserver,controller-manager,scheduler}.yaml
 - name: The add-ons are upgraded
   say: kube-proxy is not at v{{version}}.
   object: daemonset/kube-system/kube-proxy
@@ -32,9 +34,19 @@ checks:
   say: Not all of kubeadm, kubelet and kubectl are at {{version}} and on hold.
   onNode: {node: controlplane, run: "dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* {{version}}-'", equals: "3"}
 - name: The worker was left alone
-  say: A Kubernetes package of node-1 was changed, or is no longer on hold.
-  onNode: {node: node-1, run: "dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* 1\\.35\\.0-'", equals: "3"}
+  say: A Kubernetes package of node-1 was changed or is no longer on hold, or kubeadm has upgraded that node.
+  onNode:
+    node: node-1
+    run: |
+      test ! -e /etc/kubernetes/tmp/kubeadm-kubelet-config &&
+        dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* 1\.35\.0-'
+    equals: "3"
   brokenBy: kubeloop ssh node-1 -- apt-get install -y --allow-change-held-packages kubelet
+- name: The worker runs its old kubelet
+  say: The kubelet of node-1 does not report v1.35.0.
+  object: node/node-1
+  shows: {VERSION: v1.35.0}
+  brokenBy: kubeloop ssh node-1 -- 'apt-get install -y --allow-change-held-packages kubelet; systemctl restart kubelet'
 - name: The worker's Node is unchanged
   say: The Node node-1 was deleted, or has other labels or taints.
   untouched: {object: node/node-1}
