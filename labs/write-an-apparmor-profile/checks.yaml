@@ -12,7 +12,8 @@ checks:
     - -ec
     - |
       grep -q '^{{profile}} (enforce)' /proc/1/attr/current
-      ls /data/input; date; id; uname
+      ls /data/input; date; id; uname; sleep 0; wc /etc/hosts; head /proc/1/status
+      find /etc -type f -exec cat {} + > /data/{{output}}/.trial
       cat /etc/passwd /data/input/orders /var/run/secrets/kubernetes.io/serviceaccount/namespace
       deep=/data/{{output}}/daily/.trial-$$/deep
       mkdir -p $deep
@@ -63,12 +64,15 @@ checks:
   say: The container exporter cannot read a new file outside /data/keys, or can write next to it.
   onNode:
     node: node-1
-    # The root file system may be read-only, and then has no new directories.
+    # The root file system may be read-only, and then has no new files or directories.
     run: |
       id=$(crictl ps -q --namespace {{ns}} --name '^exporter$' | head -n 1)
       root=/proc/$(crictl inspect "$id" | jq .info.pid)/root new=keys-$RANDOM
       test -d $root/data || exit 1
-      trap 'rm -rf $root/$new $root/data/$new' EXIT
+      trap 'rm -rf $root/$new $root/{data,etc,home,root,tmp,usr,var}/$new' EXIT
+      files=
+      for top in etc home root tmp usr var; do touch $root/$top/$new && files="$files /$top/$new"; done
+      crictl exec "$id" sh -c "for file in $files; do cat \$file || exit 1; done" || exit 1
       for directory in /$new/keys /data/$new/keys; do
         mkdir -p $root$directory && touch $root$directory/file || continue
         crictl exec "$id" sh -c "cat $directory/file && ! touch $directory/other" || exit 1
@@ -100,7 +104,7 @@ checks:
       for file in /etc/apparmor.d/*; do
         case $file in *~ | *.orig | *.rej | *.dpkg-*) continue ;; esac
         [ ! -e "/etc/apparmor.d/disable/${file##*/}" ] && apparmor_parser -N "$file" | grep -qx {{profile}} || continue
-        [ "$(rules "$file")" = "$loaded" ] || exit 1
+        [ "$(rules "$file")" = "$loaded" ] && [ ! -e "/etc/apparmor.d/force-complain/${file##*/}" ] || exit 1
         found=$file
       done
       test -n "$found"
