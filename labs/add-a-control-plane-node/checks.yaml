@@ -44,7 +44,8 @@ checks:
     node: controlplane
     run: |
       part=$(sed -n 2p /etc/kubernetes/pki/ca.key)
-      places='/etc /root /home /opt /srv /mnt /tmp /usr/local /var/backups /var/lib/kubelet/pki /var/tmp'
-      ! ssh node-1 "grep -rlsF -e '$part' $places
-        find $places -type f -name '*gz' -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
-  brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > ca.key'
+      files='find / ( -path /proc -o -path /sys -o -path /dev -o -path /usr/bin -o -path /var/log ) -prune -o -type f'
+      ! ssh node-1 "files='$files'
+        \$files -exec grep -lsF -e '$part' {} +
+        \$files '(' -name '*gz' -o -name '*.tar' ')' -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
+  brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > /ca.key'
