@@ -108,27 +108,32 @@ checks:
   say: policy.yaml is missing, or has the wrong level for some user, kind or namespace.
   compare:
     with: {policy: {file: policy.yaml}}
-    # The first rule that matches a request of a ServiceAccount must have one of the request's levels.
+    # For each kind, namespace and verb, `fitting` has the rules that can match. The first that matches every user
+    # and name must have an allowed level, and so must the narrower ones before it.
     expr: >-
-      [{'ns': '{{ns}}', 'verb': 'get', 'group': '', 'kind': 'secrets', 'levels': 'Metadata Request'},
-       {'ns': '{{ns}}', 'verb': 'patch', 'group': '', 'kind': 'secrets', 'levels': 'Metadata'},
-       {'ns': '{{ns}}', 'verb': 'create', 'group': '', 'kind': 'pods', 'levels': 'RequestResponse'},
-       {'ns': '{{ns}}', 'verb': 'patch', 'group': 'example.com', 'kind': 'widgets', 'levels': 'RequestResponse'},
-       {'ns': 'later', 'verb': 'create', 'group': '', 'kind': 'secrets', 'levels': 'None Metadata'},
-       {'ns': 'later', 'verb': 'create', 'group': '', 'kind': 'configmaps', 'levels': 'None Metadata'},
-       {'ns': 'later', 'verb': 'create', 'group': '', 'kind': 'pods', 'levels': 'None Metadata'},
-       {'ns': 'later', 'verb': 'create', 'group': 'apps', 'kind': 'deployments', 'levels': 'None Metadata'}
-      ].all(request, policy[0].rules.filter(rule,
-          rule.?users.orValue([]) == [] && rule.?nonResourceURLs.orValue([]) == [] &&
-          (rule.?userGroups.orValue([]) == [] ||
-            rule.userGroups.exists(g, g in ['system:authenticated', 'system:serviceaccounts'])) &&
-          (rule.?namespaces.orValue([]) == [] || request.ns in rule.namespaces) &&
-          (rule.?verbs.orValue([]) == [] || request.verb in rule.verbs) &&
-          (rule.?resources.orValue([]) == [] || rule.resources.exists(r,
-            r.?group.orValue('') in [request.group, '*'] && r.?resourceNames.orValue([]) == [] &&
-            (r.?resources.orValue([]) == [] ||
-              r.resources.exists(kind, kind in [request.kind, request.kind + '/*', '*'])))))
-        .map(rule, rule.level).first().orValue('None') in request.levels.split(' '))
+      [':secrets', ':configmaps', ':pods', ':pods/status', ':services', ':endpoints', ':events', ':serviceaccounts',
+       ':persistentvolumeclaims', 'apps:deployments', 'apps:deployments/scale', 'apps:replicasets', 'batch:jobs',
+       'coordination.k8s.io:leases', 'discovery.k8s.io:endpointslices', 'events.k8s.io:events',
+       'networking.k8s.io:ingresses', 'rbac.authorization.k8s.io:rolebindings', 'example.com:widgets'
+      ].map(text, text.split(':')).all(kind,
+        [policy[0].rules.filter(rule, rule.?nonResourceURLs.orValue([]) == [] &&
+          (rule.?resources.orValue([]) == [] || rule.resources.exists(r, r.?group.orValue('') in [kind[0], '*'] &&
+            (r.?resources.orValue([]) == [] || sets.intersects(r.resources,
+              ['*', kind[1], kind[1].split('/')[0] + '/*', kind[1].replace(kind[1].split('/')[0] + '/', '*/')])))))
+        ].all(rules, (['{{ns}}', 'later'] + rules.map(rule, rule.?namespaces.orValue([])).flatten()).distinct().all(ns,
+          ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection'].all(verb,
+            ns == '' && kind[1] != 'secrets' ||
+            [rules.filter(rule, (rule.?namespaces.orValue([]) == [] || ns in rule.namespaces) &&
+              (rule.?verbs.orValue([]) == [] || verb in rule.verbs)) + [dyn({'level': 'None'})]
+            ].all(fitting, fitting.slice(0, 1 + fitting.map(rule,
+                rule.?users.orValue([]) == [] &&
+                (rule.?userGroups.orValue([]) == [] || 'system:authenticated' in rule.userGroups) &&
+                (rule.?resources.orValue([]) == [] || rule.resources.exists(r, r.?resourceNames.orValue([]) == [])))
+              .indexOf(true)).all(rule,
+                ns == '{{ns}}' && kind[1] != 'secrets'
+                  ? verb in ['get', 'list', 'watch'] || rule.level == 'RequestResponse'
+                  : rule.level == 'Metadata' || rule.level == 'None' && ns != '{{ns}}' ||
+                    rule.level == 'Request' && !(verb in ['create', 'update', 'patch'])))))))
 - name: The API server still uses a corrected policy
   say: audit.log has no proof yet, or the API server now records the body of a new Secret.
   answer:
