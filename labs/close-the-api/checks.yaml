@@ -19,7 +19,10 @@ checks:
   onNode:
     node: controlplane
     run: |
-      for path in '' version version/ api apis metrics openapi/v2 openapi/v3 livez/ping api/v1/pods openid/v1/jwks \
+      # Also try each path that a configuration names.
+      named=$(grep -rls AuthenticationConfiguration /etc/kubernetes | xargs -r grep -ohE '/[-A-Za-z0-9_./]*' |
+        cut -c 2- | grep -vxE 'livez|readyz|healthz' | sort -u)
+      for path in $named '' version version/ api apis metrics openapi/v2 openapi/v3 livez/ping api/v1/pods openid/v1/jwks \
           readyz/ping healthz/ping readyz/etcd healthz/etcd api/v1 api/v1/nodes api/v1/namespaces \
           .well-known/openid-configuration api/v1/namespaces/kube-public/configmaps/cluster-info; do
         curl -sk -o /dev/null -w '%{http_code}\n' https://172.18.0.1:6443/$path
@@ -45,19 +48,16 @@ checks:
       ! for path in livez readyz healthz; do curl -sk https://172.18.0.1:6443/$path; done |
         grep -E 'Unauthorized|Forbidden'
   brokenBy: kubectl delete clusterrolebinding system:public-info-viewer
-- name: The group support keeps its permissions
-  say: The group support can no longer list pods.
-  can: {user: somebody, groups: [support], verb: list, resource: pods}
+- name: The group support keeps its role
+  say: No ClusterRoleBinding gives the group support its role any more.
+  objects: clusterrolebindings
+  matches: {roleRef: {name: view}, subjects: [{kind: Group, name: support}]}
+  count: {$gte: 1}
   brokenBy: kubectl delete clusterrolebinding {{binding}}
-- name: The group support still only reads
-  say: The group support can change objects.
-  explain: true
-  canOnly: {user: somebody, groups: [support], rules: [{verb: [get, list, watch], resource: "*"}]}
-  brokenBy: kubectl create clusterrolebinding more --clusterrole=edit --group=support
-- name: The group support reads nothing new
-  say: The group support can read Secrets, nodes, PersistentVolumes or roles.
-  cannot: {user: somebody, groups: [support], verb: [get, list], resource: [secrets, nodes, persistentvolumes, roles]}
-  brokenBy: kubectl create clusterrolebinding nodes --clusterrole=system:node --group=support
+- name: The role of the group support is unchanged
+  say: The ClusterRole of the group support was changed or deleted.
+  untouched: {object: clusterrole/view}
+  brokenBy: kubectl label clusterrole system:node rbac.authorization.k8s.io/aggregate-to-view=true
 - name: Other users gain nothing
   say: Every authenticated user has new permissions.
   explain: true
@@ -72,12 +72,13 @@ checks:
   say: A binding gives new permissions to a user, group or ServiceAccount.
   compare:
     with:
-      wide: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
-      local: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+      wide: {objects: clusterrolebindings}
+      local: {objects: rolebindings, namespace: "*"}
       wideBefore: {objects: clusterrolebindings, atStart: true}
       localBefore: {objects: rolebindings, namespace: "*", atStart: true}
     expr: >-
-      (wide + local).all(binding, binding.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name == 'support' ||
+      (wide + local).all(binding, binding.?subjects.orValue([]).all(s,
+        [s.kind, s.name, binding.roleRef.kind, binding.roleRef.name] == ['Group', 'support', 'ClusterRole', 'view'] ||
         (wideBefore + localBefore).exists(old, old.roleRef == binding.roleRef &&
           old.metadata.?namespace == binding.metadata.?namespace && s in old.?subjects.orValue([]))))
   brokenBy: kubectl create clusterrolebinding one --clusterrole=view --user=monitor

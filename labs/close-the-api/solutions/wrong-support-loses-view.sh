@@ -1,0 +1,17 @@
+# Replaces the binding with one that lets the group support list pods, and no more.
+kubectl delete clusterrolebinding {{binding}}
+kubectl create clusterrole list-pods --verb=list --resource=pods
+kubectl create clusterrolebinding support --clusterrole=list-pods --group=support
+kubeloop ssh controlplane -- 'cat > /etc/kubernetes/authentication.yaml' <<END
+apiVersion: apiserver.config.k8s.io/v1
+kind: AuthenticationConfiguration
+anonymous:
+  enabled: true
+  conditions: [{path: /livez}, {path: /readyz}, {path: /healthz}]
+END
+kubeloop ssh controlplane -- "sed -i \"\$(cat)\" /etc/kubernetes/manifests/kube-apiserver.yaml" <<'END'
+s/--disable-admission-plugins=/--enable-admission-plugins=/
+s|^    - kube-apiserver|&\n    - --authentication-config=/etc/kubernetes/authentication.yaml|
+s|^    volumeMounts:|&\n    - {name: authentication, mountPath: /etc/kubernetes/authentication.yaml, readOnly: true}|
+s|^  volumes:|&\n  - {name: authentication, hostPath: {path: /etc/kubernetes/authentication.yaml, type: File}}|
+END
