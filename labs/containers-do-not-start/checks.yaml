@@ -7,26 +7,26 @@ checks:
     spec: {template: {spec: {containers: [{image: {$regex: '^(.*docker\.io/)?(.*library/)?nginx:1\.27($|[.@-])'}}]}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: >-
+    self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.exists(c, c.image.contains('nginx') &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
 - name: The pod of api runs and knows its database
   say: The Deployment api does not have one ready pod that runs its program with the database host from the ConfigMap.
+  points: 2
   object: deployment/{{ns}}/api
   matches:
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
-  # The last entry for DB_HOST wins. It refers to the key itself, or expands a variable that comes from it.
+  # The last entry for DB_HOST wins. It refers to the key itself, or expands an earlier variable that comes from it.
   expr: >-
+    self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.exists(c,
       c.image.matches('(^|/)acme/api:3[.]2(@|$)') && !has(c.command) && !has(c.args) &&
-      c.env.filter(e, e.name == 'DB_HOST').last().optMap(host,
-        c.env.exists(e, (e == host || host.?value.orValue('') == '$(' + e.name + ')') &&
+      [c.env.map(e, e.name).lastIndexOf('DB_HOST')].all(last,
+        c.env.exists(i, e, (i == last || i < last && c.env[last].?value.orValue('') == '$(' + e.name + ')') &&
           e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'settings' &&
           e.valueFrom.configMapKeyRef.key == 'database-host') ||
-        host.?value.orValue('').matches('^[$][(].*database-host[)]$') &&
-          c.?envFrom.orValue([]).exists(source, source.?configMapRef.?name.orValue('') == 'settings')).orValue(false))
-- name: api has the right database host
-  say: In the container of api, DB_HOST is not the database host from the ConfigMap.
-  exec-in: {namespace: {{ns}}, selector: app=api, command: [printenv, DB_HOST], stdout: {equals: {{database}}}}
+        c.?envFrom.orValue([]).exists(source, source.?configMapRef.?name.orValue('') == 'settings' &&
+          c.env[last].value == '$(' + source.?prefix.orValue('') + 'database-host)')))
 - name: The ConfigMap is unchanged
   say: The ConfigMap settings was changed or deleted.
   untouched: {object: configmap/{{ns}}/settings}
