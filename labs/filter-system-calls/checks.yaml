@@ -49,16 +49,26 @@ checks:
         echo "$flags" | grep -oE -e '--seccomp-default(=[A-Za-z0-9]+)?'
       } | tail -n 1 | grep -iE '(-default|[=: ](true|t|1|yes|on))$'
 - name: The profile blocks nothing else
-  say: The node has no profile for {{app}} that blocks the three calls and no unrelated ones.
+  say: files.json, or the profile that {{app}} has loaded, does not block exactly the three calls and their variants.
   onNode:
     node: node-1
     run: |
-      grep -RqsE 'SCMP_ACT_(ALLOW|LOG)' /var/lib/kubelet/seccomp || exit 1
+      fits() {
+        jq -e '(.defaultAction == "SCMP_ACT_ALLOW" or .defaultAction == "SCMP_ACT_LOG") and
+          ["chmod", "chown", "symlink"] - [.syscalls[] | select(.action == "SCMP_ACT_ERRNO") | .names[]] == [] and
+          all(.syscalls[] | select(.action != "SCMP_ACT_ALLOW" and .action != "SCMP_ACT_LOG") | .names[];
+            test("chmod|chown|symlink"))' | grep true
+      }
       id=$(crictl ps | grep ' {{app}}-' | cut -d ' ' -f 1 | head -n 1)
-      crictl inspect "$id" | jq -e '.info.runtimeSpec.linux.seccomp | . != null and
-        (.defaultAction == "SCMP_ACT_ALLOW" or .defaultAction == "SCMP_ACT_LOG") and
-        all(.syscalls[] | select(.action != "SCMP_ACT_ALLOW" and .action != "SCMP_ACT_LOG") | .names[];
-          test("chmod|chown|symlink"))'
+      fits < /var/lib/kubelet/seccomp/files.json && crictl inspect "$id" | jq .info.runtimeSpec.linux.seccomp | fits
+- name: Later pods get the profile too
+  say: The Deployment {{app}} is not rolled out with the profile files.json.
+  object: deployment/{{ns}}/{{app}}
+  rolledOut: true
+  expr: >-
+    [self.spec.template.spec].all(pod, pod.containers.all(c,
+      c.?securityContext.?seccompProfile.or(pod.?securityContext.?seccompProfile).?localhostProfile.orValue('')
+        in ['files.json', './files.json']))
 - name: The vendor's manifest is unchanged
   say: The Deployment legacy was changed or deleted.
   untouched: {object: "deployment/{{ns}}/legacy"}
