@@ -23,6 +23,7 @@ checks:
     - |
       nslookup kubernetes.default.svc.{{domain}} | grep -q "$KUBERNETES_SERVICE_HOST$" &&
         nslookup kube-dns.kube-system.svc.{{domain}} > /dev/null &&
+        nslookup s3.team-2.svc.{{domain}} > /dev/null &&
         wget -qO- -T 2 web.{{ns}}.svc.{{domain}}
     stdout: {equals: web}
 - name: Later Services will resolve there too
@@ -61,6 +62,17 @@ checks:
     namespace: {{ns}}
     command: [sh, -c, nslookup $KUBERNETES_SERVICE_HOST]
     stdout: {contains: kubernetes.default.svc}
+  brokenBy: kubectl -n kube-system delete service kube-dns --ignore-not-found
+- name: The names of pods still work
+  say: Names below pod.cluster.local no longer resolve.
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command: [sh, -c, 'nslookup $(hostname -i | tr . -).{{ns}}.pod.cluster.local']
+  brokenBy: kubectl -n kube-system delete service kube-dns --ignore-not-found
+- name: CoreDNS still serves its metrics
+  say: The port for metrics of the Service kube-dns no longer responds.
+  reaches: {pod: client, namespace: {{ns}}, to: "kube-dns.kube-system:9153"}
   brokenBy: kubectl -n kube-system delete service kube-dns --ignore-not-found
 - name: The pod client is unchanged
   say: The pod client was changed or deleted.

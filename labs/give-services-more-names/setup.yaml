@@ -31,6 +31,12 @@ spec:
       spec:
         terminationGracePeriodSeconds: 1
         containers: [{name: client, image: "busybox:1.36", command: [sleep, infinity]}]
+  - apply: {apiVersion: v1, kind: Namespace, metadata: {name: team-2}}
+  - apply:
+      apiVersion: v1
+      kind: Service
+      metadata: {name: s3, namespace: team-2}
+      spec: {ports: [{port: 80}]}
   - wait: {objects: pods, namespace: {{ns}}, condition: Ready, count: 2, within: 3m}
   - sleep: 5m
   - assert: {reaches: {pod: client, namespace: {{ns}}, to: "web:80"}}

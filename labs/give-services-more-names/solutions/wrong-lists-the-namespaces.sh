@@ -5,6 +5,7 @@ kubectl -n kube-system create configmap coredns --dry-run=client -o yaml --from-
     health
     ready
     rewrite name {{alias}} web.{{ns}}.svc.cluster.local
+    rewrite name suffix .team-2.svc.{{domain}}. .team-2.svc.cluster.local.
     rewrite name suffix .default.svc.{{domain}}. .default.svc.cluster.local.
     rewrite name suffix .kube-system.svc.{{domain}}. .kube-system.svc.cluster.local.
     rewrite name suffix .{{ns}}.svc.{{domain}}. .{{ns}}.svc.cluster.local.

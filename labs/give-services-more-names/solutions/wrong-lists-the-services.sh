@@ -1,4 +1,4 @@
-# Rewrites the names of today's three Services, so later ones get no second name.
+# Rewrites the names of today's Services, so later ones get no second name.
 kubectl -n kube-system get configmap coredns -o yaml > coredns-backup.yaml
 kubectl -n kube-system create configmap coredns --dry-run=client -o yaml --from-literal=Corefile=".:53 {
     errors
@@ -6,6 +6,7 @@ kubectl -n kube-system create configmap coredns --dry-run=client -o yaml --from-
     ready
     rewrite name {{alias}} web.{{ns}}.svc.cluster.local
     rewrite name web.{{ns}}.svc.{{domain}} web.{{ns}}.svc.cluster.local
+    rewrite name s3.team-2.svc.{{domain}} s3.team-2.svc.cluster.local
     rewrite name kubernetes.default.svc.{{domain}} kubernetes.default.svc.cluster.local
     rewrite name kube-dns.kube-system.svc.{{domain}} kube-dns.kube-system.svc.cluster.local
     kubernetes cluster.local in-addr.arpa ip6.arpa {
