@@ -7,6 +7,13 @@ checks:
 - name: The operator serves {{ns}}
   say: No operator in the namespace operators says that it serves {{ns}}.
   logs: {namespace: operators, selector: app=cache-operator, contains: "serving the namespace {{ns}}"}
+- name: The operator is installed
+  say: No Deployment in the namespace operators runs the operator with its ServiceAccount.
+  objects: deployments
+  namespace: operators
+  rolledOut: true
+  matches: {spec: {template: {spec: {serviceAccountName: cache-operator}}}, status: {readyReplicas: {$gte: 1}}}
+  count: {$gte: 1}
 - name: The operator can manage Deployments
   say: The operator's ServiceAccount cannot get, create and patch Deployments in {{ns}}.
   can:
@@ -30,27 +37,15 @@ checks:
   object: "deployment/{{ns}}/{{cache}}"
   matches: {metadata: {ownerReferences: [{kind: Cache}]}, status: {readyReplicas: {{members}}}}
 - name: The operator is restricted to {{ns}}
-  say: The operator may create Deployments in other namespaces.
-  cannot: {serviceAccount: operators/cache-operator, verb: create, resource: deployments.apps, outside: "{{ns}}"}
-  brokenBy: kubectl create rolebinding wide --clusterrole=cache-operator --serviceaccount=operators:cache-operator
-- name: The operator reads no Secrets
-  say: The operator may read Secrets.
-  cannot: {serviceAccount: operators/cache-operator, verb: [get, list, watch], resource: secrets, namespace: "{{ns}}"}
-  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole=edit --serviceaccount=operators:cache-operator
-- name: The operator reads no Secrets elsewhere
-  say: The operator may read Secrets in another namespace.
-  cannot: {serviceAccount: operators/cache-operator, verb: [get, list, watch], resource: secrets, outside: "{{ns}}"}
-  brokenBy: kubectl create rolebinding more --clusterrole=system:node --serviceaccount=operators:cache-operator
-- name: The operator deletes nothing
-  say: The operator may delete objects, or gain further permissions.
+  say: The operator may delete objects, or has permissions for more than the Caches and Deployments of {{ns}}.
   explain: true
   canOnly:
     serviceAccount: operators/cache-operator
     rules:
-    - {verb: [get, list, watch, create, update, patch], resource: ["*", "/*"]}
-  brokenBy: |
-    kubectl -n {{ns}} create role remove --verb=delete --resource=deployments
-    kubectl -n {{ns}} create rolebinding remove --role=remove --serviceaccount=operators:cache-operator
+    - verb: [get, list, watch, create, update, patch]
+      resource: ["*.store.example.com", deployments, deployments/*]
+      namespace: "{{ns}}"
+  brokenBy: kubectl create rolebinding wide --clusterrole=cache-operator --serviceaccount=operators:cache-operator
 - name: Other ServiceAccounts gain nothing
   say: ServiceAccounts other than the operator's have new permissions.
   explain: true
