@@ -25,31 +25,38 @@ checks:
     node: node-1
     run: |
       may() { sudo -l -U {{operator}} -u "$1" /usr/bin/systemctl restart kubelet; }
-      may root && ! may admin || exit 1
+      may root || exit 1
+      for user in $(cut -d: -f1 /etc/passwd | grep -vx root); do ! may $user || exit 1; done
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u {{operator}} test ! -w "$file" || exit 1; done
-      ! sudo -l -U {{operator}} | grep '^ *(' | grep -vE ' !|[):] (/usr)?/bin/systemctl restart kubelet(\.service)?$'
+      # A rule that forbids everything cancels those before it.
+      ! sudo -l -U {{operator}} | tac | sed '/^ *(ALL[ :AL]*).*!ALL$/q' | grep '^ *(' |
+        grep -vE ' !|[):] (/usr)?/bin/systemctl restart kubelet(\.service)?$'
 - name: The admin keeps all permissions
   say: The user admin can no longer run any command as any user, or has left the group adm.
   onNode:
     node: node-1
     run: |
       sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial &&
-        sudo -l -U admin -u nobody /usr/bin/id && id -Gn admin | grep -w adm
+        sudo -l -U admin -u nobody /usr/bin/id && ! sudo -l -U admin | grep '!/' && id -Gn admin | grep -w adm
   brokenBy: kubeloop ssh node-1 -- sed -i /^%sudo/d /etc/sudoers
 - name: Root's files stay protected
-  say: "{{operator}} can change a file or directory that leads to root."
+  say: A user other than root can change a file or directory that leads to root.
   onNode:
     node: node-1
     run: |
-      sudo -u {{operator}} sh -c 'for file in /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env \
-        /etc/default/kubelet /etc/kubernetes/manifests /etc/containerd/config.toml /etc/systemd/system \
-        /etc/passwd /etc/group; do test ! -w $file || exit 1; done'
+      ! find /etc /root /usr/bin /usr/local /usr/lib/systemd /var/lib/kubelet -path /var/lib/kubelet/pods -prune -o \
+        ! -type l '(' ! -user root -o -perm -002 -o -perm -020 ! -group root ')' -print | grep .
   brokenBy: kubeloop ssh node-1 -- chown {{operator}} /var/lib/kubelet/config.yaml
 - name: Other users gain nothing
-  say: Every user of the node may use sudo.
-  onNode: {node: node-1, run: "! sudo -l -U nobody | grep 'may run'"}
+  say: Another user of the node may use sudo, or the container runtime.
+  onNode:
+    node: node-1
+    run: |
+      for user in $(cut -d: -f1 /etc/passwd | grep -vxE 'root|admin|{{operator}}|{{former}}'); do
+        ! sudo -l -U $user | grep 'may run' && sudo -u $user test ! -w /run/containerd/containerd.sock || exit 1
+      done
   brokenBy: kubeloop ssh node-1 -- "echo 'ALL ALL=(root) /usr/bin/id' >> /etc/sudoers"
 - name: "{{operator}} can read logs"
-  say: "{{operator}} is no longer in the group adm."
-  onNode: {node: node-1, run: "id -Gn {{operator}} | grep -w adm"}
+  say: "{{operator}} has no login shell, or is no longer in the group adm."
+  onNode: {node: node-1, run: "grep '^{{operator}}:.*sh$' /etc/passwd && id -Gn {{operator}} | grep -w adm"}
   brokenBy: kubeloop ssh node-1 -- userdel {{operator}}
