@@ -22,15 +22,20 @@ checks:
   say: A new pod in another namespace would not reach the Service kubernetes by its name.
   reaches: {namespace: default, to: "kubernetes:443"}
 - name: Future name servers get requests too
-  say: The Service kube-dns would not select two pods of CoreDNS after they are replaced.
+  say: The Service kube-dns would not select two working pods of CoreDNS after they are replaced.
   compare:
     with:
       service: {object: service/kube-system/kube-dns}
       deployments: {objects: deployments, namespace: kube-system}
+      daemonSets: {objects: daemonsets, namespace: kube-system}
+      configMaps: {objects: configmaps, namespace: kube-system}
     expr: >-
-      size(service.spec.selector) > 0 && deployments.filter(d,
-        service.spec.selector.all(key, value, d.spec.template.metadata.labels[?key].orValue('') == value))
-        .map(d, d.spec.replicas).sum() >= 2
+      size(service.spec.selector) > 0 && (deployments + daemonSets).filter(d,
+        service.spec.selector.all(key, value, d.spec.template.metadata.labels[?key].orValue('') == value) &&
+        d.spec.template.spec.?volumes.orValue([]).all(v, !has(v.configMap) || configMaps.exists(config,
+          config.metadata.name == v.configMap.name &&
+          !config.?data.?Corefile.orValue('').matches(r'(?m)^\s*{{typo}}\s'))))
+        .map(d, d.status.?updatedReplicas.or(d.status.?updatedNumberScheduled).orValue(0)).sum() >= 2
 - name: The pod client was kept
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
