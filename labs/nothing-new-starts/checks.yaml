@@ -28,3 +28,7 @@ checks:
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'
+- name: The Deployment was kept
+  say: The Deployment {{app}} was deleted.
+  history: {kept: deployment/{{ns}}/{{app}}}
+  brokenBy: kubectl -n {{ns}} delete deployment {{app}}
