@@ -12,8 +12,12 @@ checks:
           - containers:
             - {image: {$regex: nginx}, resources: {limits: {cpu: {{cpu}}m}, requests: {$ne: {cpu: {$exists: true}}}}}
           - {resources: {requests: {cpu: {{cpu}}m}}}
+          - resources: {limits: {cpu: {{cpu}}m}, requests: null}
+            containers: {$none: {resources: {requests: {cpu: {$exists: true}}}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
-  expr: self.spec.template.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))
+  expr: >-
+    self.status.observedGeneration == self.metadata.generation &&
+    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.27$'))
 - name: The pod of cache runs, and is tied to an SSD
   say: The Deployment cache has no ready pod with its image, or does not allow exactly the nodes with an SSD.
   object: deployment/{{ns}}/cache
@@ -27,8 +31,11 @@ checks:
             $in:
             - $allowsNode: {name: added-later}
             - $allowsNode: {name: diskless-1, labels: {disk: none}}
+            - $allowsNode: {name: fast-1, labels: {disk: hdd}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
-  expr: self.spec.template.spec.containers.exists(c, c.image.endsWith('redis:7.4'))
+  expr: >-
+    self.status.observedGeneration == self.metadata.generation &&
+    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?redis:7.4$'))
 - name: The nodes are unchanged
   say: A node was changed or deleted.
   untouched: {objects: nodes}
