@@ -6,7 +6,10 @@ checks:
   matches:
     spec: {template: {spec: {containers: [{image: {$regex: '(^|/)acme/{{app}}:1\.1$'}, env: [{name: PRICE_RULES, value: classic}]}]}}}
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
-  expr: self.status.observedGeneration == self.metadata.generation
+  expr: >-
+    self.status.observedGeneration == self.metadata.generation &&
+    self.spec.template.spec.containers.exists(c, c.image.endsWith('acme/{{app}}:1.1') &&
+      c.env.all(e, e.name == 'PRICE_RULES') && !has(c.envFrom) && !has(c.command) && !has(c.args))
 - name: No other release runs
   say: A pod in {{ns}} still runs {{app}} with the image or the settings of another release.
   objects: pods
@@ -16,13 +19,14 @@ checks:
       pod.spec.containers.all(c, !c.image.matches('acme/{{app}}($|[:@])') || c.image.endsWith(':1.1') &&
         c.env.filter(e, e.name == 'PRICE_RULES').last().value().value == 'classic'))
 - name: The Service leads to the good release
-  say: The Service {{app}} does not select the pods of the Deployment, or selects a pod without the good release.
+  say: The Service {{app}} does not lead to the pods of the Deployment, or selects a pod without the good release.
   compare:
     with:
       service: {object: service/{{ns}}/{{app}}}
       deployment: {object: deployment/{{ns}}/{{app}}}
       pods: {objects: pods, namespace: {{ns}}}
     expr: >-
+      service.spec.ports.exists(p, p.port == 80 && (p.targetPort == 80 || type(p.targetPort) == string)) &&
       service.spec.selector.all(key, value, deployment.spec.template.metadata.labels[key] == value) &&
       pods.filter(pod, !has(pod.metadata.deletionTimestamp) &&
           service.spec.selector.all(key, value, pod.metadata.?labels[?key].orValue('') == value))
