@@ -13,18 +13,17 @@ checks:
     file: Dockerfile
     lacks: "{{password}}|\n(ARG|arg) [^\n]*PASSWORD|\n((ENV|env) +DB_PASSWORD +|[^#\n]*PASSWORD[A-Z_]*=)[\"']?[^\"' \n]"
 - name: The image runs as the right user
-  say: The user of the finished image is not {{uid}}, or a step that needs root runs as that user.
+  say: The user of the finished image is not the number {{uid}}, or a step that needs root runs without it.
   answer:
     file: Dockerfile
-    # A name needs the line that creates the user. No line after it begins with USER or FROM.
-    matches: "(\n(USER|user) +{{uid}}|\n[^#\n]*adduser [^\n]*{{uid}}.*\n(USER|user) +app)\
-      (:[a-z0-9]+)?(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*$"
-    # apk and adduser follow the switch to that user, without another USER line in between.
-    lacks: "\n(USER|user) +({{uid}}|app)[^\n]*(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*\
-      \n[^#\n]*(apk +[^\n]*add|adduser) "
+    # No line after it begins with USER or FROM.
+    matches: "\n(USER|user) +\"?{{uid}}(:[a-z0-9]+)?\"?(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*$"
+    # A command for root follows the switch to another user, without a USER line in between.
+    lacks: "\n(USER|user) +\"?[1-9a-qs-z][^\n]*(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*\
+      \n[^#\n]*(apk +[^\n]*add|adduser|addgroup|chown|update-ca-certificates)( |\n|$)"
 - name: The manifest holds no password
   say: deployment.yaml has the password, or a Secret.
-  answer: {file: deployment.yaml, lacks: "{{password}}|(^|\n)kind: *Secret"}
+  answer: {file: deployment.yaml, lacks: "{{password}}|(^|\n)[^#\n]*kind\"?: *[\"']?Secret"}
 # The next four checks apply to both the Deployment in the file and the one in the cluster.
 - name: The pod gets the password from the Secret
   say: In deployment.yaml or in the cluster, {{app}} does not get DB_PASSWORD from the Secret db.
@@ -79,18 +78,24 @@ checks:
   rolledOut: true
   matches: {status: {readyReplicas: {$gte: 1}}}
 - name: The image is built as before
-  say: The Dockerfile no longer builds the program in a first stage, or no longer starts it.
+  say: The Dockerfile no longer builds the program in a first stage, or no longer copies it from there.
   answer:
     file: Dockerfile
-    matches: "golang:1\\.24.*\n[^#\n]*go build.*\n[^#\n]*--from=.*\n(ENTRYPOINT|entrypoint|CMD|cmd) .*{{app}}"
+    matches: "golang:1\\.24.*\n(COPY|copy|ADD|add) .*\n[^#\n]*go build.*\n(FROM|from) .*\n[^#\n]*--from="
+  brokenBy: echo FROM alpine:3.21 > Dockerfile
+- name: The image starts the program
+  say: The last stage of the Dockerfile no longer starts the program.
+  answer:
+    file: Dockerfile
+    matches: "(^|\n)(FROM|from) .*\n(FROM|from) .*\n(ENTRYPOINT|entrypoint|CMD|cmd) .*{{app}}"
   brokenBy: echo FROM alpine:3.21 > Dockerfile
 - name: The image keeps its CA certificates
   say: The last stage of the Dockerfile no longer installs the CA certificates.
   answer: {file: Dockerfile, matches: "(^|\n)(FROM|from) .*\n(FROM|from) .*\n[^#\n]*(ca-certificates|/etc/ssl/certs)"}
   brokenBy: echo FROM alpine:3.21 > Dockerfile
 - name: The image keeps its address
-  say: The Dockerfile no longer sets LISTEN.
-  answer: {file: Dockerfile, matches: "\n[^#\n]*LISTEN[= ]+[\"']?:8080"}
+  say: The last stage of the Dockerfile no longer sets LISTEN.
+  answer: {file: Dockerfile, matches: "(^|\n)(FROM|from) .*\n(FROM|from) .*\n[^#\n]*LISTEN[= ]+[\"']?:8080"}
   brokenBy: sed -i.orig /LISTEN/d Dockerfile
 - name: The Secret is unchanged
   say: The Secret db was changed or deleted.
