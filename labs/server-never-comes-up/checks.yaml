@@ -5,8 +5,16 @@ checks:
   points: 4
   object: deployment/{{ns}}/{{app}}
   matches:
-    spec: {template: {spec: {containers: [{$in: [{startupProbe: {$exists: true}}, {livenessProbe: {initialDelaySeconds: {$gte: 5}}}]}]}}}
+    spec:
+      template:
+        spec:
+          containers:
+          - $in:    # no probe runs before a postStart hook has ended
+            - startupProbe: {$exists: true}
+            - livenessProbe: {initialDelaySeconds: {$gte: 5}}
+            - lifecycle: {postStart: {$exists: true}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
+  expr: self.status.observedGeneration == self.metadata.generation
 - name: You know what terminated the container
   say: Your answer about what terminated the container is wrong or missing.
   question:
@@ -25,6 +33,7 @@ checks:
     - spec.template.metadata.annotations
     - spec.template.spec.containers.0.ports    # for a probe that names its port
     - spec.template.spec.containers.0.startupProbe
+    - spec.template.spec.containers.0.lifecycle.postStart
     - spec.template.spec.containers.0.livenessProbe.initialDelaySeconds
     - spec.template.spec.containers.0.readinessProbe.initialDelaySeconds
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'
