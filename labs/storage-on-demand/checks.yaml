@@ -6,25 +6,25 @@ checks:
   object: storageclass/{{class}}
   matches: {provisioner: disk.kubeloop.dev, reclaimPolicy: Retain, allowVolumeExpansion: true, volumeBindingMode: WaitForFirstConsumer}
 - name: The PVC has its volume
-  say: The PVC data is not bound to {{size}}Gi of the class {{class}}, which one node can write to.
+  say: The PVC data is being deleted, or is not bound to {{size}}Gi of the class {{class}}, which one node can write to.
   object: pvc/{{ns}}/data
   matches:
+    metadata: {deletionTimestamp: null}
     spec: {storageClassName: {{class}}, accessModes: {$all: [ReadWriteOnce, ReadWriteOncePod]}}
     status: {phase: Bound, capacity: {storage: "{{size}}Gi"}}
 - name: The volume will outlive its PVC
   say: The PVC data has no volume from the provisioner that will outlive it.
   objects: pv
   matches:
-    metadata: {annotations: {pv.kubernetes.io/provisioned-by: disk.kubeloop.dev}}
+    metadata: {annotations: {pv.kubernetes.io/provisioned-by: disk.kubeloop.dev}, deletionTimestamp: null}
     spec: {claimRef: {namespace: {{ns}}, name: data}, persistentVolumeReclaimPolicy: Retain}
     status: {phase: Bound}
   count: 1
 - name: The application uses the PVC
-  say: No ready pod of {{app}} has the PVC as its volume data, writable at /data.
+  say: No ready pod of the application has the PVC as its volume data, writable at /data.
   points: 2
   objects: pods
   namespace: {{ns}}
-  selector: app={{app}}
   condition: Ready
   matches:
     spec: &uses
@@ -38,3 +38,6 @@ checks:
   object: deployment/{{ns}}/{{app}}
   rolledOut: true
   matches: {spec: {template: {spec: *uses}}}
+  expr: >-
+    self.spec.template.spec.containers.all(c,
+      c.?volumeMounts.orValue([]).all(m, m.name == 'data' || !m.mountPath.matches('^/data(/|$)')))
