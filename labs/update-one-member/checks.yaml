@@ -6,7 +6,9 @@ checks:
   condition: Ready
   matches:
     spec: &new
-      containers: {$any: {image: {$regex: '(^|/)nginx:1\.27$'}}, $none: {image: {$regex: 'nginx:1\.26$'}}}
+      containers:
+        $any: {image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}
+        $none: {image: {$regex: 'nginx:1\.26$'}}
 - name: The last member keeps the new version
   say: The StatefulSet does not have 3 members, of which only {{app}}-2 would come back with the new version.
   object: statefulset/{{ns}}/{{app}}
@@ -37,3 +39,7 @@ checks:
   say: The StatefulSet has had more than three members.
   history: {never: {objects: statefulsets, namespace: {{ns}}, matches: {spec: {replicas: {$gt: 3}}}, count: {$gte: 1}}}
   brokenBy: kubectl -n {{ns}} scale statefulset {{app}} --replicas=4
+- name: No pod has joined the members
+  say: More than three pods have had the label of the members.
+  history: {never: {objects: pods, namespace: {{ns}}, selector: "app={{app}}", count: {$gt: 3}}}
+  brokenBy: kubectl -n {{ns}} run extra --image=nginx:1.27 --labels=app={{app}}
