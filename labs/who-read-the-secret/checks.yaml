@@ -32,10 +32,21 @@ checks:
     user: anybody
     groups: support
     verb: [get, list, watch, create]
-    resource: [secrets, pods/exec, pods/attach]
+    resource: [secrets, pods/exec, pods/attach, pods/portforward]
     name: db
     namespace: "{{ns}}"
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --group support
+- name: The kubelets stay closed
+  say: The group support can get into pods through a kubelet.
+  cannot: {user: anybody, groups: support, verb: get, resource: nodes/proxy, name: node-1}
+  brokenBy: kubectl create clusterrolebinding kubelets --clusterrole system:kubelet-api-admin --group support
+- name: The Secrets remain
+  say: The Secret db or smtp is gone.
+  objects: secrets
+  namespace: "{{ns}}"
+  matches: {metadata: {name: {$in: [db, smtp]}}}
+  count: 2
+  brokenBy: kubectl -n {{ns}} delete secret db
 - name: The other Secret stays closed
   say: The group support can read the Secret smtp.
   cannot: {user: anybody, groups: support, verb: [get, list, watch], resource: secrets, name: smtp, namespace: "{{ns}}"}
