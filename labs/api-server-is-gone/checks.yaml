@@ -27,9 +27,11 @@ checks:
     run: |
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez || exit 1
       tr '\0=' '  ' < /proc/$(pidof -s kube-apiserver)/cmdline | sed 's/ --/\n--/g' | sed 's/ *$//' |
-        grep '^--' | grep -v '^--authorization-' | sort -u | cmp - /var/lib/misc/apiserver.flags || exit 1
-      yq -o json .spec "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
-        jq -cS 'del(.containers[0].command, .containers[0].args)' | cmp - /var/lib/misc/apiserver.json
+        grep '^--' | grep -vE '^--authorization-(mode|config) [^ ]*$' |
+        sort -u | cmp - /var/lib/misc/apiserver.flags || exit 1
+      yq -o json . "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
+        jq -cS 'del(.spec.containers[0].command, .spec.containers[0].args, .status, .metadata.creationTimestamp,
+          .metadata.annotations)' | cmp - /var/lib/misc/apiserver.json
 - name: The fix is permanent
   say: The API server does not respond, or the kubelet finds a second manifest for a part of the control plane.
   onNode:
