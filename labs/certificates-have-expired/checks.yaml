@@ -3,20 +3,23 @@ keepHealthy:
   except: [pods]
 checks:
 - name: The certificates are renewed
-  say: Not all certificates of the control plane are valid for most of a year.
+  say: Not all certificates of the control plane are valid for another year.
   points: 2
   onNode:
     node: controlplane
-    run: kubeadm certs check-expiration | grep -Ec 'UTC +(3[0-9][0-9]d|[0-9]+y) '
+    run: kubeadm certs check-expiration | grep -Ec 'UTC +(3[56][0-9]d|[0-9]+y) '
     equals: "14"
 - name: kubectl works on the node
   say: kubectl does not work for root on controlplane, or not as an administrator.
   onNode:
     node: controlplane
+    # KUBECONFIG may be set for root's shell. Only /etc/environment needs no export.
     run: |
-      eval "$(grep -hsE '^ *(export +)?KUBECONFIG=' /etc/environment /etc/profile /etc/profile.d/* \
-        /root/.profile /root/.bash_profile /root/.bashrc)"
-      KUBECONFIG=${KUBECONFIG:-/root/.kube/config} kubectl --request-timeout=3s auth can-i '*' '*'
+      if [ -f /etc/environment ]; then set -a; . /etc/environment; set +a; fi
+      for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_profile ~/.bashrc; do
+        if [ -f "$file" ]; then . "$file"; fi
+      done > /dev/null 2>&1
+      env kubectl --request-timeout=3s auth can-i '*' '*'
 - name: The control plane works
   say: The Deployment {{app}} does not have 2 ready pods.
   points: 2
