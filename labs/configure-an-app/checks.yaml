@@ -46,13 +46,13 @@ checks:
       c.image.matches('^(docker.io/)?(library/)?busybox:1.36$') &&
       c.?command.orValue([]) + c.?args.orValue([]) == ['sleep', 'infinity'])
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=busybox:1.35
-- name: The password is not in the Deployment
-  say: The pod template has a copy of the password.
+- name: The values are not in the Deployment
+  say: The pod template has a copy of the password or the log level.
   object: deployment/{{ns}}/{{app}}
   expr: >-
     [self.spec.template].all(pod, (pod.spec.containers + pod.spec.?initContainers.orValue([])).all(c,
         (c.?env.orValue([]).map(e, e.?value.orValue('')) + c.?command.orValue([]) + c.?args.orValue([])).all(text,
-          !text.contains('tulip-{{pin}}'))) &&
+          !text.contains('tulip-{{pin}}') && text != '{{level}}')) &&
       pod.metadata.?annotations.orValue({}).all(key, text, !text.contains('tulip-{{pin}}')))
   brokenBy: kubectl -n {{ns}} set env deployment/{{app}} PASSWORD=tulip-{{pin}}
 - name: The Deployment was kept
