@@ -10,7 +10,7 @@ checks:
   points: 4
   objects: pods
   namespace: "*"
-  matches: {spec: {nodeName: {{node}}}}
+  matches: {spec: {nodeName: {{node}}}, status: {phase: {$in: [Pending, Running, Unknown]}}}
   count: 0
 - name: The team's other objects were kept
   say: The PodDisruptionBudget was changed or deleted.
