@@ -11,7 +11,8 @@ checks:
     - -c
     - |
       for folder in /usr/share/nginx/html /etc/nginx /etc/nginx/conf.d /usr/sbin /usr/bin /usr/local/bin \
-          /usr/lib/nginx/modules /docker-entrypoint.d; do
+          /usr/lib/nginx/modules /docker-entrypoint.d $(grep -RhoE '(root|alias) +/[^;]*' /etc/nginx/*.conf \
+            /etc/nginx/conf.d/*.conf | awk '{print $2}'); do
         if touch $folder/.trial; then rm $folder/.trial; exit 1; fi
       done
       curl -s localhost
@@ -22,7 +23,8 @@ checks:
   object: "deployment/{{ns}}/{{app}}"
   rolledOut: true
   expr: >-
-    [self.spec.template.spec].all(pod, pod.containers.all(c, c.securityContext.readOnlyRootFilesystem &&
+    [self.spec.template.spec].all(pod, pod.containers.filter(c, c.image.contains('nginx')).all(c,
+      c.securityContext.readOnlyRootFilesystem &&
       !c.securityContext.?privileged.orValue(false) &&
       !c.securityContext.?capabilities.?add.orValue([]).exists(a, a.matches('(?i)^(ALL|(CAP_)?SYS_(ADMIN|MODULE))$')) &&
       c.?volumeMounts.orValue([]).all(m, !m.mountPath.matches('^/(etc/nginx|usr|s?bin|lib|docker-entrypoint)') ||
