@@ -55,3 +55,9 @@ checks:
   say: The PriorityClass high was changed or deleted.
   untouched: {object: priorityclass/high}
   brokenBy: kubectl delete priorityclass high
+- name: There are no more nodes
+  say: A node was added.
+  objects: nodes
+  expr: size(objects) <= 3
+  brokenBy: |
+    echo '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "extra"}}' | kubectl create -f -

@@ -1,0 +1,5 @@
+right:
+  drop-de326b: This is the first attempt, which the script deletes.
+  value-dba63e: This is the first attempt, which the script deletes.
+  drop-117991: The task needs no default class.
+  value-de502e: A default class of 0 is below the new class too.
