@@ -3,11 +3,13 @@ keepHealthy:
   except: [node/node-2]
 checks:
 - name: The node has joined
-  say: The cluster has no Node node-2 that is Ready and takes pods.
+  say: The cluster has no worker node-2 that is Ready and takes pods.
   points: 3
   object: node/node-2
   shows: {STATUS: Ready}
-  expr: self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
+  expr: >-
+    self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule') &&
+    !('node-role.kubernetes.io/control-plane' in self.metadata.labels)
 - name: It has its own identity
   say: The kubelet of node-2 does not authenticate as system:node:node-2.
   onNode: {node: node-2, run: kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami, matches: "system:node:node-2"}
@@ -17,9 +19,17 @@ checks:
     node: node-2
     run: cd /etc/kubernetes && test -f kubelet.conf -a ! -f manifests/kube-apiserver.yaml -a ! -f manifests/etcd.yaml
 - name: It survives a reboot
-  say: The kubelet or the container runtime of node-2 would not start when the machine boots.
-  onNode: {node: node-2, run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
+  say: The kubelet or the container runtime of node-2 does not run, or would not start when the machine boots.
+  onNode:
+    node: node-2
+    run: |
+      for unit in kubelet containerd; do systemctl is-enabled $unit && systemctl is-active $unit || exit 1; done
+      test -s "$(yq .authentication.x509.clientCAFile /var/lib/kubelet/config.yaml)"
 - name: All tokens expire
   say: There is a bootstrap token that never expires.
   onNode: {node: controlplane, run: "! kubeadm token list | grep -q forever"}
   brokenBy: kubeloop ssh controlplane -- kubeadm token create --ttl 0
+- name: The other worker stays joined
+  say: The kubelet of node-1 was stopped or reset.
+  onNode: {node: node-1, run: systemctl is-active kubelet && test -f /etc/kubernetes/kubelet.conf}
+  brokenBy: kubeloop ssh node-1 -- kubeadm reset -f
