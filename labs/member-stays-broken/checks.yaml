@@ -24,5 +24,7 @@ checks:
     - The node had cached the wrong image.
 - name: The majority was kept
   say: For a moment, fewer than two members were ready.
-  history: {always: {noDowntime: {selector: app={{app}}, namespace: {{ns}}, minReady: 2}}}
+  history:
+    always:
+      noDowntime: {selector: "app={{app}},statefulset.kubernetes.io/pod-name", namespace: {{ns}}, minReady: 2}
   brokenBy: kubectl -n {{ns}} delete pods --all
