@@ -10,9 +10,10 @@ checks:
   matches: {spec: {nodeName: big-1}}
   count: {$gte: 2}
 - name: Future pods go to big-1, and stay away from general-1
-  say: The rules of the Deployment keep its next pod from big-1, or do not strictly keep it from general-1.
+  say: The Deployment is not rolled out, or its rules keep a pod from big-1, or not strictly from general-1.
   points: 2
   object: deployment/{{ns}}/{{app}}
+  rolledOut: true
   matches:
     spec:
       template:
@@ -41,8 +42,10 @@ checks:
       template:
         spec:
           $refusesNode: {name: big-1, labels: {size: big}, taints: [{key: maintenance, effect: NoSchedule}]}
+  # Every pod tolerates a failed node for 300 seconds.
   expr: >-
     self.spec.template.spec.?tolerations.orValue([]).all(t,
       t.?key.orValue('') == 'team' && t.?value.orValue('') == '{{ns}}' ||
-      t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] && has(t.tolerationSeconds))
+      t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] &&
+        t.?tolerationSeconds.orValue(301) <= 300)
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'
