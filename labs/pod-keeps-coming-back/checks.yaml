@@ -15,6 +15,12 @@ checks:
         done | grep -qvE '^(default|null|)$'
       }
       systemctl is-active kubelet && ! is_waiting && is_gone && sleep 0.5 && is_gone
+- name: The old pod runs nowhere else
+  say: The cluster still has a pod {{old}}.
+  objects: pods
+  namespace: "*"
+  expr: self.metadata.name.startsWith('{{old}}')
+  count: 0
 - name: The new pod runs
   say: The kubelet of node-2 runs no ready static pod {{new}} with nginx:1.27.
   points: 3
@@ -24,12 +30,16 @@ checks:
     metadata: {ownerReferences: [{kind: Node}]}
     spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}
 - name: node-1 keeps its other pod
-  say: The kubelet of node-1 no longer runs the pod time-sync.
+  say: The kubelet of node-1 no longer runs the pod time-sync, or would not after a restart.
   onNode:
     node: node-1
-    run: &kept crictl ps | grep -q ' time-sync-'
+    # The next start reads config.yaml, unless a flag overrides it.
+    run: &kept |
+      crictl ps | grep -q ' time-sync-node-' || exit 1
+      grep -qsE 'pod-manifest-path|config-dir' /proc/$(pidof -s kubelet)/cmdline ||
+        grep -qs time-sync "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/*
   brokenBy: kubeloop ssh node-1 -- 'rm /etc/kubernetes/manifests/*'
 - name: node-2 keeps its other pod
-  say: The kubelet of node-2 no longer runs the pod time-sync.
+  say: The kubelet of node-2 no longer runs the pod time-sync, or would not after a restart.
   onNode: {node: node-2, run: *kept}
   brokenBy: kubeloop ssh node-2 -- 'rm {{folder}}/*'
