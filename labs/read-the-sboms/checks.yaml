@@ -16,6 +16,14 @@ checks:
   object: "deployment/{{ns}}/orders"
   rolledOut: true
   matches: {spec: {template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?acme/orders:2\.2$'}}]}}}}
+- name: No vulnerable image runs
+  say: A pod still runs a vulnerable image.
+  objects: pods
+  namespace: "*"
+  expr: >-
+    !has(self.metadata.deletionTimestamp) && self.status.phase in ['Pending', 'Running'] &&
+    self.spec.containers.exists(c, c.image.matches('acme/(proxy:1[.][45]|orders:2[.][13])$'))
+  count: 0
 - name: Nothing else in shop has changed
   say: The Deployment shop was deleted, or changed in more than an affected image.
   untouched: {object: "deployment/{{ns}}/shop", allow: [spec.template.spec.containers.1.image]}
