@@ -14,12 +14,11 @@ checks:
         job.status.?conditions.orValue([]).exists(c, c.type == 'Complete' && c.status == 'True'))
 - name: Nothing blocks the next run
   say: Something still keeps the next scheduled run from starting.
-  objects: jobs
-  namespace: {{ns}}
-  expr: >-
-    self.spec.template.spec.containers[0].image == 'busybox:1.366' &&
-    !self.?status.?conditions.orValue([]).exists(c, c.type in ['Complete', 'Failed'] && c.status == 'True')
-  count: 0
+  compare:
+    with:
+      cron: {object: "cronjob/{{ns}}/{{job}}"}
+      before: {object: "cronjob/{{ns}}/{{job}}", atStart: true}
+    expr: cron.status.?active.orValue([]).all(job, job.uid != before.status.active[0].uid)
 - name: A run that hangs is terminated
   say: Future Jobs are not terminated after {{seconds}} seconds.
   object: cronjob/{{ns}}/{{job}}
