@@ -5,6 +5,7 @@ checks:
   points: 3
   object: deployment/{{ns}}/{{app}}
   matches:
+    spec: {replicas: 2}
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
 - name: No old pod is left
   say: A pod of version {{major}}.0 still runs.
@@ -31,6 +32,7 @@ checks:
   untouched:
     object: deployment/{{ns}}/{{app}}
     allow:
+    - metadata.labels
     - spec.strategy
     - spec.replicas
     - spec.paused
@@ -46,3 +48,9 @@ checks:
   say: For a moment, the Service {{app}} had no ready pod.
   history: {always: {noDowntime: {service: {{ns}}/{{app}}}}}
   brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=0
+- name: There are no more nodes
+  say: A node was added or enlarged.
+  objects: nodes
+  expr: size(objects) == 1 && objects[0].status.capacity.cpu == '2'
+  brokenBy: |
+    echo '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "extra"}}' | kubectl create -f -
