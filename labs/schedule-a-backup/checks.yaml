@@ -8,12 +8,12 @@ checks:
       schedule: {$schedule: "30 {{hour}} * * *"}
       timeZone: {{zone}}
       suspend: false
-      jobTemplate:
-        spec: {template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}}]}}}
+      jobTemplate: {spec: {suspend: {$ne: true}, parallelism: {$ne: 0}}}
   # With a starting deadline below ten seconds, the controller may miss a run.
   expr: >-
     self.spec.?startingDeadlineSeconds.orValue(10) >= 10 &&
     self.spec.jobTemplate.spec.template.spec.containers.exists(c,
+      c.image.matches('^(docker.io/)?(library/)?busybox:1.36$') &&
       (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('echo +.?saved'))
 - name: Backups do not overlap, and enough are kept
   say: The CronJob does not run one backup at a time, or keeps another number of Jobs.
