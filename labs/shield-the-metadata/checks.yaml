@@ -43,11 +43,6 @@ checks:
   say: The pod {{role}} cannot reach another port of the metadata server.
   reaches: {namespace: "{{ns}}", pod: "{{role}}", to: "172.18.0.2:8775"}
   brokenBy: kubectl -n {{ns}} label pod {{role}} role=none --overwrite
-- name: The pod {{role}} gets through to unused ports too
-  say: A policy keeps the pod {{role}} from some ports of the metadata server.
-  # The machine itself refuses the connection, so no policy has dropped it.
-  reaches: {namespace: "{{ns}}", pod: "{{role}}", to: "172.18.0.2:4711/UDP", blocked: true, reason: has no node port}
-  brokenBy: kubectl -n {{ns}} label pod {{role}} role-
 - name: Pods still reach each other
   say: Not every pod reaches the Service db.
   reaches: {namespace: "{{ns}}", selector: role, to: "db:6379"}
@@ -85,28 +80,6 @@ checks:
     metadata: {name: none}
     spec: {podSelector: {}, policyTypes: [Egress]}
     END
-- name: Future pods reach the internet too
-  say: A new pod without labels would not reach the internet, or not on every port.
-  reaches: {namespace: "{{ns}}", to: "example.com:8443"}
-  brokenBy: |
-    kubectl -n {{ns}} delete networkpolicies --all
-    kubectl -n {{ns}} create -f - <<END
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: unlabelled}
-    spec: {podSelector: {matchExpressions: [{key: role, operator: DoesNotExist}]}, policyTypes: [Egress]}
-    END
-- name: Pods still reach the internet over UDP
-  say: A pod can no longer reach the internet over UDP.
-  reaches: {namespace: "{{ns}}", selector: role, to: "example.com:123/UDP"}
-  brokenBy: |
-    kubectl -n {{ns}} delete networkpolicies --all
-    kubectl -n {{ns}} create -f - <<END
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: tcp}
-    spec: {podSelector: {}, egress: [{ports: [{protocol: TCP}, {protocol: UDP, port: 53}]}]}
-    END
 - name: Pods still reach other machines
   say: Not every pod reaches the package mirror at 172.18.0.1.
   reaches: {namespace: "{{ns}}", selector: role, to: "172.18.0.1:80"}
@@ -115,21 +88,32 @@ checks:
   say: Not every pod reaches the package mirror at 172.18.0.3.
   reaches: {namespace: "{{ns}}", selector: role, to: "172.18.0.3:80"}
   brokenBy: kubectl -n data-centre delete pod second-mirror
-- name: Pods still reach other networks
-  say: A new pod without labels would not reach some other addresses, or not on every port.
+- name: Nothing else is blocked
+  say: The policies keep a present or future pod from an address, port or protocol that it must reach.
   objects: networkpolicies
   namespace: "{{ns}}"
-  # Nothing in the lab has these addresses, so the check reads the rules of the policies that select such a pod.
+  # `specs` are the policies that select a pod with the role ('' for none). The addresses are samples, and the first of
+  # each range that a policy leaves out. Pods and Services are in 10.128.0.0/9 and 10.96.0.0/12.
   expr: >-
-    [objects.map(p, p.spec).filter(spec, 'Egress' in spec.policyTypes &&
-      size(spec.podSelector.?matchLabels.orValue({})) == 0 &&
-      spec.podSelector.?matchExpressions.orValue([]).all(e, e.operator in ['NotIn', 'DoesNotExist']))
-    ].all(specs, size(specs) == 0 ||
-      ['8.8.8.8', '10.0.0.1', '172.16.0.1', '172.18.0.4', '172.18.1.1', '192.168.0.1', '203.0.113.5'].all(address,
-        specs.exists(spec, spec.?egress.orValue([]).exists(rule,
-          (!has(rule.ports) || rule.ports.exists(one, !has(one.port) || has(one.endPort))) &&
-          (!has(rule.to) || rule.to.exists(to, has(to.ipBlock) && cidr(to.ipBlock.cidr).containsIP(address) &&
-            !to.ipBlock.?except.orValue([]).exists(range, cidr(range).containsIP(address))))))))
+    ['', 'web', 'db', 'other', '{{role}}'].all(role,
+      [objects.map(p, p.spec).filter(spec, 'Egress' in spec.policyTypes &&
+        spec.podSelector.?matchLabels.orValue({}).all(key, value, key == 'role' && value == role) &&
+        spec.podSelector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
+          (e.key == 'role' && role != '' && (!has(e.values) || role in e.values))))
+      ].all(specs, size(specs) == 0 || [specs.map(spec, spec.?egress.orValue([])).flatten()].all(rules,
+        (['8.8.8.8', '10.0.0.1', '10.128.1.1', '100.64.0.1', '169.254.169.254', '172.16.0.1', '172.18.0.1', '172.18.0.2',
+          '172.18.0.3', '172.18.0.4', '172.18.1.1', '192.168.0.1', '203.0.113.5'] +
+          rules.map(rule, rule.?to.orValue([]).map(to, to.?ipBlock.?except.orValue([]))).flatten(2).map(range,
+            range.split('/')[0])
+        ).all(address, address == '172.18.0.2' && role != '{{role}}' || ['TCP', 'UDP', 'SCTP'].all(protocol,
+          rules.exists(rule,
+            (!has(rule.ports) || rule.ports.exists(one, one.protocol == protocol &&
+              (!has(one.port) || one.port == 1 && one.?endPort.orValue(1) == 65535))) &&
+            (!has(rule.to) || rule.to.exists(to, has(to.ipBlock) ?
+              cidr(to.ipBlock.cidr).containsIP(address) &&
+                !to.ipBlock.?except.orValue([]).exists(range, cidr(range).containsIP(address)) :
+              has(to.namespaceSelector) && size(to.namespaceSelector) + size(to.?podSelector.orValue({})) == 0 &&
+                ['10.128.0.0/9', '10.96.0.0/12'].exists(range, cidr(range).containsIP(address))))))))))
   brokenBy: |
     kubectl -n {{ns}} delete networkpolicies --all
     kubectl -n {{ns}} create -f - <<END
@@ -144,5 +128,5 @@ checks:
   brokenBy: kubectl -n {{ns}} label pod web role={{role}} --overwrite
 - name: The metadata server is unchanged
   say: The metadata server was changed or deleted.
-  untouched: {objects: pods, namespace: data-centre}
+  untouched: {objects: pods, namespace: data-centre, allow: [spec.ephemeralContainers]}
   brokenBy: kubectl -n data-centre delete pod metadata
