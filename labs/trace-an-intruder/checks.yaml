@@ -7,11 +7,11 @@ checks:
   say: client.txt does not hold the address from which the program came.
   answer: {file: client.txt, equals: "198.51.100.{{client}}"}
 - name: The evidence is kept
-  say: The pod with the planted program does not have the label quarantine=true, or files in it are gone.
+  say: The pod with the planted program does not have the label quarantine=true, or its files have changed.
   exec-in:
     namespace: "{{ns}}"
     selector: quarantine=true
-    command: [sh, -c, test -s /data/jobs/cache-refresh && test -s /data/access.log]
+    command: [sha256sum, -c, /var/.data.sha256]
 - name: Only that pod is in quarantine
   say: No pod or several pods have the label quarantine=true, or the pod still belongs to its ReplicaSet.
   objects: pods
@@ -37,7 +37,7 @@ checks:
   say: No policy keeps the pods of other namespaces from the quarantined one.
   reaches: {namespace: default, to: "quarantined.{{ns}}:8080", blocked: true, reason: NetworkPolicy}
 - name: The isolation has no exception, and covers only that pod
-  say: A policy still allows the quarantined pod some connection, or cuts off another pod.
+  say: A policy still allows the quarantined pod some connection, or closes ports for another pod.
   points: 2
   compare:
     with:
@@ -52,8 +52,9 @@ checks:
           spec.podSelector.?matchLabels.orValue({}).all(key, value, key in labels && labels[key] == value) &&
           spec.podSelector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
             (e.key in labels && (!has(e.values) || labels[e.key] in e.values))))
-        ].all(specs, (labels.?quarantine.orValue('') == 'true') ==
-          (size(specs) > 0 && specs.all(spec, size(spec[?way.lowerAscii()].orValue([])) == 0)))))
+        ].all(specs, [specs.map(spec, spec[?way.lowerAscii()].orValue([])).flatten()].all(rules,
+          labels.?quarantine.orValue('') == 'true' ? size(specs) > 0 && size(rules) == 0 :
+            size(specs) == 0 || rules.exists(rule, !has(rule.ports))))))
 - name: A fresh pod has taken its place
   say: The Deployment of the quarantined pod has no fresh pod.
   compare:
@@ -69,7 +70,7 @@ checks:
   brokenBy: kubectl -n {{ns}} delete service mailer
 - name: The other pods still reach the internet
   say: A pod that is not in quarantine cannot reach the internet.
-  reaches: {namespace: "{{ns}}", selector: "tier=web,quarantine!=true", to: "example.com:443"}
+  reaches: {namespace: "{{ns}}", selector: "tier=web,quarantine!=true", to: "example.com:8443"}
   brokenBy: |
     kubectl -n {{ns}} create -f - <<END
     apiVersion: networking.k8s.io/v1

@@ -77,5 +77,6 @@ spec:
           sleep 300
         done
         END
+        find /data -type f | xargs sha256sum > /var/.data.sha256
   - sleep: 5m
   - exec-in: {namespace: "{{ns}}", selector: "app={{victim}}", command: [ps], stdout: {contains: cache-refresh}}
