@@ -12,7 +12,9 @@ checks:
     node: node-2
     # A boot empties /run, so a link there is no fix. The last setting wins: the file, its drop-ins, and then the flags.
     run: |
-      systemctl is-enabled containerd | grep -qx enabled && systemctl is-enabled kubelet | grep -qx enabled || exit 1
+      systemctl is-enabled kubelet | grep -qx enabled || exit 1
+      systemctl is-enabled containerd | grep -qx enabled ||
+        systemctl cat kubelet | grep -qE '^(Wants|Requires|BindsTo)=.*containerd' || exit 1
       flags=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } | grep -v '^ *#')
       flag() { echo "$flags" | grep -oE -e "--$1[= ][^ \"']+" | tail -n 1 | sed "s/^--$1.//"; }
       socket=$(flag container-runtime-endpoint)
@@ -38,3 +40,11 @@ checks:
   say: A file in /etc/cni/net.d of node-2 was added, changed or removed.
   onNode: {node: node-2, run: sha256sum /etc/cni/net.d/* | cmp - /var/lib/misc/cni.sha256}
   brokenBy: kubeloop ssh node-2 -- rm /etc/cni/net.d/05-site.conflist
+- name: The kubelet keeps its other settings
+  say: A setting that was not broken has changed in the kubelet's configuration file on node-2.
+  onNode:
+    node: node-2
+    run: |
+      { yq -o json . /var/lib/kubelet/config.yaml; cat /var/lib/misc/kubelet.json; } |
+        jq -se 'map(del(.containerRuntimeEndpoint)) | .[0] == .[1]'
+  brokenBy: kubeloop ssh node-2 -- sed -i /clusterDomain/d /var/lib/kubelet/config.yaml
