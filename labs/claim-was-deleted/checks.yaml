@@ -9,16 +9,11 @@ checks:
   expr: >-
     size(objects) == 1 && objects.all(pvc, pvc.spec.volumeName == 'share' && pvc.status.phase == 'Bound' &&
       !has(pvc.metadata.deletionTimestamp) && pvc.spec.accessModes.exists(mode, mode.startsWith('ReadWrite')))
-- name: The application can write to the PVC
-  say: The Deployment {{app}} has no ready pod that can write to a PVC in /data.
+- name: The application runs
+  say: The Deployment {{app}} has not rolled out a ready pod.
   object: deployment/{{ns}}/{{app}}
   rolledOut: true
-  matches: {status: {availableReplicas: {$gte: 1}}}
-  expr: >-
-    [self.spec.template.spec].all(pod, pod.containers.exists(c, c.?volumeMounts.orValue([]).exists(m,
-      m.mountPath in ['/data', '/data/'] && !m.?readOnly.orValue(false) &&
-      pod.volumes.exists(v, v.name == m.name && has(v.persistentVolumeClaim) &&
-        !v.persistentVolumeClaim.?readOnly.orValue(false)))))
+  matches: {status: {availableReplicas: 1}}
 - name: The application has its data
   say: No pod of {{app}} finds the old /data/book.
   points: 3
@@ -31,3 +26,9 @@ checks:
   say: The volume spare was deleted.
   history: {kept: pv/spare}
   brokenBy: kubectl delete pv spare --wait=false
+- name: The application is unchanged
+  say: The Deployment {{app}} was deleted, or changed in more than the name of its PVC and its update strategy.
+  untouched:
+    object: deployment/{{ns}}/{{app}}
+    allow: [spec.strategy, spec.replicas, spec.template.spec.volumes.0.persistentVolumeClaim.claimName]
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=httpd:2.4
