@@ -17,6 +17,7 @@ checks:
     with:
       policies: {objects: networkpolicies, namespace: {{ns}}}
       own: {object: namespace/{{ns}}}
+      others: {objects: namespaces, except: [{{ns}}]}
     expr: >-
       policies.all(policy, policy.spec.?ingress.orValue([]).all(rule,
         has(rule.ports) && rule.ports.all(p, p.port == 6379 && p.?endPort.orValue(6379) == 6379 &&
@@ -27,7 +28,8 @@ checks:
               e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}'])) &&
           (!has(peer.namespaceSelector) ||
             peer.namespaceSelector.?matchLabels.orValue({}).exists(key, value,
-              key in own.metadata.labels && own.metadata.labels[key] == value) ||
+              key in own.metadata.labels && own.metadata.labels[key] == value &&
+              others.all(other, other.metadata.labels[?key] != optional.of(value))) ||
             peer.namespaceSelector.?matchExpressions.orValue([]).exists(e,
               e.operator == 'In' && e.key in own.metadata.labels && e.values == [own.metadata.labels[e.key]]))) &&
         (policy.spec.podSelector.?matchLabels.orValue({}).exists(key,
@@ -50,9 +52,16 @@ checks:
   say: The pod {{app}} can now connect to the pod locks.
   reaches: {namespace: {{ns}}, pod: {{app}}, to: "locks:6379", blocked: true}
   brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients --type=json -p '[{"op":"replace","path":"/spec/podSelector","value":{}}]'
-- name: The other pods can still connect to the outside
-  say: A pod other than {{app}} can no longer open connections.
-  reaches: {namespace: {{ns}}, selector: "app in (db, web, newsletter, locks)", to: "example.com:443"}
+- name: The other pods can still open connections
+  say: A NetworkPolicy restricts the outgoing connections of a pod other than {{app}}.
+  objects: networkpolicies
+  namespace: "*"
+  expr: >-
+    objects.all(policy, !('Egress' in policy.spec.policyTypes) ||
+      policy.spec.?egress.orValue([]).exists(rule, !has(rule.to) && !has(rule.ports)) ||
+      (policy.metadata.namespace == '{{ns}}' && (policy.spec.podSelector.?matchLabels.?app.orValue('') == '{{app}}' ||
+        policy.spec.podSelector.?matchExpressions.orValue([]).exists(e,
+          e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}']))))
   brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients -p '{"spec":{"policyTypes":["Ingress","Egress"]}}'
 - name: The security team's objects are unchanged
   say: The NetworkPolicy baseline was changed or deleted.
