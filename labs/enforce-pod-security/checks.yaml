@@ -44,17 +44,16 @@ checks:
         [[pod.?securityContext.orValue({}), c.securityContext]].all(both,
           both.exists(s, has(s.runAsNonRoot)) && both.exists(s, has(s.seccompProfile)) &&
           both.all(s, s.?runAsNonRoot.orValue(true) && s.?runAsUser.orValue(1) != 0 &&
+            s.?seLinuxOptions.orValue({}).all(key, value,
+              key == 'level' || (key == 'type' && value.matches('^container(_init|_kvm|_engine)?_t$'))) &&
             s.?seccompProfile.?type.orValue('') != 'Unconfined' &&
             s.?appArmorProfile.?type.orValue('') != 'Unconfined'))))
 - name: The application runs
-  say: "{{app}} has not rolled out 2 ready pods that run its server with the new settings."
+  say: "{{app}} has not rolled out 2 ready pods with the new settings."
   object: "deployment/{{ns}}/{{app}}"
   rolledOut: true
   matches: {status: {readyReplicas: 2}}
-  expr: >-
-    self.spec.template.spec.containers.exists(c, c.image.contains('nginx') &&
-      !c.securityContext.allowPrivilegeEscalation &&
-      [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
+  expr: self.spec.template.spec.containers.all(c, !c.securityContext.allowPrivilegeEscalation)
 - name: The violating pods are gone
   say: A standalone pod that violates the standard is still there.
   points: 2
@@ -67,14 +66,16 @@ checks:
   history: {kept: "pod/{{ns}}/notes"}
   brokenBy: kubectl -n {{ns}} delete pod notes
 - name: The application keeps its containers
-  say: The Deployment {{app}} was deleted, has another image, or has lost or replaced its init container.
+  say: The Deployment {{app}} was deleted, has lost a container, or has another image or command.
   object: "deployment/{{ns}}/{{app}}"
   matches:
     spec:
       template:
         spec:
-          initContainers: [{name: prepare, image: {$regex: '(^|/)busybox:1\.36$'}, command: [echo, prepared]}]
-          containers: [{image: {$regex: '^(docker\.io/)?nginxinc/nginx-unprivileged:1\.27$'}}]
+          initContainers:
+          - {image: {$regex: '(^|^docker\.io/|library/)busybox:1\.36$'}, command: [echo, prepared], args: null}
+          containers:
+          - {image: {$regex: '^(docker\.io/)?nginxinc/nginx-unprivileged:1\.27$'}, command: null, args: null}
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=busybox:1.36
 - name: The other namespaces are unchanged
   say: Another namespace was changed or deleted.
