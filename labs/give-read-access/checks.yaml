@@ -18,11 +18,11 @@ checks:
   cannot: {user: "{{user}}", verb: [get, list, watch], resource: secrets, outside: "{{ns}}"}
   brokenBy: kubectl -n default create rolebinding much --clusterrole system:node --user {{user}}
 - name: "{{user}} does not get into containers"
-  say: "{{user}} has a permission for exec, attach, port forwarding or the kubelet's API."
+  say: "{{user}} has a permission for exec, attach, port forwarding, a pod's proxy or the kubelet's API."
   cannot:
     user: "{{user}}"
     verb: get
-    resource: [pods/exec, pods/attach, pods/portforward, nodes/proxy]
+    resource: [pods/exec, pods/attach, pods/portforward, pods/proxy, nodes/proxy]
     namespace: "{{ns}}"
   brokenBy: kubectl -n {{ns}} create rolebinding exec --clusterrole edit --user {{user}}
 - name: "{{user}} changes nothing"
@@ -64,3 +64,11 @@ checks:
   expr: *others
   count: 0
   brokenBy: kubectl create clusterrolebinding other --clusterrole=view --user=other
+- name: The built-in ClusterRoles are unchanged
+  say: A built-in ClusterRole was changed or deleted.
+  untouched: {objects: clusterroles}
+  brokenBy: kubectl delete clusterrole system:heapster
+- name: The built-in ClusterRoleBindings are unchanged
+  say: A built-in ClusterRoleBinding was changed or deleted.
+  untouched: {objects: clusterrolebindings}
+  brokenBy: kubectl delete clusterrolebinding system:monitoring
