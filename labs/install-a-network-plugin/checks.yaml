@@ -15,8 +15,9 @@ checks:
     status: {numberReady: 3, updatedNumberScheduled: 3}
   expr: >-
     [self.spec.template.spec].all(pod, pod.hostNetwork &&
-      pod.containers.exists(c, c.image.startsWith('kubeloop.dev/network-plugin') && has(c.volumeMounts)) &&
-      pod.volumes.exists(v, v.?hostPath.?path.orValue('').matches('^/etc(/cni(/net.d)?)?/?$')))
+      pod.containers.exists(c, c.image.startsWith('kubeloop.dev/network-plugin') && !has(c.command) &&
+        c.volumeMounts.exists(m, !m.?readOnly.orValue(false) && pod.volumes.exists(v, v.name == m.name &&
+          v.?hostPath.?path.orValue('').matches('^/etc(/cni(/net.d)?)?/?$')))))
 # Nodes report only every 10 s, and so are still Ready when the lab starts; the file is gone at once.
 - name: All nodes are ready
   say: At least one node has no network, is not ready, or is cordoned.
@@ -27,6 +28,13 @@ checks:
       ls /etc/cni/net.d | grep -q conf || exit 1
       kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes | grep -c ' Ready '
     equals: "3"
+- name: There is no second DaemonSet of the plugin
+  say: The plugin is installed more than once.
+  objects: daemonsets
+  namespace: "*"
+  matches: {spec: {template: {spec: {containers: [{image: {$regex: '^kubeloop\.dev/network-plugin'}}]}}}}
+  count: {$lte: 1}
+  brokenBy: "sed 's/^  name: .*/  name: second/' network-plugin.yaml | kubectl create -f -"
 - name: The control plane keeps its taint
   say: The node controlplane has lost its taint.
   object: node/controlplane
