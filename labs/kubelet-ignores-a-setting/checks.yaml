@@ -1,10 +1,11 @@
 keepHealthy: true
 checks:
 - name: The node is Ready
-  say: node-1 is not Ready, or is cordoned.
+  say: node-1 is not Ready, or is cordoned or tainted.
   points: 2
   object: node/node-1
   shows: {STATUS: Ready}
+  matches: {spec: {taints: null}}
 - name: It allows {{pods}} pods
   say: node-1 does not report a capacity of exactly {{pods}} pods.
   points: 2
@@ -29,10 +30,11 @@ checks:
     node: node-1
     # A check cannot reboot the node, so it puts together the flags and the configuration of the next start.
     run: |
-      systemctl is-enabled kubelet || exit 1
-      unit() { systemctl cat kubelet | sed -n "s/^$1=-\?//p"; }
+      systemctl is-enabled kubelet | grep -x enabled || exit 1
+      joined() { grep -vE '^ *(#|$)' | tr -d '\\' | awk '{ printf "%s%s", (/^ *(\[|[A-Za-z_]+=)/ ? "\n" : " "), $0 }'; echo; }
+      unit() { systemctl cat kubelet | joined | sed -n "s/^$1=-\?//p"; }
       files=$(unit EnvironmentFile | sed 's/^$/reset/' | tr '\n' ' ' | sed 's/.*reset//')
-      variables=$(unit Environment | sed 's/" *"/\n/g'; grep -hs . /dev/null $files)
+      variables=$(unit Environment | sed 's/" *"/\n/g'; grep -hs . /dev/null $files | joined)
       flags=$(for word in $(unit ExecStart | tail -n 1); do
         case $word in
           '$'*) echo "$variables" | tr -d "\"'" | sed -n "s/^ *$(echo $word | tr -d '${}')=//p" | tail -n 1 ;;
@@ -45,26 +47,28 @@ checks:
         yq -o json . $file
       done | jq -s 'reduce .[] as $file ({}; . * $file)')
       setting() { flag $1 | grep . || echo "$config" | jq -r "$2"; }
-      # A flag does not hide an invalid value in the file.
-      echo "$config" | jq -e '(.maxPods | type) != "string" and
-          (.systemReserved.memory | tostring | test("B$") | not)' &&
+      # A flag does not hide a value of the wrong type in the file.
+      echo "$config" | jq -e '(.maxPods | type) != "string"' && flag node-ip | grep . &&
         [ "$(setting max-pods .maxPods)" = {{pods}} ] &&
         setting system-reserved .systemReserved.memory | sed 's/.*memory=//; s/,.*//' |
         awk '{ mebi = /Gi/ ? $1 * 1024 : /Mi/ ? $1 + 0 : /Ki/ ? $1 / 1024 : $1 / 1048576 }
           END { exit mebi != {{reserved}} }'
 - name: The kubelet keeps its other settings
-  say: The kubelet of node-1 has lost or changed a setting for authentication, certificates, DNS or static pods.
+  say: Another setting of a kubelet was added, changed or removed.
   onNode:
     node: controlplane
     # A kubelet that does not respond fails other checks.
     run: |
       settings() {
         kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw /api/v1/nodes/$1/proxy/configz |
-          jq -c '.kubeletconfig | [.authentication, .authorization, .rotateCertificates, .clusterDNS, .clusterDomain,
-            .staticPodPath, .cgroupDriver]'
+          jq -c '.kubeletconfig | del(.systemReserved.memory, .maxPods) |
+            with_entries(select(.value | IN((null, false, 0, "", {}, [])) | not))'
       }
-      own=$(settings node-1)
-      [ -z "$own" ] || [ "$own" = "$(settings controlplane)" ]
+      usual=$(settings controlplane)
+      for node in node-1 node-2; do
+        own=$(settings $node)
+        [ -z "$own" ] || [ -z "$usual" ] || [ "$own" = "$usual" ] || exit 1
+      done
   brokenBy: |
     kubeloop ssh node-1 -- 'sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
 - name: The Node was kept
