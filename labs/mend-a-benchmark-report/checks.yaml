@@ -1,7 +1,7 @@
 keepHealthy: true
 checks:
 - name: The etcd data directory is private
-  say: /var/lib/etcd does not belong to etcd:etcd, or others have access to it.
+  say: /var/lib/etcd does not belong to etcd:etcd, or not only its owner has access to it.
   onNode: {node: controlplane, run: "stat -c '%U:%G %a' /var/lib/etcd", equals: "etcd:etcd 700"}
 - name: The API server has no profiling
   say: The API server does not run with profiling turned off.
@@ -14,12 +14,12 @@ checks:
   say: The scheduler does not run with profiling turned off.
   onNode:
     node: controlplane
-    # A scheduler with a configuration file may have the setting there.
+    # A scheduler with a configuration file ignores the flag.
     run: |
       pid=$(pidof -s kube-scheduler) || exit 1
       flags=$(tr '\0' ' ' < /proc/$pid/cmdline)
       file=$(echo "$flags" | grep -oE -e '--config[= ][^ ]+' | tail -n 1 | cut -c 10-)
-      if [ -n "$file" ] && [ "$(yq .enableProfiling "/proc/$pid/root$file")" = false ]; then exit 0; fi
+      if [ -n "$file" ]; then [ "$(yq .enableProfiling "/proc/$pid/root$file")" = false ]; exit; fi
       echo "$flags" | grep -oE -e '--profiling[^ ]*' | tail -n 1 | grep -iE '=(false|f|0)$'
 - name: The kubelet refuses anonymous requests
   say: The kubelet of {{worker}} accepts anonymous requests, or does not run.
@@ -41,14 +41,15 @@ checks:
     run: |
       systemctl is-active kubelet && ! ss -ltnp | grep '"kubelet"' | grep -vE ':(10248|10250) '
 - name: The kubelet's settings survive a restart
-  say: At its next start, the kubelet of {{worker}} would have one of its findings.
+  say: At its next start, the kubelet of {{worker}} would have one of its findings, or lack another setting.
   onNode:
     node: "{{worker}}"
     # A check must not restart the kubelet, so it puts together the flags and the configuration of the next start.
     run: |
-      unit() { systemctl cat kubelet | sed -n "s/^$1=-\?//p"; }
+      joined() { grep -vE '^ *(#|$)' | tr -d '\\' | awk '{ printf "%s%s", (/^ *(\[|[A-Za-z_]+=)/ ? "\n" : " "), $0 }'; echo; }
+      unit() { systemctl cat kubelet | joined | sed -n "s/^$1=-\?//p"; }
       files=$(unit EnvironmentFile | sed 's/^$/reset/' | tr '\n' ' ' | sed 's/.*reset//')
-      variables=$(unit Environment | sed 's/" *"/\n/g'; grep -hs . /dev/null $files)
+      variables=$(unit Environment | sed 's/" *"/\n/g'; grep -hs . /dev/null $files | joined)
       flags=$(for word in $(unit ExecStart | tail -n 1); do
         case $word in
           '$'*) echo "$variables" | tr -d "\"'" | sed -n "s/^ *$(echo $word | tr -d '${}')=//p" | tail -n 1 ;;
@@ -63,15 +64,23 @@ checks:
       setting() { flag $1 | grep . || echo "$config" | jq -r "$2"; }
       setting anonymous-auth '.authentication.anonymous.enabled // false' | grep -ixE 'false|f|0' &&
         setting authorization-mode '.authorization.mode // "Webhook"' | grep -x Webhook &&
-        setting read-only-port '.readOnlyPort // 0' | grep -x 0
-- name: The kubelet keeps its other settings
-  say: The kubelet of {{worker}} no longer accepts tokens, or no longer renews its certificate.
+        setting read-only-port '.readOnlyPort // 0' | grep -x 0 && flag node-ip | grep .
+- name: The kubelets keep their other settings
+  say: Another setting of a kubelet was added, changed or removed.
   onNode:
     node: controlplane
     # A kubelet that does not respond fails other checks.
     run: |
-      ! kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw /api/v1/nodes/{{worker}}/proxy/configz |
-        jq '.kubeletconfig | .authentication.webhook.enabled and .rotateCertificates' | grep -x false
+      settings() {
+        kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw /api/v1/nodes/$1/proxy/configz |
+          jq -c '.kubeletconfig | del(.authentication.anonymous, .authorization.mode, .readOnlyPort) |
+            with_entries(select(.value | IN((null, false, 0, "", {}, [])) | not))'
+      }
+      usual=$(settings controlplane)
+      for node in node-1 node-2; do
+        own=$(settings $node)
+        [ -z "$own" ] || [ -z "$usual" ] || [ "$own" = "$usual" ] || exit 1
+      done
   brokenBy: kubeloop ssh {{worker}} -- 'sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
 - name: The API server still authorizes requests
   say: The API server lets a user without roles read Secrets.
