@@ -25,3 +25,7 @@ checks:
   say: The node {{node}} was deleted.
   history: {never: {object: node/{{node}}, absent: true}}
   brokenBy: kubectl delete node {{node}}
+- name: The other nodes are unchanged
+  say: Another node was changed or deleted.
+  untouched: {objects: nodes, except: [{{node}}]}
+  brokenBy: kubectl label nodes --all --overwrite kubernetes.io/hostname={{node}}
