@@ -44,6 +44,7 @@ checks:
     expr: >-
       [web.spec.template.spec].all(pod, accounts.exists(account,
         account.metadata.name == pod.?serviceAccountName.orValue('default') && account.metadata.name != 'mailer' &&
+        !pod.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken))) &&
         (!pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
           pod.containers.all(c, c.?volumeMounts.orValue([]).exists(m,
             m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount')))))
@@ -59,7 +60,7 @@ checks:
   say: A Secret in {{ns}} was changed or deleted.
   untouched: {objects: secrets, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} delete secret db
-- name: The built-in role was kept
-  say: The ClusterRole edit, which belongs to the whole cluster, was changed or deleted.
-  untouched: {object: clusterrole/edit, allow: [rules]}
+- name: The built-in ClusterRoles are unchanged
+  say: A built-in ClusterRole was changed or deleted.
+  untouched: {objects: clusterroles}
   brokenBy: kubectl delete clusterrole edit
