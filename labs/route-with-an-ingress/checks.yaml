@@ -22,10 +22,10 @@ checks:
     - sh
     - -c
     - |
-      for path in / /news/today /apiary /api-docs /v1/api; do
+      for path in / /news/today /apiary /api-docs /api2 /v1/api; do
         echo -n "$(curl -s -m 2 {{host}}.example.test$path) "
       done
-    stdout: {contains: pages pages pages pages pages}
+    stdout: {contains: pages pages pages pages pages pages}
 - name: Only this host is served
   say: The host is not served, or other hosts are served too.
   points: 1
@@ -48,14 +48,17 @@ checks:
     ['api', 'pages'].all(name, self.spec.rules.exists(rule,
       rule.?http.?paths.orValue([]).exists(p, p.backend.service.name == name)))
 - name: There are no further routes
-  say: There is no Ingress, or a rule is for another host, or sends a path to the wrong Service.
+  say: There is no Ingress, or one has another class, has a rule for another host, or sends a path to the wrong Service.
   objects: ingresses
   namespace: {{ns}}
   # Requests can try only a few hosts and paths.
   expr: >-
-    size(objects) > 0 && objects.all(i, i.spec.rules.all(rule, rule.host == '{{host}}.example.test' &&
-      rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'api'
-        ? p.path.matches('^/[(]?api($|[^a-z])') : !p.?path.orValue('').startsWith('/api/'))))
+    size(objects) > 0 && objects.all(i,
+      i.spec.?ingressClassName.or(i.metadata.?annotations[?'kubernetes.io/ingress.class']).orValue('nginx') == 'nginx' &&
+      i.spec.rules.all(rule, rule.host == '{{host}}.example.test' &&
+        rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'api'
+          ? p.path.matches('^/[(]?api($|[/()$[])')
+          : p.backend.service.name == 'pages' && !p.?path.orValue('').startsWith('/api/'))))
 - name: The Deployments are unchanged
   say: One of the Deployments was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}
@@ -64,7 +67,7 @@ checks:
   say: One of the Services was changed or deleted.
   untouched: {objects: services, namespace: {{ns}}}
   brokenBy: kubectl -n {{ns}} delete service pages
-- name: The pod client is unchanged
-  say: The pod client was changed or deleted.
+- name: The pod client was kept
+  say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
   brokenBy: kubectl -n {{ns}} delete pod client
