@@ -22,8 +22,9 @@ checks:
     - sh
     - -c
     - |
-      curl -sI -m 2 http://{{host}}.example.test/ | grep -i ^location
-    stdout: {contains: "https://{{host}}.example.test"}
+      for path in / /news; do curl -sI -m 2 http://{{host}}.example.test$path; done |
+        grep -ic '^location: https://{{host}}.example.test'
+    stdout: {equals: "2"}
 - name: The site keeps its Ingress class
   say: An Ingress in {{ns}} does not have the class nginx.
   objects: ingresses
@@ -36,8 +37,21 @@ checks:
   say: An Ingress in {{ns}} serves other hosts than {{host}}.example.test.
   objects: ingresses
   namespace: {{ns}}
-  expr: objects.all(i, i.spec.?rules.orValue([]).all(rule, rule.?host.orValue('') == '{{host}}.example.test'))
+  expr: >-
+    objects.all(i, !has(i.spec.defaultBackend) &&
+      !('nginx.ingress.kubernetes.io/server-alias' in i.metadata.?annotations.orValue({})) &&
+      i.spec.rules.all(rule, rule.?host.orValue('') == '{{host}}.example.test'))
   brokenBy: kubectl -n {{ns}} create ingress all --class=nginx --rule='/*=pages:80'
+- name: The site keeps its paths and clients
+  say: An Ingress in {{ns}} changes paths, sends one elsewhere, or turns some clients away.
+  objects: ingresses
+  namespace: {{ns}}
+  expr: >-
+    objects.all(i,
+      i.spec.?rules.orValue([]).all(rule, rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'pages')) &&
+      !i.metadata.?annotations.orValue({}).exists(key,
+        key.matches('^nginx.ingress.kubernetes.io/(rewrite-target|app-root|auth-(type|url|tls-secret)|.*-source-range)$')))
+  brokenBy: kubectl -n {{ns}} annotate ingress site nginx.ingress.kubernetes.io/rewrite-target=/old
 - name: The controller uses plain HTTP to reach the pods
   say: An Ingress in {{ns}} makes the controller use a protocol that the pods do not accept.
   objects: ingresses
@@ -46,13 +60,13 @@ checks:
   expr: >-
     objects.all(i, i.metadata.?annotations[?'nginx.ingress.kubernetes.io/backend-protocol'].orValue('HTTP')
       .upperAscii() in ['HTTP', 'AUTO_HTTP'] &&
-      i.metadata.?annotations[?'nginx.ingress.kubernetes.io/ssl-passthrough'].orValue('') != 'true')
+      i.metadata.?annotations[?'nginx.ingress.kubernetes.io/ssl-passthrough'].orValue('').lowerAscii() != 'true')
   brokenBy: kubectl -n {{ns}} annotate ingress site nginx.ingress.kubernetes.io/backend-protocol=HTTPS
 - name: The client's trusted certificate is unchanged
   say: The ConfigMap trusted was changed or deleted.
   untouched: {object: configmap/{{ns}}/trusted}
   brokenBy: kubectl -n {{ns}} delete configmap trusted
-- name: The pod client is unchanged
-  say: The pod client was changed or deleted.
+- name: The pod client was kept
+  say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
   brokenBy: kubectl -n {{ns}} delete pod client
