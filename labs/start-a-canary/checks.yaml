@@ -8,7 +8,9 @@ checks:
     spec:
       template:
         spec:
-          containers: {$any: {image: {$regex: '(^|/)nginx:1\.27$'}}, $none: {image: {$regex: 'nginx:1\.26$'}}}
+          containers:
+            $any: {image: {$regex: '(^|^docker\.io/|library/)nginx:1\.27$'}}
+            $none: {image: {$regex: 'nginx:1\.26$'}}
   expr: self.spec.replicas * 10 == {{percent}} && self.status.readyReplicas == self.spec.replicas
 - name: It gets {{percent}} % of the connections
   say: The Service does not lead to 10 ready pods of which {{percent}} % are the canary's.
@@ -53,6 +55,10 @@ checks:
 - name: The quota is unchanged
   say: The quota was changed or deleted.
   untouched: {object: "resourcequota/{{ns}}/pods"}
+  brokenBy: kubectl -n {{ns}} label quota pods changed=yes
+- name: The quota always held
+  say: At one moment, the quota was missing or had another limit.
+  history: {always: {object: "resourcequota/{{ns}}/pods", matches: {spec: {hard: {pods: "10"}}}}}
   brokenBy: kubectl -n {{ns}} delete quota pods
 - name: The stable version is unchanged
   say: More than the replicas of the Deployment {{app}} was changed.
