@@ -32,7 +32,9 @@ checks:
         curl -sk --cert $key.crt --key $key.key -X $method -o /dev/null \
           "https://127.0.0.1:6443/apis/apps/v1/namespaces/{{ns}}/deployments/$id?dryRun=All"
       done
-      verbs() { tail -n 200 $log | grep $id | grep '"level":"Request"' | grep -o '"verb":"[a-z]*"' | sort -u; }
+      # Only this stage has the body.
+      events() { tail -n 200 $log | grep $id | grep '"stage":"ResponseComplete"'; }
+      verbs() { events | grep '"level":"Request"' | grep -o '"verb":"[a-z]*"' | sort -u; }
       for _ in 1 2 3 4 5; do [ "$(verbs | wc -l)" -ge 4 ] && exit 0; sleep 0.2; done; exit 1
 - name: Nothing else is recorded
   say: The log on the node does not show the reading of a Secret as the only one of several requests.
@@ -57,20 +59,32 @@ checks:
   say: The policy file lacks a rule, exempts some users or objects, or records more than it should.
   onNode:
     node: controlplane
-    # Requests can try only a few users, namespaces and resources. A rule for everything ends the policy.
+    # Real requests can try only a few users, namespaces and resources. So this makes up the most general requests
+    # that each rule covers, and compares the level that the policy gives them with the task.
+    # The group extensions, which old examples list, gets no requests.
     run: |
       yq -o json . /etc/kubernetes/audit/policy.yaml | jq -e '
-        .rules | .[:map(keys == ["level"] and .level == "None") | index(true)] |
-        map({
-          records: (.level != "None"), namespaces, urls: .nonResourceURLs,
-          kinds: [.resources[]? | (.resources // ["*"])[] | sub("/.*"; "")],
-          partial: ([.users[]?, .userGroups[]?, .resources[]?.resourceNames[]?] != [])}) |
-        .[:(map(.records) | rindex(true) // -1) + 1] |
-        (map(select(.records) | .kinds[]) | unique) == ["deployments", "secrets"] and
-        all(.[];
-          if .records then .kinds != [] and (.partial | not) and
-            (.kinds - ["secrets"] == [] or .namespaces == ["{{ns}}"])
-          else (.partial | not) or .urls or (.kinds != [] and .kinds - ["secrets", "deployments", "*"] == .kinds) end)'
+        all(.rules[]; .level == "None" or (.nonResourceURLs | length == 0)) and all(
+          (.rules | map(select(.nonResourceURLs | length == 0))) as $rules | ($rules[], {}) as $rule |
+          (["", "secrets"], ["", "other"], ["apps", "deployments"], ["apps", "other"],
+            ($rule.resources[]? | select(.group != "extensions") |
+              (.resources[]? // "other") as $kind | [(.group // ""), $kind])) as $what |
+          $what[0] as $group | $what[1] as $kind | ($rule.resources[]?.resourceNames[]? // "other") as $name |
+          ($rule.users[]? // "other") as $user | ($rule.userGroups[]? // "other") as $team |
+          ($rule.namespaces[]? // ("{{ns}}", "other")) as $namespace |
+          ($rules | map(select(
+            any(.users[]? // $user; . == $user) and any(.userGroups[]? // $team; . == $team) and
+            any(.namespaces[]? // $namespace; . == $namespace) and
+            any(.resources[]? // {group: $group}; ((.group // "") | IN(($group, "*"))) and
+              any(.resourceNames[]? // $name; . == $name) and
+              any(.resources[]? // "*"; IN(($kind, $kind + "/*", "*"))))))) as $fitting |
+          ("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection") as $verb |
+          ($fitting | map(select(any(.verbs[]? // $verb; . == $verb))) | .[0].level // "None") as $level |
+          if $kind | startswith("secrets") then
+            $level == "Metadata" or ($level == "None" and $what != ["", "secrets"])
+          elif ($kind | startswith("deployments")) and $namespace == "{{ns}}" and ($verb | test("get|list|watch") | not) then
+            $level == "Request" or ($level == "None" and ($what != ["apps", "deployments"] or $verb == "deletecollection"))
+          else $level == "None" end; .)'
 - name: The policy is in the right file
   say: The running API server does not use the policy in /etc/kubernetes/audit/policy.yaml on the node.
   onNode:
