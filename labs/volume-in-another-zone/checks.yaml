@@ -1,18 +1,13 @@
 keepHealthy: true
 checks:
 - name: The database runs with its volume
-  say: No pod of {{app}} is ready, can write to the PVC data at /data, and runs where its volume is.
+  say: No pod of {{app}} is ready and runs with the PVC data on the node of its volume.
   points: 2
   objects: pods
   selector: app={{app}}
   condition: Ready
   count: 1
   matches: {spec: {nodeName: east-1, volumes: [{persistentVolumeClaim: {claimName: data}}]}}
-  expr: >-
-    self.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue('') == 'data' &&
-      !v.persistentVolumeClaim.?readOnly.orValue(false) &&
-      self.spec.containers.exists(c, c.?volumeMounts.orValue([]).exists(m,
-        m.name == v.name && m.mountPath in ['/data', '/data/'] && !m.?readOnly.orValue(false) && !has(m.subPath))))
 - name: Its next pod can run there too
   say: The rules of the Deployment keep its next pod from the node of its volume.
   object: deployment/default/{{app}}
@@ -25,13 +20,21 @@ checks:
             labels: {topology.kubernetes.io/zone: east}
             taints: [{key: dedicated, value: databases, effect: NoSchedule}]
 - name: The Deployment runs the database
-  say: The Deployment {{app}} has not rolled out one ready pod that runs Redis.
+  say: The Deployment {{app}} has not rolled out one ready pod.
   object: deployment/default/{{app}}
   rolledOut: true
   matches: {status: {readyReplicas: 1}}
-  expr: >-
-    self.spec.template.spec.containers.exists(c, c.image.contains('redis') &&
-      (!has(c.command) || (c.command + c.?args.orValue([])).exists(word, word.contains('redis'))))
+- name: The database is unchanged
+  say: The Deployment {{app}} was deleted, or changed in more than its rules for scheduling and its update strategy.
+  untouched:
+    object: deployment/default/{{app}}
+    allow:
+    - spec.strategy
+    - spec.template.spec.nodeSelector
+    - spec.template.spec.affinity
+    - spec.template.spec.tolerations
+    - spec.template.spec.topologySpreadConstraints
+  brokenBy: kubectl set image deployment/{{app}} main=nginx:1.27
 - name: The volume is unchanged
   say: The PersistentVolume disk-1 was changed or deleted.
   untouched: {object: pv/disk-1}
