@@ -10,5 +10,5 @@ scheduling:
 END
 kubectl -n {{ns}} patch deployment runner -p 'spec: {template: {spec: {runtimeClassName: sandbox}}}'
 kubectl -n {{ns}} rollout status deployment runner --timeout=2m
-sleep 2
+sleep 1
 kubectl get runtimeclass sandbox -o yaml | sed 's/^handler: .*/handler: {{handler}}/' | kubectl replace --force -f -
