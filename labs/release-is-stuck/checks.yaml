@@ -31,11 +31,14 @@ checks:
   points: 2
   object: "deployment/{{ns}}/{{app}}"
   matches:
-    # Only Helm sets this label, so a change of the pods with kubectl leaves it behind.
     metadata: {labels: {app.kubernetes.io/version: "1.26"}}
     spec: {template: {spec: {containers: [{image: "nginx:1.26"}]}}}
     status: {updatedReplicas: 2, readyReplicas: 2}
-  expr: self.status.observedGeneration == self.metadata.generation
+  # Helm's record is compressed. It fits the Deployment if Helm was the last to set the version.
+  expr: >-
+    self.status.observedGeneration == self.metadata.generation &&
+    self.metadata.managedFields.exists(m, m.manager.startsWith('helm') &&
+      m.fieldsV1[?'f:metadata'][?'f:labels'][?'f:app.kubernetes.io/version'].hasValue())
 - name: It was not uninstalled
   say: The Deployment {{app}} was deleted.
   history: {kept: "deployment/{{ns}}/{{app}}"}

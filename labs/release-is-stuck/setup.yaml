@@ -40,7 +40,8 @@ spec:
               template:
                 metadata: {labels: {app: $name}}
                 spec: {containers: [{name: web, image: 'nginx:$tag'}]}"
-              echo "$manifest" | kubectl -n $namespace apply -f -
+              # A server-side apply gives the object managedFields, which show who changes it later.
+              echo "$manifest" | kubectl -n $namespace apply --server-side --field-manager=helm -f -
               kubectl -n $namespace label --overwrite deployment $name app.kubernetes.io/managed-by=Helm
               kubectl -n $namespace annotate --overwrite deployment $name \
                 meta.helm.sh/release-name=$name meta.helm.sh/release-namespace=$namespace
