@@ -116,9 +116,10 @@ checks:
        'coordination.k8s.io:leases', 'discovery.k8s.io:endpointslices', 'events.k8s.io:events',
        'networking.k8s.io:ingresses', 'rbac.authorization.k8s.io:rolebindings', 'example.com:widgets'
       ].map(text, text.split(':')).all(kind,
-        [policy[0].rules.filter(rule, rule.?nonResourceURLs.orValue([]) == [] &&
-          (rule.?resources.orValue([]) == [] || rule.resources.exists(r, r.?group.orValue('') in [kind[0], '*'] &&
-            (r.?resources.orValue([]) == [] || sets.intersects(r.resources,
+        [policy[0].rules.map(rule, rule.transformMap(key, value, value != null, value)).filter(rule,
+          rule.?nonResourceURLs.orValue([]) == [] && (rule.?resources.orValue([]) == [] ||
+            rule.resources.map(r, r.transformMap(key, value, value != null, value)).exists(r,
+            r.?group.orValue('') in [kind[0], '*'] && (r.?resources.orValue([]) == [] || sets.intersects(r.resources,
               ['*', kind[1], kind[1].split('/')[0] + '/*', kind[1].replace(kind[1].split('/')[0] + '/', '*/')])))))
         ].all(rules, (['{{ns}}', 'later'] + rules.map(rule, rule.?namespaces.orValue([])).flatten()).distinct().all(ns,
           ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection'].all(verb,
