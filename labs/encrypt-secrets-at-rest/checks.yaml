@@ -63,7 +63,7 @@ checks:
         done
         sudo -u nobody test -r $1
       }
-      places=$(ls -d /* /usr/* /var/* | grep -vxE '/(bin|dev|lib.*|proc|run|sbin|sys|usr|usr/s?bin|var|var/lib|var/log|var/run)')
+      places=$(ls -d /* | grep -vxE '/(dev|proc|sys)')
       for file in $files; do
         for key in $(yq -o json . $file | jq -r '.resources[].providers[] | (.aescbc // .aesgcm).keys[0].secret // empty'); do
           for copy in $(grep -rlsF -e "$key" $places); do

@@ -10,11 +10,14 @@ checks:
   say: The release {{release}} does not run {{replicas}} ready pods of the chart version 1.1.0, or was changed with kubectl.
   points: 2
   object: "deployment/{{ns}}/{{release}}"
-  matches: {metadata: {labels: {helm.sh/chart: website-1.1.0}}, status: {readyReplicas: {{replicas}}}}
-  # The manager kubectl-rollout is allowed, because a restart changes no value.
+  matches:
+    metadata: {labels: {helm.sh/chart: website-1.1.0}}
+    spec: {replicas: {{replicas}}, template: {spec: {containers: [{image: "nginx:1.27"}]}}}
+    status: {readyReplicas: {{replicas}}}
+  # A restart, a label or an annotation changes no value.
   expr: &only-helm >-
-    !self.metadata.managedFields.exists(entry,
-      entry.manager.matches('^kubectl($|-patch|-edit|-set|-replace|-client-side-apply)'))
+    !self.metadata.managedFields.exists(entry, entry.?subresource.orValue('') == 'scale' ||
+      entry.manager.startsWith('kubectl') && !entry.manager.matches('-(rollout|label|annotate)$'))
 - name: Its Service comes from Helm
   say: The Service {{release}} is missing, or was changed with kubectl.
   object: "service/{{ns}}/{{release}}"
@@ -35,7 +38,9 @@ checks:
   object: deployment/intranet/handbook
   matches:
     metadata: {labels: {helm.sh/chart: website-1.2.3}}
-    spec: {replicas: 2, template: {spec: {containers: [{env: [{name: COLOUR, value: "{{colour}}"}]}]}}}
+    spec:
+      replicas: 2
+      template: {spec: {containers: [{image: "nginx:1.28", env: [{name: COLOUR, value: "{{colour}}"}]}]}}
   expr: *only-helm
 - name: The handbook was not uninstalled
   say: The Deployment of handbook was deleted.

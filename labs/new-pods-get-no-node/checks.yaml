@@ -19,7 +19,8 @@ checks:
     run: |
       [ -n "$(crictl ps -q --name kube-scheduler)" ] &&
         yq -o json . "$(grep -ls 'component.*kube-scheduler' /etc/kubernetes/manifests/* | head -n 1)" |
-        jq -S '.spec | .containers[0] |= (.command = ((.command + .args) | map(select(startswith("-"))) | sort) | del(.args))' |
+        jq -S '.spec | .containers[0] |=
+          (.command = ((.command + .args) | map(select(startswith("-"))) | sort) | del(.args))' |
         cmp -s - /var/lib/misc/scheduler.json
 - name: The Deployment is unchanged
   say: The Deployment {{app}} was changed or deleted.

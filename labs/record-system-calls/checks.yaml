@@ -13,7 +13,7 @@ checks:
   count: 2
 # The code 0x7ffc0000 means that the call was logged and allowed.
 - name: node-1 records the agent's calls
-  say: The log of node-1 lacks a listed call that its agent makes, or its profile blocks a call, does not log all four, or differs from its file.
+  say: The log of node-1 lacks a call of its agent, or the profile is wrong or differs from its file.
   points: 2
   onNode:
     node: node-1
@@ -29,7 +29,7 @@ checks:
         . == ($file | fromjson) and [.defaultAction, .syscalls[]?.action] - ["SCMP_ACT_ALLOW", "SCMP_ACT_LOG"] == [] and
         ($calls - $logged == [] or .defaultAction == "SCMP_ACT_LOG" and $silent - $calls == $silent)'
 - name: node-2 records the agent's calls
-  say: The log of node-2 lacks a listed call that its agent makes, or its profile blocks a call, does not log all four, or differs from its file.
+  say: The log of node-2 lacks a call of its agent, or the profile is wrong or differs from its file.
   points: 2
   onNode: {node: node-2, run: *recorded}
 - name: The node is known

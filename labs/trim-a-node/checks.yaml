@@ -7,7 +7,8 @@ checks:
     # A process can outlive its unit.
     run: |
       ! systemctl is-active {{first}} {{second}} bluetooth | grep -xE 'active|activating' &&
-        ! systemctl list-units --no-legend --state active,activating | grep -vE '(kubelet|containerd|time-sync)[.]service' &&
+        ! systemctl list-units --no-legend --state active,activating |
+          grep -vE '(kubelet|containerd|time-sync)[.]service' &&
         ! pgrep -f '/usr/sbi[n]/({{first}}|{{second}}|bluetooth)'
 - name: No other service starts at boot
   say: A service that the node does not need would start when it boots.

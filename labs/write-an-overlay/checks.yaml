@@ -45,9 +45,18 @@ checks:
   say: The pods do not have the new log level together with the other settings.
   exec-in:
     namespace: production
-    selector: app={{app}}
+    selector: "app in ({{app}},prod-{{app}})"
     command: [sh, -c, echo $LOG_LEVEL $LANGUAGE]
     stdout: {equals: "{{level}} en"}
+- name: The application runs only once
+  say: The cluster has a Deployment of {{app}} with another name or in another namespace.
+  objects: deployments
+  namespace: "*"
+  expr: >-
+    self.metadata.name.contains('{{app}}') &&
+    (self.metadata.name != 'prod-{{app}}' || self.metadata['namespace'] != 'production')
+  count: 0
+  brokenBy: kubectl -n production apply -k base
 - name: The base's manifests are unchanged
   say: base/app.yaml was edited.
   answer:
