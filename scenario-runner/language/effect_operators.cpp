@@ -59,6 +59,7 @@ bool describes_node(const json& operand) {
 api::Node described_node(const json& operand) {
   json labels = {
       {"kubernetes.io/hostname", operand["name"]}, {"kubernetes.io/os", "linux"}, {"kubernetes.io/arch", "amd64"}};
+  labels.update({{"beta.kubernetes.io/os", "linux"}, {"beta.kubernetes.io/arch", "amd64"}});
   labels.update(operand.value("labels", json::object()));
   json node;
   node["metadata"]["name"] = operand["name"];

@@ -69,6 +69,7 @@ TEST_CASE("$allowsNode and $refusesNode follow selectors, affinity, taints and n
   };
   const std::string tolerant = R"("tolerations":[{"operator":"Exists"}],)";
   CHECK(allows(tolerant + R"("nodeSelector":{"disk":"ssd","kubernetes.io/hostname":"big"})"));
+  CHECK(allows(tolerant + R"("nodeSelector":{"beta.kubernetes.io/os":"linux"})"));
   CHECK_FALSE(allows(tolerant + R"("nodeSelector":{"disk":"hdd"})"));
   CHECK_FALSE(allows(R"("nodeSelector":{"disk":"ssd"})"));
   CHECK_FALSE(allows(tolerant + R"("affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":
