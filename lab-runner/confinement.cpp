@@ -194,12 +194,8 @@ bool may_lead_kustomize_outside(const std::string& path, const std::string& byte
   });
 }
 
-// `path` is the value of the key `pointer` in checks.yaml. Returns "" if it is allowed, or no path.
-std::string check_breach(const Lab& lab, const std::string& pointer, const std::string& path) {
-  const bool is_variable = pointer.contains("/compare/with/");
-  const bool is_built = is_variable && pointer.ends_with("/kustomize");
-  const bool is_read = pointer.ends_with(is_variable ? "/file" : "/answer/file");
-  if (!is_built && !is_read && !pointer.ends_with("/signsIn/kubeconfig")) return "";
+// Of a path that a check reads, or builds with Kustomize; "" if it is allowed.
+std::string path_breach(const Lab& lab, const std::string& path, bool is_built) {
   if (!stays_in_folder(path)) return "the file must lie in the work folder";
   if (!is_built) return "";
   if (path.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-/") != std::string::npos)
@@ -216,10 +212,19 @@ void add_check_breaches(const Lab& lab, const std::string& text, std::vector<std
   const auto document = simulator::read_scenario_document(path, text);
   if (!document) return;
   const Source source(path, *document);
-  simulator::visit(document->value, "", [&](const std::string& pointer, const json& value) {
-    const std::string breach = value.is_string() ? check_breach(lab, pointer, value.get<std::string>()) : "";
+  const auto check_path = [&](const std::string& pointer, const json& value, bool is_built) {
+    const std::string breach = value.is_string() ? path_breach(lab, value.get<std::string>(), is_built) : "";
     if (!breach.empty()) breaches.push_back(fmt::format("{}:{}: {}", path, source.line(pointer), breach));
-    return true;
+  };
+  simulator::visit(document->value, "", [&](const std::string& pointer, const json& value) {
+    const bool is_path = pointer.ends_with("/answer/file") || pointer.ends_with("/signsIn/kubeconfig");
+    if (is_path) check_path(pointer, value, false);
+    if (!pointer.ends_with("/compare")) return true;
+    for (const json& variable : api::member_of(value, "with")) {
+      check_path(pointer, api::member_of(variable, "file"), false);
+      check_path(pointer, api::member_of(variable, "kustomize"), true);
+    }
+    return false;
   });
 }
 

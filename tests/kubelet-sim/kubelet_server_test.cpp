@@ -105,6 +105,17 @@ TEST_CASE("evictionHard sets what is allocatable, and when pods are evicted") {
         Contains("unsupported eviction signal memory"));
 }
 
+TEST_CASE("etcd takes flags from its variables, unless it has both") {
+  SetupWorld world;
+  const auto edit = [&world](const std::string& change) {
+    world.on("controlplane", "yq -i '.spec.containers[0]" + change + "' /etc/kubernetes/manifests/etcd.yaml; sleep 20");
+  };
+  edit(R"(.env = [{"name": "ETCD_CIPHER_SUITES", "value": "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256"}])");
+  world.expect("openssl s_client -connect 127.0.0.1:2379 -tls1_2", "Cipher is ECDHE-RSA-CHACHA20-POLY1305");
+  edit(R"(.command += ["--cipher-suites=TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384"])");
+  world.expect("cat /var/log/pods/*etcd*/*/*", "conflicting environment variable");
+}
+
 TEST_CASE("the TLS versions and ciphers of the control plane and the kubelet") {
   SetupWorld world;
   const auto add_flag = [&](const std::string& program, const std::string& flag) {
@@ -117,13 +128,7 @@ TEST_CASE("the TLS versions and ciphers of the control plane and the kubelet") {
   add_flag("kube-apiserver", "--tls-min-version=VersionTLS13");
   world.expect(old_client + "6443", "curl: (35) TLS connect error: error:0A00042E:SSL routines::tlsv1 alert protocol");
   world.expect("openssl s_client -connect 127.0.0.1:6443", "Protocol  : TLSv1.3");
-  const std::string manifest = " /etc/kubernetes/manifests/etcd.yaml";
-  world.on("controlplane", R"(yq -i '.spec.containers[0].env = [{"name": "ETCD_CIPHER_SUITES",
-    "value": "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256"}]')" + manifest + "; sleep 20");
-  world.expect("openssl s_client -connect 127.0.0.1:2379 -tls1_2", "Cipher is ECDHE-RSA-CHACHA20-POLY1305");
   add_flag("etcd", "--cipher-suites=TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
-  world.expect("cat /var/log/pods/*etcd*/*/*", "conflicting environment variable");
-  world.on("controlplane", "yq -i 'del(.spec.containers[0].env)'" + manifest + "; sleep 20");
   world.expect("openssl s_client -connect 127.0.0.1:2379 -tls1_2", "Cipher is ECDHE-RSA-AES256-GCM-SHA384");
   world.expect(old_client + "2379 --ciphers 'ECDHE+AES128:!aNULL'", "alert handshake failure");
   world.expect(old_client + "2379 --ciphers NOPE", "(59)");
