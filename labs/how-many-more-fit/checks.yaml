@@ -13,7 +13,7 @@ checks:
     wrong: [The CPUs are used up., The scheduler keeps a reserve., The pods use more than they request.]
 - name: No pod was unschedulable
   say: A pod found no node.
-  history: {never: {objects: pods, condition: PodScheduled=False, count: {$gte: 1}}}
+  history: {never: {objects: pods, namespace: "*", condition: PodScheduled=False, count: {$gte: 1}}}
   brokenBy: kubectl scale deployment {{app}} --replicas=7
 - name: Only the number of replicas has changed
   say: More than the number of replicas was changed.
