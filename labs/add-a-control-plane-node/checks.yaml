@@ -31,13 +31,15 @@ checks:
     run: |
       cd /etc/kubernetes/pki/etcd
       etcdctl --cacert ca.crt --cert server.crt --key server.key member list | grep ', started, node-2,'
-- name: It has the cluster's keys for tokens
-  say: node-2 lacks the keys with which the cluster signs and verifies ServiceAccount tokens.
+- name: It has the cluster's shared keys
+  say: node-2 lacks one of the CAs or the keys for ServiceAccount tokens, which all control-plane nodes must share.
   onNode:
     node: controlplane
     run: |
       cd /etc/kubernetes/pki
-      ssh node-2 cat $PWD/sa.key | cmp - sa.key && ssh node-2 cat $PWD/sa.pub | cmp - sa.pub
+      for file in sa.key sa.pub ca.crt front-proxy-ca.crt etcd/ca.crt; do
+        ssh node-2 cat $PWD/$file | cmp - $file || exit 1
+      done
 - name: The worker does not have the CA's key
   say: node-1 has a copy of the CA's private key.
   onNode:
