@@ -4,11 +4,13 @@ checks:
   say: The Deployment {{app}} does not have two ready pods whose health is checked over HTTP, and often enough.
   object: deployment/{{ns}}/{{app}}
   matches: {status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}}
-  # If the server hangs, each probe lasts until its timeout, and the next one waits for it.
+  # If the server hangs, the first probe comes up to a period later. Each lasts until its timeout, and the next one
+  # waits for it. The limit has one second to spare, for the default timeout.
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.exists(c, c.image.contains('nginx') && [c.readinessProbe].all(probe,
-      [probe.periodSeconds, probe.timeoutSeconds].max() * probe.failureThreshold <= 120 &&
+      probe.periodSeconds + probe.timeoutSeconds +
+        [probe.periodSeconds, probe.timeoutSeconds].max() * (probe.failureThreshold - 1) <= 121 &&
       !has(probe.httpGet.host) && probe.httpGet.path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$')))
 - name: The web server is unchanged
   say: The web server has another image, or a command, a hook or a volume.
