@@ -1,7 +1,9 @@
 keepHealthy: true
 checks:
 - name: The Job completes with both containers
-  say: The Job {{job}} has not completed with both containers, their images, commands and mounts, or will not stay.
+  say: >-
+    The Job {{job}} has not completed with only its two containers, their images, commands and mounts, or will
+    not stay.
   points: 4
   object: job/{{ns}}/{{job}}
   condition: Complete
@@ -17,7 +19,7 @@ checks:
           initContainers: [{name: shipper, restartPolicy: Always, image: *image, volumeMounts: *mounts}]
     status: {succeeded: {$gte: 1}}
   expr: >-
-    sets.contains(
+    sets.equivalent(
       (self.spec.template.spec.containers + self.spec.template.spec.initContainers)
         .map(c, [c.name] + (c.?command.orValue([]) + c.?args.orValue([])).map(w, w.trim().replace('/bin/sh', 'sh'))),
       [['main', 'sh', '-c', 'echo wrote {{rows}} rows >> /logs/out; sleep 1'],
