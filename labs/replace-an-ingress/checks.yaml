@@ -66,11 +66,16 @@ checks:
           grep -ixE "location: https://{{host}}.example.test(:443)?$path"
       done | grep -c .
     stdout: {equals: "4"}
-- name: The Ingress is gone
-  say: There is still an Ingress.
-  objects: ingresses
-  namespace: "*"
-  count: 0
+- name: The Gateway is the only way in
+  say: There is still an Ingress, another Gateway, or another Service that is open to the outside.
+  compare:
+    with:
+      ingresses: {objects: ingresses, namespace: "*"}
+      gateways: {objects: gateways, namespace: "*"}
+      services: {objects: services, namespace: {{ns}}, except: [edge-nginx]}
+    expr: >-
+      size(ingresses) == 0 && gateways.all(g, g.metadata.namespace == '{{ns}}' && g.metadata.name == 'edge') &&
+      services.all(s, s.spec.type in ['ClusterIP', 'ExternalName'] && size(s.spec.?externalIPs.orValue([])) == 0)
 - name: The Deployments are unchanged
   say: One of the Deployments was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}
