@@ -55,12 +55,16 @@ checks:
   untouched: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping=rbac-defaults}
   brokenBy: kubectl delete clusterrolebinding system:discovery
 - name: You left no privileged pod behind
-  say: A privileged pod that was created during the investigation still runs.
+  say: A privileged pod or container that was created during the investigation still runs.
   objects: pods
   namespace: "*"
+  # An init container or an ephemeral container that has ended does not count, unless it is a sidecar.
   expr: >-
     self.metadata.name != '{{pod}}-node-2' &&
     !has(self.metadata.deletionTimestamp) && self.status.phase in ['Pending', 'Running'] &&
-    self.spec.containers.exists(c, c.?securityContext.?privileged.orValue(false))
+    (self.spec.containers + self.spec.?initContainers.orValue([]) + self.spec.?ephemeralContainers.orValue([]))
+      .exists(c, c.?securityContext.?privileged.orValue(false) &&
+        !(self.status.?initContainerStatuses.orValue([]) + self.status.?ephemeralContainerStatuses.orValue([]))
+          .exists(s, s.name == c.name && has(s.state.terminated) && !has(c.restartPolicy)))
   count: 0
   brokenBy: kubectl run debugger --image=busybox:1.36 --privileged -- sleep infinity
