@@ -23,12 +23,23 @@ checks:
   count: 0
 - name: The new pod runs
   say: The kubelet of node-2 runs no ready static pod {{new}} with nginx:1.27.
-  points: 3
+  points: 2
   object: "pod/default/{{new}}-node-2"
   condition: Ready
   matches:
     metadata: {ownerReferences: [{kind: Node}]}
     spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}
+- name: The new pod survives a restart
+  say: After a restart, the kubelet of node-2 would not find a manifest of the pod {{new}}.
+  onNode:
+    node: node-2
+    # The next start reads config.yaml, unless a flag overrides it.
+    run: |
+      crictl pods | grep -q ' {{new}}-node-2 ' || exit 1
+      grep -qsE 'pod-manifest-path|config-dir' /proc/$(pidof -s kubelet)/cmdline ||
+        for file in "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/*; do
+          yq .metadata.name "$file" 2> /dev/null
+        done | grep -qxE '"?{{new}}"?'
 - name: node-1 keeps its other pod
   say: The kubelet of node-1 no longer runs the pod time-sync, or would not after a restart.
   onNode:
