@@ -5,7 +5,7 @@ checks:
   points: 2
   answer:
     file: blocker.txt
-    matches: "^(([Cc]onfig[Mm]aps?|cm|{{ns}})[/: ]+)*{{held}}( +[(#].*)?$"
+    matches: "^[\"'`]?(([Cc]onfig[Mm]aps?|cm|{{ns}})[/: \"'`]+)*{{held}}[\"'`]?( +[(#].*)?$"
 - name: The namespace is gone
   say: The namespace {{ns}} still exists.
   object: namespace/{{ns}}
