@@ -29,12 +29,17 @@ checks:
       deployments: {objects: deployments, namespace: kube-system}
       daemonSets: {objects: daemonsets, namespace: kube-system}
       configMaps: {objects: configmaps, namespace: kube-system}
+    # The probes for /health and /ready need the plugins with these names.
     expr: >-
       size(service.spec.selector) > 0 && (deployments + daemonSets).filter(d,
         service.spec.selector.all(key, value, d.spec.template.metadata.labels[?key].orValue('') == value) &&
         d.spec.template.spec.?volumes.orValue([]).all(v, !has(v.configMap) || configMaps.exists(config,
           config.metadata.name == v.configMap.name &&
-          !config.?data.?Corefile.orValue('').matches(r'(?m)^\s*{{typo}}\s'))))
+          !config.?data.?Corefile.orValue('').matches(r'(?m)^\s*{{typo}}\s') &&
+          (!config.?data.?Corefile.hasValue() || d.spec.template.spec.containers.all(c, ['health', 'ready'].all(plugin,
+            config.data.Corefile.matches(r'(?m)^\s*' + plugin + r'\b') ||
+            ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe,
+              c[?probe].?httpGet.?path.orValue('') != '/' + plugin)))))))
         .map(d, d.status.?updatedReplicas.or(d.status.?updatedNumberScheduled).orValue(0)).sum() >= 2
 - name: The pod client was kept
   say: The pod client was deleted.

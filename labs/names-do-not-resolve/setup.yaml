@@ -31,6 +31,26 @@ spec:
       spec:
         terminationGracePeriodSeconds: 1
         containers: [{name: client, image: "busybox:1.36", command: [sleep, infinity]}]
+  # The real kubeadm gives CoreDNS these probes, but the simulated one does not.
+  - patch:
+      object: deployment/kube-system/coredns
+      with:
+        spec:
+          template:
+            spec:
+              containers:
+              - name: coredns
+                livenessProbe:
+                  httpGet: {path: /health, port: 8080}
+                  initialDelaySeconds: 60
+                  timeoutSeconds: 5
+                  failureThreshold: 5
+                readinessProbe:
+                  httpGet: {path: /ready, port: 8181}
+  - wait:
+      object: deployment/kube-system/coredns
+      matches: {status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}}
+      within: 3m
   - wait: {objects: pods, namespace: {{ns}}, condition: Ready, count: 2, within: 3m}
   - patch:
       object: configmap/kube-system/coredns
