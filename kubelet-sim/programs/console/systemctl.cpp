@@ -282,6 +282,8 @@ int run_systemctl(Machine& machine, Shell& shell, const Words& line) {
       refuse_unknown(shell, "systemctl", "the unit " + words[i]);
     const std::string name = service_name(words[i]);
     SystemService* service = find_service(machine, name);
+    if (!service && name == "apparmor")
+      return shell.fail("kubeloop: apparmor.service is not simulated; load profiles with apparmor_parser -r");
     SystemService absent{.name = name, .state = SystemService::State::kInactive};
     if (!service && words[0].ends_with("mask") && !name.contains('/')) {
       shell.fail(fmt::format("Unit {}.service does not exist, proceeding anyway.", name));
