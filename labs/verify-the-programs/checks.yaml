@@ -6,12 +6,12 @@ checks:
     node: node-1
     # Under any name, compressed, and in any directory.
     run: |
-      places=$(ls -d /* | grep -vxE '/(dev|proc|sys)')
+      places=$(ls -d /* /dev/shm 2> /dev/null | grep -vxE '/(dev|proc|sys)')
       for name in {{first}} {{second}}; do
         test -e /opt/download/$name && exit 1
         content=$(echo "changed $name" | sha512sum | cut -c 1-128)
         grep -rqsF "$content" $places && exit 1
-        for file in $(find $places -type f -name '*gz'); do zcat $file | grep -qF "$content" && exit 1; done
+        find $places -type f -exec zcat {} \; 2> /dev/null | grep -qF "$content" && exit 1
       done; true
 - name: The genuine programs are kept
   say: A genuine program was changed or deleted.
