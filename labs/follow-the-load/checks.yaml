@@ -24,8 +24,10 @@ checks:
   say: The HPA has not scaled the Deployment up yet, or waits before it does. It needs a few seconds.
   object: hpa/{{ns}}/{{app}}
   condition: ScalingActive
-  matches: {status: {desiredReplicas: {$gte: 3}}}
+  matches: {status: {desiredReplicas: {$gte: 2}}}
+  # The step to the minimum can use up what a policy allows for the first minute.
   expr: >-
+    (self.status.desiredReplicas >= 3 || self.status.conditions.exists(c, c.reason == 'ScaleUpLimit')) &&
     self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled' &&
     self.spec.?behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) == 0 &&
     self.spec.?behavior.?scaleUp.?policies.orValue([]).all(policy, policy.periodSeconds <= 60)
