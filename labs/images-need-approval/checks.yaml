@@ -16,6 +16,23 @@ checks:
   say: The refusal of a pod does not name the scanner's exact URL.
   points: 2
   refuses: {message: 'Post "https://{{scanner}}.security.test:8443/review"', object: *pod}
+- name: The settings survive a restart
+  say: At its next start, the API server would not ask that scanner, or would admit pods without its response.
+  onNode:
+    node: controlplane
+    # The API server reads these files only when it starts. The plugin's settings can be in a file of their own.
+    run: |
+      pid=$(pidof -s kube-apiserver)
+      file=$(tr '\0' '\n' < /proc/$pid/cmdline | grep -A 1 -E -e '^--admission-control-config-file(=|$)' |
+        sed 's/^--admission-control-config-file=//' | grep ^/ | tail -n 1)
+      field() { yq -o json . "/proc/$pid/root$file" | jq -r "$1"; }
+      plugin='(.plugins[]? | select(.name == "ImagePolicyWebhook"))'
+      own=$(field "$plugin | select(.configuration == null) | .path")
+      case $own in /*) file=$own ;; ?*) file=${file%/*}/$own ;; esac
+      policy="(($plugin | .configuration) // .) | .imagePolicy"
+      [ "$(field "$policy | .defaultAllow // false")" = false ] || exit 1
+      file=/$(field "$policy | .kubeConfigFile")
+      field '.clusters[].cluster.server' | grep -qxF https://{{scanner}}.security.test:8443/review
 - name: The other plugins stay enabled
   say: NodeRestriction is off, so the kubelet of controlplane can change the node node-1.
   onNode:
