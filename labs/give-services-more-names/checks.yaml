@@ -74,6 +74,20 @@ checks:
   say: The port for metrics of the Service kube-dns no longer responds.
   reaches: {pod: client, namespace: {{ns}}, to: "kube-dns.kube-system:9153"}
   brokenBy: kubectl -n kube-system delete service kube-dns --ignore-not-found
+- name: CoreDNS still serves its probes
+  say: CoreDNS has lost a probe, or its stored configuration lacks the plugin that responds to one.
+  compare:
+    with:
+      coredns: {object: deployment/kube-system/coredns}
+      configMaps: {objects: configmaps, namespace: kube-system}
+    # The pods would fail only minutes later, after a reload and several probes.
+    expr: >-
+      [coredns.spec.template.spec].all(pod,
+        pod.containers.exists(c, has(c.livenessProbe) && has(c.readinessProbe)) &&
+        ['health', 'ready'].all(plugin, configMaps.exists(config,
+          pod.volumes.exists(v, v.?configMap.?name.orValue('') == config.metadata.name) &&
+          config.?data.orValue({}).exists(key, text, text.matches(r'(?m)^\s*' + plugin + r'\b')))))
+  brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *health$/d' | kubectl replace -f -
 - name: The pod client is unchanged
   say: The pod client was changed or deleted.
   history: {kept: pod/{{ns}}/client}

@@ -37,6 +37,23 @@ spec:
       kind: Service
       metadata: {name: s3, namespace: team-2}
       spec: {ports: [{port: 80}]}
+  # The real kubeadm gives CoreDNS these probes, but the simulated one does not.
+  - patch:
+      object: deployment/kube-system/coredns
+      with:
+        spec:
+          template:
+            spec:
+              containers:
+              - name: coredns
+                livenessProbe:
+                  httpGet: {path: /health, port: 8080}
+                  initialDelaySeconds: 60
+                  timeoutSeconds: 5
+                  failureThreshold: 5
+                readinessProbe:
+                  httpGet: {path: /ready, port: 8181}
+  - wait: {object: deployment/kube-system/coredns, rolledOut: true, within: 3m}
   - wait: {objects: pods, namespace: {{ns}}, condition: Ready, count: 2, within: 3m}
   - sleep: 5m
   - assert: {reaches: {pod: client, namespace: {{ns}}, to: "web:80"}}
