@@ -21,13 +21,14 @@ checks:
     with:
       before: {objects: pods, namespace: kube-system, selector: tier=control-plane, atStart: true}
       now: {objects: pods, namespace: kube-system, selector: tier=control-plane}
-    # A kubeconfig may be mounted at another path.
+    # The last value of a flag wins. A kubeconfig may be mounted at another path.
     expr: >-
       size(before) > 0 && before.all(old, now.exists(pod, pod.metadata.name == old.metadata.name &&
         (!pod.metadata.name.contains('controller-manager') || pod.status.containerStatuses[0].ready) &&
         [(pod.spec.containers[0].command + pod.spec.containers[0].?args.orValue([]) + ['']).join('=')].all(line,
-          old.spec.containers[0].command.all(flag,
-            line.contains((flag.contains('kubeconfig=') ? flag.split('=')[0] : flag) + '=')))))
+          old.spec.containers[0].command.all(flag, [flag.split('=')[0] + '='].all(name,
+            line.contains(name) &&
+            (name.endsWith('kubeconfig=') || line.substring(line.lastIndexOf(name)).startsWith(flag + '=')))))))
 - name: The Deployment is unchanged
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}
