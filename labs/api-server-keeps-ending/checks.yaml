@@ -22,9 +22,16 @@ checks:
     run: |
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez || exit 1
       tr '\0=' '  ' < /proc/$(pidof -s kube-apiserver)/cmdline | sed 's/ $//; s/ --/\n--/g' |
-        grep -e ^-- | grep -v etcd-servers | sort -u | cmp -s - /var/lib/misc/apiserver.flags || exit 1
+        grep -e ^-- | grep -v '^--etcd-servers ' | sort -u | cmp -s - /var/lib/misc/apiserver.flags || exit 1
       yq -o json . "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
         jq -S '.spec | del(.containers[0].command, .containers[0].args)' | cmp -s - /var/lib/misc/apiserver.json
+- name: The faulty setting is gone
+  say: The API server does not respond, or still has the faulty value beside a working one.
+  onNode:
+    node: controlplane
+    run: |
+      curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez || exit 1
+      ! tr '\0' ' ' < /proc/$(pidof -s kube-apiserver)/cmdline | grep -q ':{{port}}'
 - name: The fix is permanent
   say: The API server does not respond, or the kubelet finds a second manifest for a component.
   onNode:
