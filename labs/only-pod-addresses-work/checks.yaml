@@ -10,13 +10,14 @@ checks:
       proxy: {object: daemonset/kube-system/kube-proxy}
       before: {object: daemonset/kube-system/kube-proxy, atStart: true}
       files: {object: configmap/kube-system/kube-proxy}
-    # With other volumes, the file may come from somewhere else.
+    # The command names a file, which names another. With other volumes, they may come from somewhere else.
     expr: >-
       proxy.status.observedGeneration == proxy.metadata.generation &&
       proxy.status.numberReady == 3 && proxy.status.updatedNumberScheduled == 3 &&
       (proxy.spec.template.spec.volumes != before.spec.template.spec.volumes ||
         proxy.spec.template.spec.containers.all(c, (c.?command.orValue([]) + c.?args.orValue([])).join(' ')
-          .findAll('/var/lib/kube-proxy/[^ ]+').all(path, path.split('/')[4] in files.data)))
+          .findAll('/var/lib/kube-proxy/[^ ]+').map(path, path.split('/')[4]).all(key, key in files.data &&
+            files.data[key].findAll('/var/lib/kube-proxy/[a-zA-Z0-9._-]+').all(path, path.split('/')[4] in files.data))))
 - name: The DaemonSets in {{ns}} are unchanged
   say: One of the DaemonSets in {{ns}} was changed or deleted.
   untouched: {objects: daemonsets, namespace: {{ns}}}
