@@ -21,12 +21,15 @@ checks:
     !self.metadata.?managedFields.orValue([]).exists(m, m.fieldsV1[?'f:spec'][?'f:nodeName'].hasValue())
 - name: You found the node that was refused
   say: refused.txt does not name the node that a filter refused, or also names another.
-  answer: {file: refused.txt, matches: "^(nodes?/)?{{pool}}-1([^0-9a-z]|$)", lacks: "{{pool}}-2|spare-1|plain-1"}
+  answer:
+    file: refused.txt
+    matches: "^[^0-9A-Za-z]*([Nn]odes?[^0-9A-Za-z]+)?{{pool}}-1([^0-9a-z]|$)"
+    lacks: "{{pool}}-2|spare-1|plain-1"
 - name: You found the plugin that decided against plain-1
   say: plugin.txt does not name the plugin that cost plain-1 the most points, or also names another.
   answer:
     file: plugin.txt
-    matches: "^[Nn]ode[ -]?[Aa]ffinity([^A-Za-z]|$)"
+    matches: "^[^0-9A-Za-z]*[Nn]ode[ -]?[Aa]ffinity([^A-Za-z]|$)"
     lacks: "[Tt]aint|[Rr]esources|[Bb]alanced|[Ll]ocality|[Ss]pread|[Pp]od ?[Aa]ffinity|[Vv]olume"
 - name: You know why spare-1 lost
   say: Your answer about spare-1 is wrong or missing.
