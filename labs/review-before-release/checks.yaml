@@ -8,10 +8,11 @@ checks:
       (FROM|from) +(--[^ ]+ +)?(docker\\.io/)?(library/)?alpine:3\\.21[ @\n]"
     lacks: "\n[^#\n]*:latest|(^|\n)(FROM|from) .*\n(FROM|from) .*\n(FROM|from) "
 - name: The image holds no password
-  say: The Dockerfile has a password, or passes one into the image.
+  say: The Dockerfile has a password, or passes one into the build or the image.
   answer:
     file: Dockerfile
-    lacks: "{{password}}|\n(ARG|arg) [^\n]*PASSWORD|\n((ENV|env) +DB_PASSWORD +|[^#\n]*PASSWORD[A-Z_]*=)[\"']?[^\"' \n]"
+    lacks: "{{password}}|(^|\n)((ARG|arg) |[^#\n]*--mount=)[^ \n]*(PASS|[Pp]ass|PWD|type=secret)|\
+      \n(ARG|arg) [^\n]*PASSWORD|\n((ENV|env) +DB_PASSWORD +|[^#\n]*PASSWORD[A-Z_]*=)[\"']?[^\"' \n]"
 - name: The image runs as the right user
   say: The user of the finished image is not the number {{uid}}, or a step that needs root runs without it.
   answer:
@@ -83,6 +84,13 @@ checks:
     file: Dockerfile
     matches: "golang:1\\.24.*\n(COPY|copy|ADD|add) .*\n[^#\n]*go build.*\n(FROM|from) .*\n[^#\n]*--from="
   brokenBy: echo FROM alpine:3.21 > Dockerfile
+- name: The first stage can be found
+  say: The last stage of the Dockerfile copies from a stage that does not exist.
+  answer:
+    file: Dockerfile
+    # By its number, or by the name that follows AS.
+    matches: "\n[^#\n]*--from=0 |golang:1\\.24[^\n]* (AS|as) +([^ \n]+) *\n(.*\n)?[^#\n]*--from=\\2 "
+  brokenBy: sed -i.orig 's/ AS build//' Dockerfile
 - name: The image starts the program
   say: The last stage of the Dockerfile no longer starts the program.
   answer:
