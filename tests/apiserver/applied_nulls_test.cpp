@@ -1,4 +1,4 @@
-// Tests server-side apply of labels and annotations whose value is null. The expected values are those of
+// Tests server-side apply of values that are null or of the wrong type. The expected values are those of
 // kube-apiserver, from tests/differential/run.
 #include "tests/apiserver/hub_fixture.hpp"
 #include "tests/apiserver/scripted_hook.hpp"
@@ -20,6 +20,17 @@ TEST_CASE("the last applied configuration has an empty text for an annotation th
   map["metadata"]["annotations"][last] = "{}";
   REQUIRE(hub.post("/api/v1/namespaces/default/configmaps", map).code == 201);
   CHECK(recorded(Json::parse(R"({"x":null})")) == Json::parse(R"({"name":"a","annotations":{"x":""}})"));
+}
+
+TEST_CASE("bytes that are no string are refused before conflicts are looked for") {
+  HubFixture hub;
+  Json secret = Json::parse(R"({"apiVersion":"v1","kind":"Secret","metadata":{"name":"a"},"data":{"x":"YQ=="}})");
+  REQUIRE(hub.post("/api/v1/namespaces/default/secrets", secret).code == 201);
+  secret["data"]["x"] = true;
+  const auto answer = hub.request("PATCH", "/api/v1/namespaces/default/secrets/a?fieldManager=two", secret.dump(),
+                                  {{"Content-Type", "application/apply-patch+yaml"}});
+  CHECK(answer.code == 500);
+  CHECK(answer.body.contains(".data.x: expected string, got"));
 }
 
 TEST_CASE("a conversion webhook gets a label that is null, and must not return it so") {

@@ -100,9 +100,10 @@ class TypeChecker {
     if (field.type) return check_struct(*field.type, value);
     const Scalar scalar = field.scalar;
     const bool is_number = scalar == Scalar::kInt32 || scalar == Scalar::kInt64 || scalar == Scalar::kDouble;
+    const bool is_text = scalar == Scalar::kString || scalar == Scalar::kBytes || scalar == Scalar::kDuration;
     if (is_number && !value.is_number()) {
       report(fmt::format("expected numeric (int or float), got {}", go_type_of(value)));
-    } else if (scalar == Scalar::kString && !value.is_string()) {
+    } else if (is_text && !value.is_string()) {
       report(fmt::format("expected string, got &value.valueUnstructured{{Value:{}}}", value.dump()));
     } else if (scalar == Scalar::kBool && !value.is_boolean()) {
       report_other_type("boolean", value);
