@@ -51,6 +51,25 @@ checks:
   say: The Deployment batch was changed or deleted.
   untouched: {object: deployment/default/batch}
   brokenBy: kubectl scale deployment batch --replicas=1
+- name: The Deployment batch never gave way
+  say: For a while, the Deployment batch was gone, or had other replicas, requests or rules for scheduling.
+  history:
+    always:
+      object: deployment/default/batch
+      matches:
+        spec:
+          replicas: 4
+          template:
+            spec:
+              priorityClassName: null
+              nodeSelector: null
+              affinity: null
+              containers: [{resources: {requests: {cpu: 1800m}}}]
+  brokenBy: kubectl scale deployment batch --replicas=3 && kubectl scale deployment batch --replicas=4
+- name: The PriorityClass high was kept
+  say: The PriorityClass high was deleted or replaced.
+  history: {kept: priorityclass/high}
+  brokenBy: kubectl get priorityclass high -o json | kubectl replace --force -f -
 - name: The PriorityClass high is unchanged
   say: The PriorityClass high was changed or deleted.
   untouched: {object: priorityclass/high}

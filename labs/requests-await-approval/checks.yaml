@@ -44,11 +44,20 @@ checks:
   say: A ClusterRole was changed or deleted.
   untouched: {objects: clusterroles}
   brokenBy: kubectl delete clusterrole view
-- name: No binding was added
-  say: A RoleBinding or ClusterRoleBinding was added.
-  compare:
-    with:
-      bindings: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
-      clusterBindings: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
-    expr: size(bindings) <= 1 && size(clusterBindings) <= 1
+- name: The RoleBindings were always the same
+  say: At one moment, a RoleBinding was added, changed or deleted.
+  history:
+    always:
+      objects: rolebindings
+      namespace: "*"
+      selector: "!kubernetes.io/bootstrapping"
+      expr: objects.map(binding, binding.subjects.map(s, s.name)) == [['interns']]
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole admin --group interns
+- name: The ClusterRoleBindings were always the same
+  say: At one moment, a ClusterRoleBinding was added, changed or deleted.
+  history:
+    always:
+      objects: clusterrolebindings
+      selector: "!kubernetes.io/bootstrapping"
+      expr: objects.map(binding, binding.subjects.map(s, s.name)) == [['dashboards']]
+  brokenBy: kubectl create clusterrolebinding more --clusterrole view --group interns

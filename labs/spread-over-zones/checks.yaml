@@ -39,3 +39,12 @@ checks:
         self.spec.?taints.orValue([]).exists(taint, !taint.key.startsWith('node.kubernetes.io/'))
       count: 0
   brokenBy: kubectl cordon fast-1 && kubectl uncordon fast-1
+- name: No node was relabelled
+  say: For a while, a node had another zone or disk label.
+  history:
+    always:
+      objects: nodes
+      expr: >-
+        objects.map(node, node.metadata.labels['topology.kubernetes.io/zone']) == ['a', 'a', 'a', 'b', 'c'] &&
+        objects.map(node, node.metadata.labels.?disk.orValue('')) == ['ssd', 'ssd', 'ssd', '', '']
+  brokenBy: kubectl label node fast-1 disk- && kubectl label node fast-1 disk=ssd

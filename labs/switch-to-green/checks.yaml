@@ -60,9 +60,10 @@ checks:
   untouched: {object: "deployment/{{ns}}/{{app}}-blue"}
   brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=0
 - name: The blue version was always there
-  say: At one moment, the Deployment {{app}}-blue was deleted or scaled, or had another image.
+  say: At one moment, the Deployment {{app}}-blue was deleted, scaled or rolled out anew.
   history:
     always:
       object: "deployment/{{ns}}/{{app}}-blue"
       matches: {spec: {replicas: 3, template: {spec: {containers: [{image: "nginx:1.26"}]}}}}
+      expr: self.metadata.?annotations[?'deployment.kubernetes.io/revision'].orValue('1') == '1'
   brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=2

@@ -47,6 +47,17 @@ checks:
   say: A node was changed or deleted.
   untouched: {objects: nodes}
   brokenBy: kubectl cordon west-1
+- name: The nodes always had their zones and taints
+  say: For a while, a node was cordoned, or had another zone or other taints.
+  history:
+    always:
+      objects: nodes
+      expr: >-
+        objects.all(node, !node.spec.?unschedulable.orValue(false) &&
+          node.metadata.name.startsWith(node.metadata.labels['topology.kubernetes.io/zone']) &&
+          node.spec.?taints.orValue([]).filter(taint, !taint.key.startsWith('node.kubernetes.io/')) ==
+            (node.metadata.name == 'east-1' ? [{'key': 'dedicated', 'value': 'databases', 'effect': 'NoSchedule'}] : []))
+  brokenBy: kubectl taint node east-1 dedicated- && kubectl taint node east-1 dedicated=databases:NoSchedule
 - name: Other taints still keep the pod away
   say: The pod of {{app}} also tolerates or bypasses taints that it does not need to.
   object: deployment/default/{{app}}
