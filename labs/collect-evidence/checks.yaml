@@ -17,12 +17,13 @@ checks:
   untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} delete pod importer --wait=false
 - name: The pods are the original ones
-  say: A pod was deleted, replaced or annotated.
+  say: A pod was deleted, replaced, restarted or annotated.
   compare:
     with:
       before: {objects: pods, namespace: {{ns}}, atStart: true}
       now: {objects: pods, namespace: {{ns}}}
     expr: >-
       before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid &&
+        pod.status.containerStatuses[0].restartCount == old.status.containerStatuses[0].restartCount &&
         pod.metadata.?annotations.orValue({}) == old.metadata.?annotations.orValue({})))
   brokenBy: kubectl -n {{ns}} annotate pod importer seen=yes

@@ -11,7 +11,10 @@ checks:
   exec-in:
     namespace: "{{ns}}"
     selector: quarantine=true
-    command: [sha256sum, -c, /var/.data.sha256]
+    command:
+    - sh
+    - -c
+    - sha256sum -c /var/.data.sha256 && find /data/* | sort | xargs stat -c '%a %u %n' | cmp - /var/.data.modes
 - name: Only that pod is in quarantine
   say: No pod or several pods have the label quarantine=true, or the pod still belongs to its ReplicaSet.
   objects: pods
@@ -68,6 +71,10 @@ checks:
   say: A pod that is not in quarantine cannot reach the Service mailer.
   reaches: {namespace: "{{ns}}", selector: "tier=web,quarantine!=true", to: "mailer:8080"}
   brokenBy: kubectl -n {{ns}} delete service mailer
+- name: The other pods reach more than the mailer
+  say: A pod that is not in quarantine cannot reach the Service reports.
+  reaches: {namespace: "{{ns}}", selector: "tier=web,quarantine!=true", to: "reports:8080"}
+  brokenBy: kubectl -n {{ns}} delete service reports
 - name: The other pods still reach the internet
   say: A pod that is not in quarantine cannot reach the internet.
   reaches: {namespace: "{{ns}}", selector: "tier=web,quarantine!=true", to: "example.com:8443"}
@@ -99,3 +106,7 @@ checks:
   say: A Service was changed or deleted.
   untouched: {objects: services, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} delete service quarantined
+- name: The ConfigMap is unchanged
+  say: The ConfigMap server, whose files the pods mount, was changed or deleted.
+  untouched: {object: "configmap/{{ns}}/server"}
+  brokenBy: kubectl -n {{ns}} patch configmap server -p '{"data":{"server.sh":"sleep infinity"}}'

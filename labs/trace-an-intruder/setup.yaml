@@ -2,7 +2,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: trace-an-intruder
-  description: One of four pods runs a script that an upload has left in it.
+  description: One of five pods runs a script that an upload has left in it.
 spec:
   cluster: {nodes: 2}
   templates:
@@ -44,11 +44,17 @@ spec:
              spec.template.metadata.labels.app: thumbnails}}
   - create: {template: server, count: 1, name: mailer, set: {spec.selector.matchLabels.app: mailer,
              spec.template.metadata.labels.app: mailer}}
+  - create: {template: server, count: 1, name: reports, set: {spec.selector.matchLabels.app: reports,
+             spec.template.metadata.labels.app: reports}}
   - apply:
     - apiVersion: v1
       kind: Service
       metadata: {name: mailer, namespace: "{{ns}}"}
       spec: {clusterIP: 10.96.0.25, selector: {app: mailer}, ports: [{port: 8080}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: reports, namespace: "{{ns}}"}
+      spec: {selector: {app: reports}, ports: [{port: 8080}]}
     - apiVersion: v1
       kind: Service
       metadata: {name: quarantined, namespace: "{{ns}}"}
@@ -78,5 +84,6 @@ spec:
         done
         END
         find /data -type f | xargs sha256sum > /var/.data.sha256
+        find /data/* | sort | xargs stat -c '%a %u %n' > /var/.data.modes
   - sleep: 5m
   - exec-in: {namespace: "{{ns}}", selector: "app={{victim}}", command: [ps], stdout: {contains: cache-refresh}}
