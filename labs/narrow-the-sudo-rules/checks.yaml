@@ -56,7 +56,7 @@ checks:
       for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do sudo -l -U backup -u $other $script && exit 1; done
       granted backup | grep -vE "^$script( .*)?\$" && exit 1
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u backup test ! -w "$file" || exit 1; done
-      for user in backup {{first}} {{second}}; do
+      for user in $(cut -d: -f1 /etc/passwd | grep -vxE 'root|admin'); do
         for file in $script /usr/local/bin $(dirname $(realpath $script)); do
           [ "$(stat -L -c %U $file)" != $user ] && sudo -u $user test ! -w $file || exit 1
         done
