@@ -11,7 +11,7 @@ checks:
   matches:
     metadata: {deletionTimestamp: null}
     spec: {storageClassName: {{class}}, accessModes: {$all: [ReadWriteOnce, ReadWriteOncePod]}}
-    status: {phase: Bound, capacity: {storage: "{{size}}Gi"}}
+    status: {phase: Bound, capacity: {storage: {$gte: "{{size}}Gi", $lte: "{{size}}Gi"}}}
 - name: The volume will outlive its PVC
   say: The PVC data has no volume from the provisioner that will outlive it.
   objects: pv
