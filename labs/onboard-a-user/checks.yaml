@@ -17,11 +17,17 @@ checks:
   say: "{{user}}.conf does not embed a key and the certificate of the request {{user}}, or has other credentials too."
   compare:
     with: {conf: {file: "{{user}}.conf"}, request: {object: "csr/{{user}}"}}
-    # The start of a certificate has its serial number. The end may differ in line breaks.
+    # The start of a certificate has its serial number. The end may differ in line breaks. CEL cannot decode base64, so
+    # a certificate with text before "-----BEGIN C", as from `openssl x509 -text`, only has to sign in.
     expr: >-
       [conf[0].users.map(u, u.?user.orValue({})).filter(u, size(u) > 0)].all(users, size(users) > 0 && users.all(u,
         size(u) == 2 && 'client-key-data' in u &&
-        u['client-certificate-data'].startsWith(request.status.certificate.substring(0, 120))))
+        (u['client-certificate-data'].startsWith(request.status.certificate.substring(0, 120)) ||
+          !u['client-certificate-data'].startsWith('LS0tLS1CRUdJTiBD') &&
+          size(u['client-certificate-data']) > size(request.status.certificate))))
+- name: No credentials are left in comments
+  say: "{{user}}.conf is missing, or has a key or a token in a comment."
+  answer: {file: "{{user}}.conf", lacks: '#[ #"]*(client-key-data|token)[": ]+[A-Za-z0-9+/._-]{16}'}
 - name: The ClusterRoleBindings are unchanged
   say: A ClusterRoleBinding was changed or deleted.
   untouched: {objects: clusterrolebindings}
