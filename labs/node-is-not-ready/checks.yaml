@@ -21,6 +21,10 @@ checks:
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
+- name: The Deployment was kept
+  say: The Deployment {{app}} was deleted.
+  history: {kept: deployment/{{ns}}/{{app}}}
+  brokenBy: kubectl -n {{ns}} delete deployment {{app}}
 - name: The node was kept
   say: The node {{node}} was deleted.
   history: {never: {object: node/{{node}}, absent: true}}
