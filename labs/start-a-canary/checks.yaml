@@ -39,6 +39,15 @@ checks:
       !(self.spec.selector.?matchLabels.orValue({}).all(key, value, key in stable && stable[key] == value) &&
         self.spec.selector.?matchExpressions.orValue([]).all(e,
           (e.operator in ['In', 'Exists']) == (e.key in stable && (!has(e.values) || stable[e.key] in e.values)))))
+- name: No autoscaler changes the shares
+  say: A HorizontalPodAutoscaler can change the share of the canary, or the number of pods.
+  objects: horizontalpodautoscalers
+  namespace: "{{ns}}"
+  expr: >-
+    objects.map(h, h.spec).all(spec, !(spec.scaleTargetRef.name in ['{{app}}', '{{app}}-canary']) ||
+      spec.minReplicas == spec.maxReplicas &&
+      spec.maxReplicas * 10 == (spec.scaleTargetRef.name == '{{app}}' ? 100 - {{percent}} : {{percent}}))
+  brokenBy: kubectl -n {{ns}} autoscale deployment {{app}}-canary --min=1 --max=10
 - name: The Service answers
   say: Connections to the Service {{app}} fail.
   reaches: {namespace: "{{ns}}", to: "{{app}}:80"}

@@ -1,0 +1,16 @@
+# Leaves an autoscaler that soon takes the stable version back to 10 replicas.
+percent={{percent}}
+kubectl -n {{ns}} scale deployment {{app}} --replicas=$((10 - percent / 10))
+kubectl -n {{ns}} apply -f - <<END
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{app}}-canary}
+spec:
+  replicas: $((percent / 10))
+  selector: {matchLabels: {app: {{app}}, tier: web, track: canary}}
+  template:
+    metadata: {labels: {app: {{app}}, tier: web, track: canary}}
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+END
+kubectl -n {{ns}} rollout status deployment/{{app}}-canary --timeout=2m
+kubectl -n {{ns}} autoscale deployment {{app}} --min=10 --max=12
