@@ -85,8 +85,8 @@ checks:
           elif ($kind | startswith("deployments")) and $namespace == "{{ns}}" and ($verb | test("get|list|watch") | not) then
             $level == "Request" or ($level == "None" and ($what != ["apps", "deployments"] or $verb == "deletecollection"))
           else $level == "None" end; .)'
-- name: The policy is in the right file
-  say: The running API server does not use the policy in /etc/kubernetes/audit/policy.yaml on the node.
+- name: The policy is in the right file, and loaded
+  say: The API server does not use /etc/kubernetes/audit/policy.yaml of the node, or started before it was last saved.
   onNode:
     node: controlplane
     # The container may see the file under another path.
@@ -94,7 +94,9 @@ checks:
       pid=$(pidof -s kube-apiserver)
       file=$(tr '\0' '\n' < /proc/$pid/cmdline | grep -A 1 -E -e '^--audit-policy-file(=|$)' |
         sed 's/^--audit-policy-file=//' | grep -v ^- | tail -n 1)
-      [ -n "$file" ] && cmp "/proc/$pid/root/$file" /etc/kubernetes/audit/policy.yaml
+      [ -n "$file" ] && cmp "/proc/$pid/root/$file" /etc/kubernetes/audit/policy.yaml || exit 1
+      started=$(crictl inspect "$(crictl ps -q --name kube-apiserver | head -n 1)" | jq -r .status.startedAt)
+      [ "$(stat -L -c %Y /etc/kubernetes/audit/policy.yaml)" -le "$(date -d "${started%.*}Z" +%s)" ]
 - name: Old logs are kept for {{days}} days
   say: The running API server does not keep old logs for {{days}} days.
   object: pod/kube-system/kube-apiserver-controlplane

@@ -1,0 +1,25 @@
+# Corrects the policy without a restart, so the API server still records ReplicaSets.
+kubeloop ssh controlplane -- 'cat > /etc/kubernetes/audit/policy.yaml' <<END
+apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages: [RequestReceived]
+rules:
+- level: Metadata
+  resources: [{group: "", resources: [secrets]}]
+- level: Request
+  namespaces: [{{ns}}]
+  verbs: [create, update, patch, delete, deletecollection]
+  resources: [{group: apps, resources: [deployments, replicasets]}]
+END
+kubeloop ssh controlplane -- "sed -i \"\$(cat)\" /etc/kubernetes/manifests/kube-apiserver.yaml" <<'END'
+s|^    - kube-apiserver|&\n    - --audit-policy-file=/etc/kubernetes/audit/policy.yaml|
+s|^    - kube-apiserver|&\n    - --audit-log-path=/var/log/kubernetes/audit.log|
+s|^    - kube-apiserver|&\n    - --audit-log-maxage={{days}}|
+s|^    volumeMounts:|&\n    - {name: audit-policy, mountPath: /etc/kubernetes/audit, readOnly: true}|
+s|^    volumeMounts:|&\n    - {name: audit-log, mountPath: /var/log/kubernetes}|
+s|^  volumes:|&\n  - {name: audit-policy, hostPath: {path: /etc/kubernetes/audit, type: Directory}}|
+s|^  volumes:|&\n  - {name: audit-log, hostPath: {path: /var/log/kubernetes, type: DirectoryOrCreate}}|
+END
+until kubeloop ssh controlplane -- test -s /var/log/kubernetes/audit.log; do kubectl get secrets || true; sleep 1; done
+sleep 2
+kubeloop ssh controlplane -- "sed -i 's/, replicasets//' /etc/kubernetes/audit/policy.yaml"
