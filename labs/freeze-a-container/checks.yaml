@@ -31,6 +31,15 @@ checks:
         pod.volumes.exists(v, v.name == m.name && (has(v.configMap) || has(v.secret) || has(v.projected))) ||
         c.volumeMounts.all(other, other.name != m.name || other.?readOnly.orValue(false) ||
           has(m.subPath) && has(other.subPath) && other.subPath != m.subPath))))
+- name: No writable server is left
+  say: There is no pod with app={{app}}, or one of them has a privileged server or a writable root.
+  objects: pods
+  namespace: "{{ns}}"
+  selector: app={{app}}
+  expr: >-
+    size(objects) > 0 && objects.all(pod, has(pod.metadata.deletionTimestamp) ||
+      pod.spec.containers.filter(c, c.image.contains('nginx')).all(c,
+        c.securityContext.readOnlyRootFilesystem && !c.securityContext.?privileged.orValue(false)))
 - name: Image and command are the same
   say: The Deployment was deleted, or has another image or command.
   object: "deployment/{{ns}}/{{app}}"
