@@ -8,17 +8,17 @@ checks:
   object: secret/{{ns}}/licence
   matches: {data: {key: "{{key}}"}}
 - name: The objects come from the snapshot
-  say: The Secret licence is missing, or was created again instead of restored.
+  say: The Secret licence or the Deployment {{app}} is missing, or was created again instead of restored.
   onNode:
     node: controlplane
     run: |
-      kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s -n {{ns}} get secret licence \
-        -o 'jsonpath={.metadata.uid}' | grep -qxFf /var/lib/misc/licence.uid
+      kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s -n {{ns}} \
+        get secret/licence deployment/{{app}} -o 'jsonpath={.items[*].metadata.uid}' | grep -qxFf /var/lib/misc/uids
 - name: The Deployment runs again
-  say: The Deployment {{app}} is missing, or has no ready pod.
+  say: The Deployment {{app}} is missing, or has no ready pod with its old image.
   points: 1
   object: deployment/{{ns}}/{{app}}
-  shows: {READY: 1/1}
+  shows: {READY: 1/1, IMAGES: "nginx:1.27"}
 - name: What the script created is gone
   say: The API server does not answer, or something that the script created is still there.
   points: 1
