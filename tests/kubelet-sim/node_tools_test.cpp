@@ -35,6 +35,10 @@ TEST_CASE("sudo allows only the commands of a user's rules") {
         "kim\nAdding user kim to group ops\nkim ops\n");
 }
 
+TEST_CASE("date reads the times that crictl prints") {
+  CHECK(NodeShell().run("date -d 2026-01-05T10:00:06.118448Z +%s") == "1767607206\n");
+}
+
 TEST_CASE("a program sees only the variables that are exported") {
   CHECK(NodeShell().run("TMPDIR=/var/log; dirname $(mktemp); export TMPDIR; dirname $(mktemp)") == "/tmp\n/var/log\n");
 }

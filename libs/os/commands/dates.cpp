@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <algorithm>
 #include <array>
+#include <cstring>
 #include <ctime>
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
@@ -18,7 +19,11 @@ const char* read_calendar_date(const char* text, std::tm& parts) {
        {"%Y-%m-%dT%T", "%Y-%m-%d %T", "%Y-%m-%d %R", "%Y-%m-%d", "%a %b %d %T UTC %Y", "%T", "%R", "%Y%m%d%H%M"}) {
     std::tm read = parts;
     read.tm_hour = read.tm_min = read.tm_sec = 0;
-    if (const char* rest = strptime(text, format, &read)) return parts = read, rest;
+    const char* rest = strptime(text, format, &read);
+    if (!rest) continue;
+    parts = read;
+    const bool has_fraction = std::string_view(format).ends_with("%T") && *rest == '.';  // which is dropped
+    return has_fraction ? rest + 1 + std::strspn(rest + 1, "0123456789") : rest;
   }
   return text;
 }
