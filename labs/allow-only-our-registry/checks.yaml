@@ -85,13 +85,14 @@ checks:
         m.?namespaceSelector.?matchExpressions.orValue([]).all(e,
           e.key == 'stage' && e.?values.orValue(['production']) == ['production']))
 - name: The policy makes no exceptions
-  say: There is no policy, or it looks at users, at names of namespaces, or at more of a pod than its images.
+  say: There is no policy, or it looks at users, at names of namespaces, or at more of a pod than its new images.
   objects: validatingadmissionpolicies
   expr: >-
     size(objects) > 0 && objects.all(policy,
       !(policy.spec.?matchConditions.orValue([]) + policy.spec.?variables.orValue([]) +
         policy.spec.?validations.orValue([])).exists(rule, [
           'userInfo|authorizer',
+          'oldObject[.?]+spec',
           'accounts|playground|preproduction|kube-',
           '(^|[^a-z]|old)[oO]bject[.?]+metadata[.?]+(labels|annotations|ownerReferences|generateName)',
           'serviceAccount|priorityClass|nodeName|restartPolicy',

@@ -59,6 +59,21 @@ checks:
   answer:
     file: audit.log
     matches: 'RequestResponse","auditID"[^/]*/[^"]*/deployments[^"]*","verb":"create"'
+- name: Changes by controllers are recorded
+  say: audit.log has no creation of a ReplicaSet by a controller with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/replicasets[^"]*","verb":"create"'
+- name: Changes by the scheduler are recorded
+  say: audit.log has no binding of a pod to a node with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/binding[^"]*","verb":"create"'
+- name: Changes by the kubelet are recorded
+  say: audit.log has no change of a pod's status with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/pods/[^/"]*/status[^"]*","verb":"(patch|update)"'
 - name: Watching Secrets is recorded
   say: audit.log has no event for watching the Secrets of {{ns}}.
   answer:

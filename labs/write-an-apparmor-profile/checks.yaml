@@ -77,6 +77,26 @@ checks:
         mkdir -p $root$directory && touch $root$directory/file || continue
         crictl exec "$id" sh -c "cat $directory/file && ! touch $directory/other" || exit 1
       done
+- name: No rule opens another path
+  say: A rule lets the container exporter write a file outside /data/{{output}}, or the profile is not loaded.
+  onNode:
+    node: node-1
+    # This tries an example of each path in the rules, with the first and the last choice of {a,b}.
+    run: |
+      id=$(crictl ps -q --namespace {{ns}} --name '^exporter$' | head -n 1)
+      root=/proc/$(crictl inspect "$id" | jq .info.pid)/root
+      policy=/sys/kernel/security/apparmor/policy/profiles/{{profile}}.0/raw_data
+      test -d $root/data && test -f $policy || exit 1
+      examples() { sed -E "s/#.*//; s/$1/\1/g; s/[*?]+/x/g" $policy | grep -oE '/[-A-Za-z0-9_./]*[A-Za-z0-9]'; }
+      for file in $({ examples '[{]([^{},]*),[^{} ]*[}]'; examples '[{][^{} ]*,([^{},]*)[}]'; } | sort -u |
+          grep -vE '^/(data/{{output}}|dev|proc|sys)/'); do
+        new= path=$file
+        while [ ! -e $root$path ]; do new=$root$path path=${path%/*}; done
+        mkdir -p $root${file%/*}
+        crictl exec "$id" sh -c ": >> $file"; refused=$?
+        [ -z "$new" ] || rm -rf $new
+        [ $refused != 0 ] || exit 1
+      done
 - name: Programs stay under the profile
   say: The profile {{profile}} is not loaded, or lets a program leave it.
   onNode:

@@ -12,7 +12,9 @@ kubectl -n {{ns}} delete secret trial
 kubectl delete --raw '/api/v1/namespaces/{{ns}}/secrets?labelSelector=trial' > /dev/null
 kubectl -n {{ns}} create role trial --verb=get --resource=pods
 kubectl -n {{ns}} delete role trial
-kubectl -n {{ns}} create deployment trial --image=nginx:1.27 --replicas=0
+kubectl -n {{ns}} create deployment trial --image=nginx:1.27
+# Controllers, the scheduler and the kubelet now make changes too.
+kubectl -n {{ns}} rollout status deployment trial --timeout=2m
 kubectl -n {{ns}} delete deployment trial
 kubectl -n default create configmap trial
 kubectl -n default create secret generic trial --from-literal=a=b
