@@ -14,8 +14,10 @@ checks:
   onNode:
     node: controlplane
     # KUBECONFIG may be set for root's shell. Only /etc/environment needs no export.
+    # A startup file may return early unless PS1 is set.
     run: |
       if [ -f /etc/environment ]; then set -a; . /etc/environment; set +a; fi
+      PS1='# '
       for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_profile ~/.bashrc; do
         if [ -f "$file" ]; then . "$file"; fi
       done > /dev/null 2>&1

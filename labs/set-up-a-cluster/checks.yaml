@@ -4,13 +4,15 @@ checks:
   say: controlplane does not forward IPv4 packets, or would not after a reboot.
   onNode:
     node: controlplane
-    # Unless a service sets it, this loads the settings as a boot does, and then puts all of them back.
+    # Unless a service or its script sets it, this loads the settings as a boot does, and then puts all of them back.
     run: |
       forwards() { [ "$(sysctl -n net.ipv4.ip_forward)" = 1 ]; }
       forwards || exit 1
-      for unit in $(grep -lsE '^ExecStart.*ip_forward *= *1' /etc/systemd/system/*.service); do
-        systemctl is-enabled ${unit##*/} && exit 0
-      done
+      units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
+      commands=$(systemctl cat $units | grep ^ExecStart)
+      scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
+      { echo "$commands"; grep -hsI . /dev/null $scripts; } |
+        grep -E '^[^#]*(ip_forward *= *1|1.? *[>|].*/ip_forward)' && exit 0
       grep -qs forward /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf || exit 1
       saved=$(mktemp); sysctl -a > $saved; trap 'sysctl -q -p $saved; rm $saved' EXIT
       sysctl -q -w net.ipv4.ip_forward=0; sysctl -q --system; forwards
@@ -21,11 +23,10 @@ checks:
     # Swap may stay in /etc/fstab if a service turns it off at boot, its unit is masked, or the kubelet tolerates it.
     run: |
       systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
-      for unit in $(grep -ls '^ExecStart.*swapoff' /etc/systemd/system/*.service); do
-        systemctl is-enabled ${unit##*/} && exit 0
-      done
-      grep -qs '^ExecStartPre=.*swapoff' /{etc,usr/lib}/systemd/system/{kubelet,containerd}.service{,.d/*.conf} &&
-        exit 0
+      units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
+      commands=$(systemctl cat $units | grep ^ExecStart)
+      scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
+      { echo "$commands"; grep -hsI . /dev/null $scripts; } | grep '^[^#]*swapoff' && exit 0
       for unit in swap.target swap.img.swap; do [ "$(readlink /etc/systemd/system/$unit)" = /dev/null ] && exit 0; done
       for file in $(awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ {print $1}' /etc/fstab); do
         [ ! -e $file ] || grep -rqsE '^[^#]*(failSwapOn"?: *|fail-swap-on=)false' /var/lib/kubelet/config.yaml \
@@ -36,9 +37,10 @@ checks:
   points: 2
   onNode:
     node: controlplane
-    # KUBECONFIG may be set for root's shell.
+    # KUBECONFIG may be set for root's shell. A startup file may return early unless PS1 is set.
     run: |
       if [ -f /etc/environment ]; then set -a; . /etc/environment; set +a; fi
+      PS1='# '
       for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_profile ~/.bashrc; do
         if [ -f "$file" ]; then . "$file"; fi
       done > /dev/null 2>&1

@@ -26,8 +26,8 @@ checks:
       [ "$left" -le "${restarted:-$left}" ] && [ "$arrived" -le "${restarted:-$arrived}" ]
 - name: The node has the configuration of the cluster
   say: >-
-    kubeadm or the kubelet of node-1 has another version than the control plane, or the kubelet does not run with a
-    configuration that the new kubeadm has written.
+    kubeadm or the kubelet of node-1 has another version than the control plane, the kubelet does not run with a
+    configuration that the new kubeadm has written, or kubeadm's backup is missing.
   onNode:
     node: node-1
     # The old configuration has a lower maxPods, and kubeadm keeps a backup of it.
