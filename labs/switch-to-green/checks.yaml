@@ -46,6 +46,17 @@ checks:
           c, self.endpoints.exists(e, e.conditions.ready && e.targetRef.name.contains(c)))
       count: {$gte: 1}
   brokenBy: kubectl -n {{ns}} set selector service {{app}} app={{app}}
+- name: Green never had two versions
+  say: At one moment, {{app}}-green had ready pods of nginx:1.27 and of another version.
+  history:
+    never:
+      objects: pods
+      namespace: "{{ns}}"
+      expr: >-
+        [true, false].all(next, objects.exists(pod, pod.metadata.name.startsWith('{{app}}-green-') &&
+          pod.status.?containerStatuses.orValue([]).exists(c, c.ready) &&
+          pod.spec.containers.exists(c, c.image.endsWith('nginx:1.27')) == next))
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}}-green '*=nginx:1.26'
 - name: The Service always answered
   say: At one moment, the Service had no ready pod.
   history: {always: {noDowntime: {service: "{{ns}}/{{app}}"}}}
