@@ -58,3 +58,18 @@ checks:
         done
       done
   brokenBy: kubectl create clusterrolebinding wide --clusterrole=cluster-admin --user=system:kube-scheduler
+- name: No controller is an administrator
+  say: A service account in kube-system, where the controllers have theirs, may do everything.
+  compare:
+    with:
+      bindings: {objects: clusterrolebindings}
+      roles: {objects: clusterroles}
+    expr: >-
+      !bindings.exists(binding,
+        binding.?subjects.orValue([]).exists(s, s.?namespace.orValue('') == 'kube-system' ||
+          s.name.matches('^system:serviceaccount(s$|s?:kube-system)')) &&
+        roles.exists(role, role.metadata.name == binding.roleRef.name && role.rules != null && role.rules.exists(rule,
+          '*' in rule.verbs && '*' in rule.?apiGroups.orValue([]) && '*' in rule.resources)))
+  brokenBy: >-
+    kubectl create clusterrolebinding controller --clusterrole=cluster-admin
+    --serviceaccount=kube-system:replicaset-controller
