@@ -8,6 +8,9 @@ checks:
   object: node/node-2
   shows: {STATUS: Ready}
   matches: {metadata: {labels: {node-role.kubernetes.io/control-plane: {$exists: true}}}}
+- name: Its kubelet runs
+  say: The kubelet of node-2 is stopped, or has not joined the cluster.
+  onNode: {node: node-2, run: test -s /etc/kubernetes/kubelet.conf && systemctl is-active kubelet}
 - name: It runs an API server
   say: No API server is ready on node-2.
   object: pod/kube-system/kube-apiserver-node-2
@@ -40,6 +43,11 @@ checks:
       for file in sa.key sa.pub ca.crt front-proxy-ca.crt etcd/ca.crt; do
         ssh node-2 cat $PWD/$file | cmp - $file || exit 1
       done
+- name: The other kubelets still run
+  say: The kubelet of controlplane or node-1 is stopped.
+  # Its node stays Ready for up to a minute, and its containers keep running.
+  onNode: {node: controlplane, run: systemctl is-active kubelet && ssh node-1 systemctl is-active kubelet}
+  brokenBy: kubeloop ssh controlplane -- systemctl stop kubelet
 - name: The worker does not have the CA's key
   say: node-1 has a copy of the CA's private key.
   onNode:

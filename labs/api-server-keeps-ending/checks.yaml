@@ -40,6 +40,11 @@ checks:
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez &&
         grep -ls control-plane /etc/kubernetes/manifests/* | wc -l
     equals: "4"
+- name: The kubelets run
+  say: The kubelet of controlplane or node-1 is stopped.
+  # Its node stays Ready for up to a minute, and its containers keep running.
+  onNode: {node: controlplane, run: systemctl is-active kubelet && ssh node-1 systemctl is-active kubelet}
+  brokenBy: kubeloop ssh controlplane -- systemctl stop kubelet
 - name: The manifest of etcd is unchanged
   say: The manifest of etcd was changed or moved.
   onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/etcd.sha256}
