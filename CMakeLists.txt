@@ -39,6 +39,10 @@ add_compile_options(-Wall -Wextra -Wno-unused-parameter -Wno-missing-field-initi
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wno-subobject-linkage>)
 endif()
+# As on x86-64, so that hashes and the order of texts are the same.
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL aarch64)
+  add_compile_options(-fsigned-char)
+endif()
 add_link_options(LINKER:--gc-sections)
 if(KUBELOOP_COVERAGE)
   include(cmake/coverage.cmake)

@@ -6,7 +6,8 @@ set_target_properties(kubeloop ${daemons} PROPERTIES INSTALL_RPATH_USE_LINK_PATH
 install(TARGETS kubeloop RUNTIME DESTINATION bin)
 install(TARGETS ${daemons} RUNTIME DESTINATION libexec/kubeloop)
 install(DIRECTORY docs/ DESTINATION share/doc/kubeloop/manual)
-install(CODE "set(kubeloop_program \"$<TARGET_FILE:kubeloop>\")")
+set(kubeloop_program ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:kubeloop>)
+install(CODE "set(kubeloop_program \"${kubeloop_program}\")")
 install(SCRIPT cmake/install_manual.cmake)
 
 set(CPACK_GENERATOR DEB TGZ)
@@ -18,6 +19,10 @@ set(CPACK_PACKAGE_DESCRIPTION
 simulated kubelets, with scenarios and labs. It needs no containers. Only
 clusters and labs need kubectl.")
 set(CPACK_STRIP_FILES ON)
+string(REPLACE x86_64 amd64 architecture ${CMAKE_SYSTEM_PROCESSOR})
+string(REPLACE aarch64 arm64 CPACK_DEBIAN_PACKAGE_ARCHITECTURE ${architecture})
+set(CPACK_KUBELOOP_SYSROOT "${CMAKE_SYSROOT}")
+set(CPACK_KUBELOOP_STRIP ${CMAKE_STRIP})
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "kubectl | kubernetes-client, etcd-server")
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)

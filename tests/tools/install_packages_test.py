@@ -14,6 +14,7 @@ NOBODY = 65534
 MAKE_PROGRAM = r"""make() { mkdir -p "${1%/*}"; printf '#!/bin/sh\necho %s\n' "$2" >"$1"; chmod +x "$1"; }; """
 MOCKS = {
     "sudo": 'exec "$@"',
+    "dpkg": "echo amd64",
     "dpkg-query": 'grep -q "^apt-get install.* $3" "$HOME/calls" && echo installed',
     "apt-get": """[ "$1" != "$FAILING" ] || { echo "E: $1 failed"; exit 100; }
         case $1 in
@@ -117,6 +118,13 @@ class InstallPackagesTest(unittest.TestCase):
         self.install("--tests", MIRROR="")
         self.assertEqual(set(self.cached()), {"etcd", "helm", "kubectl"})
         self.assertEqual(["--override-channels -c conda-forge " in call for call in self.calls("micromamba")], [True] * 2)
+
+    def test_packaging_gets_the_cxx_runtime_or_says_what_follows_without_it(self):
+        self.assertIn("packages will need this machine's glibc", self.install("--packaging"))
+        self.mock("micromamba", MAKE_PROGRAM + 'make "$4/lib/libstdc++.so.6"')
+        for _ in range(2):
+            self.assertNotIn("glibc", self.install("--packaging"))
+        self.assertEqual(["conda-forge libstdcxx=" in call for call in self.calls("micromamba")], [True])
 
     def test_failed_downloads_say_what_is_skipped(self):
         printed = self.install("--tests", FAILING="download")
