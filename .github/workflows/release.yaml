@@ -1,0 +1,76 @@
+# Builds the packages, the image and the manual's site. For a tag, it attaches them to a draft release.
+name: release
+on:
+  push:
+    tags: ["v*"]
+  workflow_dispatch:
+permissions:
+  contents: read
+
+jobs:
+  packages:
+    runs-on: ubuntu-24.04
+    container: debian:12
+    strategy:
+      matrix:
+        arch: [amd64, arm64]
+    steps:
+    - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git
+    - uses: actions/checkout@v4
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
+        micromamba-binary-path: /usr/local/bin/micromamba
+    - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+    - run: tools/package --arch ${{ matrix.arch }}
+    - if: matrix.arch == 'amd64'
+      run: tools/install_packages --tests && tests/package/try_archive dist/*.tar.gz
+    - if: matrix.arch == 'arm64'
+      run: tests/package/try_arm64 dist/*.tar.gz
+    - uses: actions/upload-artifact@v4
+      with:
+        name: packages-${{ matrix.arch }}
+        path: dist/
+
+  image:
+    strategy:
+      matrix:
+        include:
+        - {arch: amd64, runner: ubuntu-24.04}
+        - {arch: arm64, runner: ubuntu-24.04-arm}
+    runs-on: ${{ matrix.runner }}
+    steps:
+    - uses: actions/checkout@v4
+    - run: sudo buildah build -t kubeloop .
+    - run: sudo tests/package/try_image kubeloop
+    - run: sudo buildah push kubeloop docker-archive:image.tar:kubeloop:latest
+    - run: sudo cat image.tar | gzip >kubeloop-image-${{ matrix.arch }}.tar.gz
+    - uses: actions/upload-artifact@v4
+      with:
+        name: image-${{ matrix.arch }}
+        path: kubeloop-image-*.tar.gz
+
+  site:
+    runs-on: ubuntu-24.04
+    steps:
+    - uses: actions/checkout@v4
+    - run: pipx run mkdocs==1.6.1 build && tar -czf kubeloop-site.tar.gz -C build-site .
+    - uses: actions/upload-artifact@v4
+      with:
+        name: site
+        path: kubeloop-site.tar.gz
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: [packages, image, site]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+    - uses: actions/download-artifact@v4
+      with:
+        path: assets
+        merge-multiple: true
+    - run: gh release create "$GITHUB_REF_NAME" assets/* --draft --verify-tag --repo "$GITHUB_REPOSITORY"
+      env:
+        GH_TOKEN: ${{ github.token }}
