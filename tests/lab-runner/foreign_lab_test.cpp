@@ -82,7 +82,7 @@ TEST_CASE("a check does not lead Kustomize to a server, a shell command or other
     const ForeignLab lab;
     fs::create_directory(lab.folder + "/files/site");
     lab.write("files/site/kustomization.yaml", "resources:\n- " + resource + "\n");
-    lab.append("checks.yaml", "- {name: a, say: b, compare: {with: {with: {" + variable + "}}, expr: with == []}}\n");
+    lab.append("checks.yaml", "- {name: a, say: b, compare: {with: {with: {" + variable + "}}, expr: with != 0}}\n");
     return lab.problem();
   };
   CHECK(problem_with("kustomize: site", "../base") == "");
