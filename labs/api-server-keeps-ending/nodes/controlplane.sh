@@ -1,7 +1,7 @@
 mkdir -p /var/lib/misc
 sha256sum /etc/kubernetes/manifests/etcd.yaml > /var/lib/misc/etcd.sha256
 sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/kube-apiserver.yaml |
-  grep -v etcd-servers | tr = ' ' | sort -u > /var/lib/misc/apiserver.flags
+  grep -v etcd-servers | tr '=' ' ' | sort -u > /var/lib/misc/apiserver.flags
 yq -o json . /etc/kubernetes/manifests/kube-apiserver.yaml |
   jq -S '.spec | del(.containers[0].command, .containers[0].args)' > /var/lib/misc/apiserver.json
 old=$(crictl ps -q --name kube-apiserver)

@@ -5,5 +5,5 @@ kubectl -n {{ns}} patch deployment {{app}} -p '
 spec: {replicas: 2, template: {spec: {containers: [{name: web, readinessProbe: {httpGet: {path: /alive}}}]}}}'
 until [ "$(kubectl -n {{ns}} get pods | grep -c Running)" = 2 ]; do sleep 1; done
 for pod in $(kubectl -n {{ns}} get pods -o name); do
-  kubectl -n {{ns}} exec $pod -- touch /usr/share/nginx/html/alive
+  kubectl -n {{ns}} exec "$pod" -- touch /usr/share/nginx/html/alive
 done
