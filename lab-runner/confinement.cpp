@@ -185,8 +185,8 @@ void add_scenario_breaches(const std::string& path, const std::string& text, std
 bool may_lead_kustomize_outside(const std::string& path, const std::string& bytes) {
   const std::string text = to_lower(bytes);
   const auto is_in_text = [&text](std::string_view part) { return text.contains(part); };
-  const std::array<std::string_view, 6> marks{":/", "@", "github.com", "\\", "!", std::string_view("", 1)};
-  if (std::ranges::any_of(marks, is_in_text)) return true;
+  const std::array<std::string_view, 5> marks{":/", "@", "github.com", "\\", "!"};
+  if (text.contains('\0') || std::ranges::any_of(marks, is_in_text)) return true;
   return std::ranges::any_of(split(text, '\n'), [&path](std::string_view line) {
     std::ptrdiff_t steps_up = 0;
     for (const auto part : split(line, '/')) steps_up += part.contains("..") ? 1 : 0;
