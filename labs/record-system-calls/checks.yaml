@@ -1,15 +1,15 @@
 keepHealthy: true
 checks:
 - name: Both agents run with a profile
-  say: At least one node has no ready agent with the seccomp profile watch.json.
+  say: At least one node has no ready agent with a seccomp profile from that node.
   objects: pods
   namespace: "{{ns}}"
   selector: app=agent
   condition: Ready
   expr: >-
     self.spec.containers.all(c, !c.?securityContext.?privileged.orValue(false) &&
-      c.?securityContext.?seccompProfile.or(self.spec.?securityContext.?seccompProfile)
-        .?localhostProfile.orValue('') == 'watch.json')
+      c.?securityContext.?seccompProfile.or(self.spec.?securityContext.?seccompProfile).?type.orValue('')
+      == 'Localhost')
   count: 2
 # The code 0x7ffc0000 means that the call was logged and allowed.
 - name: node-1 records the agent's calls
@@ -21,8 +21,11 @@ checks:
       has() { grep -q "syscall=$1 .*code=0x7ffc0000" /var/log/syslog; }
       has 90 && { [ "$HOSTNAME" != {{node}} ] || has 161; } || exit 1
       # To try mount and setns would put false evidence into the log, so the agent's profile is read too.
-      crictl inspect "$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)" |
-        jq -e --rawfile file /var/lib/kubelet/seccomp/watch.json '
+      agent=$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)
+      pod=$(crictl inspect "$agent" | jq -r '.status.labels["io.kubernetes.pod.name"]')
+      file=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=3s -n {{ns}} get pod "$pod" -o json |
+        jq -r '.spec | (.containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).localhostProfile')
+      crictl inspect "$agent" | jq -e --rawfile file "/var/lib/kubelet/seccomp/$file" '
         .info.runtimeSpec.linux.seccomp | ["chmod", "chroot", "mount", "setns"] as $calls |
         [.syscalls[]? | select(.action == "SCMP_ACT_LOG") | .names[]] as $logged |
         [.syscalls[]? | select(.action == "SCMP_ACT_ALLOW") | .names[]] as $silent |

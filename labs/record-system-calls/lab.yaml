@@ -2,6 +2,7 @@ title: One agent behaves differently from the others
 level: advanced
 minutes: 12
 points: 10
+kubeadm: true
 tracks:
 - {exam: cks, domain: runtime, objective: behaviour}
 variables:
