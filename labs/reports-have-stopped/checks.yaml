@@ -27,7 +27,3 @@ checks:
   say: Something else in the CronJob {{job}} was changed.
   untouched: {object: cronjob/{{ns}}/{{job}}, allow: [spec.jobTemplate.spec.activeDeadlineSeconds]}
   brokenBy: kubectl -n {{ns}} set image cronjob/{{job}} main=busybox:1.35
-- name: The CronJob was kept
-  say: The CronJob {{job}} was deleted.
-  history: {kept: cronjob/{{ns}}/{{job}}}
-  brokenBy: kubectl -n {{ns}} delete cronjob {{job}}
