@@ -34,6 +34,12 @@ checks:
     objects.exists(pod, pod.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')) &&
     objects.all(pod, has(pod.metadata.deletionTimestamp) ||
       !pod.spec.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken))))
+- name: The web server has no token file
+  say: The pod of web has a token at the usual path, or does not run.
+  exec-in:
+    namespace: "{{ns}}"
+    selector: app=web
+    command: [test, "!", -e, /var/run/secrets/kubernetes.io/serviceaccount/token]
 - name: The next pods of web have no token
   say: The next pods of web would get a token, or share the ServiceAccount of mailer.
   compare:
