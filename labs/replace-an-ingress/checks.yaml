@@ -41,8 +41,8 @@ checks:
       size(routes) > 0 && routes.all(route, route.metadata.namespace == '{{ns}}' &&
         route.spec.?rules.orValue([]).all(rule,
           rule.?matches.orValue([]).all(m, !has(m.method) && !has(m.headers) && !has(m.queryParams) &&
-            m.?path.?type.orValue('PathPrefix') == 'PathPrefix' &&
-            m.?path.?value.orValue('/') in ['/', '/api', '/api/']) &&
+            m.?path.?value.orValue('/') in
+              {'PathPrefix': ['/', '/api', '/api/'], 'Exact': ['/', '/api']}[m.?path.?type.orValue('PathPrefix')]) &&
           [rule.?backendRefs.orValue([]).filter(b, b.weight > 0)].all(backends, size(backends) == 0 ||
             backends.all(b, b.name == backends[0].name && b.port == backends[0].port) &&
             (backends + [rule]).all(part, part.?filters.orValue([]).all(f, f.type.endsWith('HeaderModifier'))) &&

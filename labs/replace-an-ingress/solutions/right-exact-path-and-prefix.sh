@@ -1,0 +1,32 @@
+# Matches /api itself and the paths below it separately.
+kubectl -n {{ns}} apply -f - <<EOF
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata: {name: edge}
+spec:
+  gatewayClassName: nginx
+  listeners:
+  - {name: https, protocol: HTTPS, port: 443, tls: {certificateRefs: [{name: site-tls}]}}
+  - {name: http, protocol: HTTP, port: 80}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: site}
+spec:
+  parentRefs: [{name: edge, sectionName: https}]
+  hostnames: ["{{host}}.example.test"]
+  rules:
+  - matches: [{path: {type: Exact, value: /api}}, {path: {value: /api/}}]
+    backendRefs: [{name: api, port: {{port}}}]
+  - {backendRefs: [{name: pages, port: 80}]}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: redirect}
+spec:
+  parentRefs: [{name: edge, sectionName: http}]
+  hostnames: ["{{host}}.example.test"]
+  rules: [{filters: [{type: RequestRedirect, requestRedirect: {scheme: https, statusCode: 301}}]}]
+EOF
+kubectl -n {{ns}} wait gateway edge --for=condition=Programmed --timeout=2m
+kubectl -n {{ns}} delete ingress site
