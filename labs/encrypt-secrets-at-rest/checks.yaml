@@ -20,7 +20,9 @@ checks:
       secrets() { etcdctl --cacert ca.crt --cert server.crt --key server.key get --prefix /registry/secrets/ "$@"; }
       all=$(secrets --keys-only | grep -c ^/registry) && [ "$(secrets | grep -ac ^k8s:enc:aes)" -ge "$all" ]
 - name: Later Secrets are encrypted too
-  say: The API server's configuration would not encrypt a new Secret, or was edited after the API server started.
+  say: >-
+    The API server's configuration would not encrypt a new Secret, has a phrase or a published example as its key,
+    or was edited after the API server started.
   onNode:
     node: controlplane
     # To try it, each run of the check would have to write a Secret to etcd. So this reads the configuration.
@@ -28,9 +30,14 @@ checks:
       pid=$(pidof -s kube-apiserver)
       file=$(tr '\0' '\n' < /proc/$pid/cmdline | grep -A 1 -E -e '^--encryption-provider-config(=|$)' |
         sed 's/^--encryption-provider-config=//' | grep ^/ | tail -n 1)
-      yq -o json . "/proc/$pid/root$file" | jq -e '
+      key=$(yq -o json . "/proc/$pid/root$file" | jq -er '
         [.resources[] | select(any(.resources[]; . == "secrets" or . == "*." or . == "*.*"))][0].providers[0] |
-        has("aescbc") or has("aesgcm")' > /dev/null || exit 1
+        (.aescbc // .aesgcm).keys[0].secret |
+        select(. != null and . != "c2VjcmV0IGlzIHNlY3VyZQ==" and . != "dGhpcyBpcyBwYXNzd29yZA==")') || exit 1
+      [ -n "$key" ] || exit 1
+      # A random key may be printable, such as hexadecimal digits, but does not consist of separate words.
+      ! echo "$key" | base64 -d | tr '\n_.!-' '     ' | tr -c 'A-Za-z0-9 ' '#' |
+        grep -qE '^[A-Za-z][a-z]*( +[A-Za-z][a-z]*)+[0-9 ]*$' || exit 1
       started=$(crictl inspect "$(crictl ps -q --name kube-apiserver | head -n 1)" | jq -r .status.startedAt)
       [ "$(stat -L -c %Y "/proc/$pid/root$file")" -le "$(date -d "${started%.*}Z" +%s)" ]
 - name: Only root has the key
