@@ -6,26 +6,39 @@ checks:
   matches: {status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}}
   # If the server hangs, the first probe comes up to a period later. Each lasts until its timeout, and the next one
   # waits for it. The limit has one second to spare, for the default timeout.
+  # The probe asks for a page of the image, or the template can give each pod another one.
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
-    self.spec.template.spec.containers.exists(c, c.image.contains('nginx') && [c.readinessProbe].all(probe,
+    self.spec.template.spec.containers.exists(c, has(c.readinessProbe) && [c.readinessProbe].all(probe,
       probe.periodSeconds + probe.timeoutSeconds +
         [probe.periodSeconds, probe.timeoutSeconds].max() * (probe.failureThreshold - 1) <= 121 &&
-      !has(probe.httpGet.host) && probe.httpGet.path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$')))
-- name: The web server is unchanged
-  say: The web server has another image, or a command, a hook or a volume.
+      (has(probe.httpGet)
+        ? !has(probe.httpGet.host) && (c.image.contains('nginx') || probe.httpGet.port == 80) &&
+          (probe.httpGet.path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$') ||
+            ['command', 'args', 'lifecycle', 'volumeMounts'].exists(field, field in c))
+        : probe.exec.command.join(' ').matches('(curl|wget) .*(localhost|127[.]0[.]0[.]1|0[.]0[.]0[.]0|::1|[$])') &&
+          !probe.exec.command.exists(word, word.matches('([|][|]|;) *(true|:|exit 0|echo[^;&]*$)')))))
+- name: No healthy pod is restarted
+  say: A liveness probe asks for a page that the server does not have.
   object: deployment/{{ns}}/{{app}}
   expr: >-
-    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1[.]27$') &&
-      ['command', 'args', 'lifecycle', 'volumeMounts'].all(field, !(field in c)))
-  brokenBy: kubectl -n {{ns}} set image deployment {{app}} web=nginx:1.26
-- name: No probe restarts containers
-  say: A container has a liveness probe or a startup probe.
-  object: deployment/{{ns}}/{{app}}
-  matches: {spec: {template: {spec: {containers: {$all: {livenessProbe: null, startupProbe: null}}}}}}
+    self.spec.template.spec.containers.all(c, c.?livenessProbe.?httpGet.?path.orValue('/').split('?')[0] in
+      ['/', '/index.html', '/50x.html'] ||
+      has(c.volumeMounts) || has(c.lifecycle) || has(c.command) || has(c.args))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
-    spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80}}}]}}}'
+    spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80, path: /missing}}}]}}}'
+- name: A pod leaves the Service before it is restarted
+  say: A pod that stops answering would be restarted before it is taken out of the Service, or at the same time.
+  object: deployment/{{ns}}/{{app}}
+  expr: >-
+    self.spec.template.spec.containers.all(c, !has(c.livenessProbe) || !has(c.readinessProbe) ||
+      !(has(c.livenessProbe.httpGet) || c.livenessProbe.?exec.?command.orValue([]).exists(w, w.matches('curl|wget'))) ||
+      [c.livenessProbe.periodSeconds, c.livenessProbe.timeoutSeconds].max() * c.livenessProbe.failureThreshold >
+        [c.readinessProbe.periodSeconds, c.readinessProbe.timeoutSeconds].max() * c.readinessProbe.failureThreshold)
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment {{app}} -p '
+    spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80}, periodSeconds: 1}}]}}}'
 - name: The Service delivers the page
   say: A request to the Service {{app}} does not get the page at /.
   exec-in:
