@@ -14,11 +14,12 @@ checks:
     lacks: "{{password}}|(^|\n)((ARG|arg) |[^#\n]*--mount=)[^ \n]*(PASS|[Pp]ass|PWD|type=secret)|\
       \n(ARG|arg) [^\n]*PASSWORD|\n((ENV|env) +DB_PASSWORD +|[^#\n]*PASSWORD[A-Z_]*=)[\"']?[^\"' \n]"
 - name: The image runs as the right user
-  say: The user of the finished image is not the number {{uid}}, or a step that needs root runs without it.
+  say: The user of the finished image is not {{uid}}, or a step that needs root runs without it.
   answer:
     file: Dockerfile
-    # No line after it begins with USER or FROM.
-    matches: "\n(USER|user) +\"?{{uid}}(:[a-z0-9]+)?\"?(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*$"
+    # A name needs the line that creates the user. No line after it begins with USER or FROM.
+    matches: "(\n(USER|user) +\"?{{uid}}|\n[^#\n]*adduser [^\n]*{{uid}}.*\n(USER|user) +\"?app)\
+      (:[a-z0-9]+)?\"?(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*$"
     # A command for root follows the switch to another user, without a USER line in between.
     lacks: "\n(USER|user) +\"?[1-9a-qs-z][^\n]*(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*\
       \n[^#\n]*(apk +[^\n]*add|adduser|addgroup|chown|update-ca-certificates)( |\n|$)"
@@ -103,7 +104,9 @@ checks:
   brokenBy: echo FROM alpine:3.21 > Dockerfile
 - name: The image keeps its address
   say: The last stage of the Dockerfile no longer sets LISTEN.
-  answer: {file: Dockerfile, matches: "(^|\n)(FROM|from) .*\n(FROM|from) .*\n[^#\n]*LISTEN[= ]+[\"']?:8080"}
+  answer:
+    file: Dockerfile
+    matches: "(^|\n)(FROM|from) .*\n(FROM|from) .*\n[^#\n]*LISTEN[= ]+[\"']?((0\\.0\\.0\\.0)?:8080|:?[$])"
   brokenBy: sed -i.orig /LISTEN/d Dockerfile
 - name: The Secret is unchanged
   say: The Secret db was changed or deleted.

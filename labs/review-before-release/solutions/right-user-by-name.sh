@@ -1,4 +1,4 @@
-# Sets the image's user by its name, which the kubelet cannot check.
+# Names the user that the image creates with that number.
 sed -i -e 's/alpine:latest/alpine:3.21/' -e '/DB_PASSWORD/d' -e 's/^EXPOSE/USER app\nEXPOSE/' Dockerfile
 sed -i -e '/hostPID/d' -e '/runAsUser: 0/d' -e 's/hostPath: .*/emptyDir: {}/' \
   -e 's/value: {{password}}/valueFrom: {secretKeyRef: {name: db, key: password}}/' deployment.yaml
