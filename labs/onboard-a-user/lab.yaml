@@ -2,6 +2,7 @@ title: From a key to a kubeconfig
 level: intermediate
 minutes: 10
 points: 10
+kubeadm: true
 tracks:
 - {exam: cka, domain: architecture, objective: access}
 - {exam: cks, domain: hardening, objective: api}
