@@ -12,14 +12,22 @@ checks:
       initContainers:
       - {name: prepare, image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}, volumeMounts: [{name: pages}]}
     status: {initContainerStatuses: [{name: prepare, state: {terminated: {exitCode: 0}}}]}
+  # The container spells out the text, or copies or decodes it into the file. Or it gets the text or a script from
+  # another volume or object, and then no other init container may name the file.
   expr: >-
-    self.spec.initContainers.exists(c, c.name == 'prepare' && c.?restartPolicy.orValue('') != 'Always' &&
-      [(c.?command.orValue([]) + c.?args.orValue([]) + c.?env.orValue([]).map(e, e.?value.orValue(''))).join(' ')]
-        .all(words, words.contains('Open') && words.contains('{{hour}}') && words.contains('index.html')))
+    [self.spec.initContainers.transformMapEntry(i, c, {c.name:
+      (c.?command.orValue([]) + c.?args.orValue([]) + c.?env.orValue([]).map(e, e.?value.orValue(''))).join(' ')})
+    ].all(words, self.spec.initContainers.exists(c, c.name == 'prepare' && c.?restartPolicy.orValue('') != 'Always' &&
+      (words.prepare.contains('index.html') &&
+        (words.prepare.contains('Open') && words.prepare.contains('{{hour}}') ||
+          words.prepare.matches('(^|[ /;&|(])(cp|mv|base64) ')) ||
+       (has(c.envFrom) || c.?env.orValue([]).exists(e, has(e.valueFrom)) ||
+          c.volumeMounts.exists(m, m.name != 'pages' && !m.name.startsWith('kube-api-access'))) &&
+        (words.prepare.contains('index.html') || !words.exists(name, words[name].contains('index.html'))))))
 - name: The web server can only read the volume
   say: >-
-    No container web with nginx:1.27 has only the read-only volume at /usr/share/nginx/html, or a container other
-    than prepare can write to it.
+    No container web with nginx:1.27 has only the read-only volume at /usr/share/nginx/html, or a container that
+    is no init container can write to it.
   object: pod/{{ns}}/{{pod}}
   matches:
     spec:
@@ -28,8 +36,8 @@ checks:
         image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}
         volumeMounts: [{name: pages, mountPath: {$regex: "^/usr/share/nginx/html/?$"}, readOnly: true}]
   expr: >-
-    (self.spec.containers + self.spec.?initContainers.orValue([]) + self.spec.?ephemeralContainers.orValue([])).all(c,
-      c.name == 'prepare' || c.?volumeMounts.orValue([]).all(m,
+    (self.spec.containers + self.spec.?ephemeralContainers.orValue([])).all(c,
+      c.?volumeMounts.orValue([]).all(m,
         m.name == 'pages' ? m.?readOnly.orValue(false) : !m.mountPath.startsWith('/usr/share/nginx/html')))
 - name: The page is served
   say: The web server does not respond with "Open at {{hour}}" from the file index.html on the volume.
