@@ -74,6 +74,26 @@ checks:
   answer:
     file: audit.log
     matches: 'RequestResponse","auditID"[^/]*/[^"]*/pods/[^/"]*/status[^"]*","verb":"(patch|update)"'
+- name: Reads of Secrets by a node are recorded
+  say: audit.log has no read of a Secret by a node. The API server loads its policy only when it starts.
+  answer:
+    file: audit.log
+    matches: '/secrets/by-node[^"]*","verb":"get"'
+- name: Changes by a node are recorded
+  say: audit.log has no attempt by a node to delete a ConfigMap, at the level for both bodies.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/configmaps/by-node[^"]*","verb":"delete"'
+- name: Reads of Secrets by a ServiceAccount are recorded
+  say: audit.log has no read of a Secret by a ServiceAccount. The API server loads its policy only when it starts.
+  answer:
+    file: audit.log
+    matches: '/secrets/by-account[^"]*","verb":"get"'
+- name: Changes by a ServiceAccount are recorded
+  say: audit.log has no attempt by a ServiceAccount to delete a ConfigMap, at the level for both bodies.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/configmaps/by-account[^"]*","verb":"delete"'
 - name: Watching Secrets is recorded
   say: audit.log has no event for watching the Secrets of {{ns}}.
   answer:

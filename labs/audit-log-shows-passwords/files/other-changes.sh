@@ -19,3 +19,33 @@ kubectl -n {{ns}} delete deployment trial
 kubectl -n default create configmap trial
 kubectl -n default create secret generic trial --from-literal=a=b
 kubectl -n default delete configmap/trial secret/trial
+
+# Simulated kubelets are impersonated, so audit rules for nodes do not match them. These requests sign in as a node
+# and as a ServiceAccount. They are refused, but must be recorded.
+trial=$(mktemp -d)
+kubeloop ssh node-1 -- 'openssl ecparam -name prime256v1 -genkey -noout -out trial.key && cat trial.key' > "$trial/key"
+request=$(kubeloop ssh node-1 -- 'openssl req -new -key trial.key -subj /O=system:nodes/CN=system:node:node-1; rm trial.key')
+kubectl delete csr audit-trial --ignore-not-found
+kubectl create -f - <<END
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: audit-trial}
+spec:
+  request: $(echo "$request" | base64 | tr -d '\n')
+  signerName: kubernetes.io/kube-apiserver-client
+  usages: [client auth]
+  expirationSeconds: 600
+END
+kubectl certificate approve audit-trial
+kubectl wait csr/audit-trial --for=jsonpath='{.status.certificate}' --timeout=2m
+kubectl get csr audit-trial -o jsonpath='{.status.certificate}' | base64 -d > "$trial/certificate"
+kubectl delete csr audit-trial
+kubectl config view --minify --flatten > "$trial/conf"
+as() { kubectl --kubeconfig "$trial/conf" "$@" > /dev/null 2>&1 || true; }
+as config set-credentials node --client-key "$trial/key" --client-certificate "$trial/certificate"
+as config set-credentials account --token "$(kubectl -n default create token default)"
+for user in node account; do
+  as --user $user -n {{ns}} get secret by-$user
+  as --user $user -n {{ns}} delete configmap by-$user
+done
+rm -r "$trial"

@@ -1,0 +1,16 @@
+# Loads a policy that exempts the nodes, and corrects the file without a restart.
+cat > policy.yaml <<END
+apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages: [RequestReceived]
+rules:
+- {level: None, userGroups: ["system:nodes"]}
+- {level: Metadata, resources: [{group: "", resources: [secrets]}]}
+- {level: None, verbs: [get, list, watch]}
+- {level: RequestResponse, namespaces: [{{ns}}]}
+END
+kubeloop up --apiserver-flag audit-policy-file=policy.yaml
+kubectl -n {{ns}} label secret db checked=yes
+kubectl -n {{ns}} label configmap settings checked=yes
+sh other-changes.sh
+sed -i /system:nodes/d policy.yaml
