@@ -31,7 +31,8 @@ checks:
       case $own in /*) file=$own ;; ?*) file=${file%/*}/$own ;; esac
       policy="(($plugin | .configuration) // .) | .imagePolicy"
       [ "$(field "$policy | .defaultAllow // false")" = false ] || exit 1
-      file=/$(field "$policy | .kubeConfigFile")
+      kubeconfig=$(field "$policy | .kubeConfigFile")
+      case $kubeconfig in /*) file=$kubeconfig ;; *) file=${file%/*}/$kubeconfig ;; esac
       field '.clusters[].cluster.server' | grep -qxF https://{{scanner}}.security.test:8443/review
 - name: The other plugins stay enabled
   say: NodeRestriction is off, so the kubelet of controlplane can change the node node-1.
