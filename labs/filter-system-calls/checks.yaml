@@ -49,7 +49,7 @@ checks:
         echo "$flags" | grep -oE -e '--seccomp-default(=[A-Za-z0-9]+)?'
       } | tail -n 1 | grep -iE '(-default|[=: ](true|t|1|yes|on))$'
 - name: The profile blocks nothing else
-  say: files.json, or the profile that {{app}} has loaded, does not block exactly the three calls and their variants.
+  say: The profile of {{app}}, as loaded or in its file, does not block exactly the three calls and their variants.
   onNode:
     node: node-1
     run: |
@@ -60,15 +60,17 @@ checks:
             test("chmod|chown|symlink"))' | grep true
       }
       id=$(crictl ps | grep ' {{app}}-' | cut -d ' ' -f 1 | head -n 1)
-      fits < /var/lib/kubelet/seccomp/files.json && crictl inspect "$id" | jq .info.runtimeSpec.linux.seccomp | fits
+      pod=$(crictl inspect "$id" | jq -r '.status.labels["io.kubernetes.pod.name"]')
+      file=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf -n {{ns}} get pod "$pod" -o json | jq -r '
+        .spec | (.containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).localhostProfile')
+      fits < "/var/lib/kubelet/seccomp/$file" && crictl inspect "$id" | jq .info.runtimeSpec.linux.seccomp | fits
 - name: Later pods get the profile too
-  say: The Deployment {{app}} is not rolled out with the profile files.json.
+  say: The Deployment {{app}} is not rolled out with a seccomp profile of the node.
   object: deployment/{{ns}}/{{app}}
   rolledOut: true
   expr: >-
     [self.spec.template.spec].all(pod, pod.containers.all(c,
-      c.?securityContext.?seccompProfile.or(pod.?securityContext.?seccompProfile).?localhostProfile.orValue('')
-        in ['files.json', './files.json']))
+      c.?securityContext.?seccompProfile.or(pod.?securityContext.?seccompProfile).?localhostProfile.hasValue()))
 - name: The vendor's manifest is unchanged
   say: The Deployment legacy was changed or deleted.
   untouched: {object: "deployment/{{ns}}/legacy"}

@@ -2,6 +2,7 @@ title: Containers can make any system call
 level: advanced
 minutes: 10
 points: 10
+kubeadm: true
 tracks:
 - {exam: cks, domain: system, objective: kernel}
 variables:

@@ -1,5 +1,5 @@
-# Uses the kubelet's flag, another error number, and a profile for the container.
-kubeloop ssh node-1 -- 'cat > /var/lib/kubelet/seccomp/files.json' <<END
+# Uses the kubelet's flag, another error number, and a profile for the container in a subdirectory.
+kubeloop ssh node-1 -- 'cd /var/lib/kubelet/seccomp; mkdir profiles; cat > profiles/{{app}}.json' <<END
 {"defaultAction": "SCMP_ACT_ALLOW", "syscalls": [
   {"names": ["chmod", "fchmodat", "chown", "fchownat"], "action": "SCMP_ACT_ERRNO", "errnoRet": 13},
   {"names": ["symlink", "symlinkat"], "action": "SCMP_ACT_ERRNO"}]}
@@ -10,5 +10,5 @@ spec:
   template:
     spec:
       containers:
-      - {name: main, securityContext: {seccompProfile: {type: Localhost, localhostProfile: files.json}}}'
+      - {name: main, securityContext: {seccompProfile: {type: Localhost, localhostProfile: profiles/{{app}}.json}}}'
 kubectl -n {{ns}} delete pod -l app=worker
