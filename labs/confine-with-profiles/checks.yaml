@@ -13,19 +13,22 @@ checks:
   points: 2
   onNode: {node: node-2, run: *apparmor}
 - name: seccomp confines the agent on node-1
-  say: On node-1, no agent runs with the team's seccomp profile, or the file agent.json does not hold it.
+  say: On node-1, no agent runs with the team's seccomp profile, or its file is gone or has changed.
   points: 2
   onNode:
     node: node-1
     run: &seccomp |
       id=$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)
+      pod=$(crictl inspect "$id" | jq -r '.status.labels["io.kubernetes.pod.name"]')
+      file=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf -n {{ns}} get pod "$pod" -o json | jq -r '
+        .spec | (.containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).localhostProfile')
       crictl exec "$id" sh -c 'grep -q "^Seccomp:.2" /proc/1/status && chroot / true 2>&1 | grep -q "not permitted"' &&
-        crictl inspect "$id" | jq -e --rawfile file /var/lib/kubelet/seccomp/agent.json '
+        crictl inspect "$id" | jq -e --rawfile file "/var/lib/kubelet/seccomp/$file" '
           .info.runtimeSpec.linux.seccomp | . == ($file | fromjson) and .defaultAction == "SCMP_ACT_ALLOW" and
           all(.syscalls[]; .action == "SCMP_ACT_ERRNO") and
           ([.syscalls[].names[]] | sort) == ["chroot", "mount", "ptrace", "setns", "umount2", "unshare"]'
 - name: seccomp confines the agent on node-2
-  say: On node-2, no agent runs with the team's seccomp profile, or the file agent.json does not hold it.
+  say: On node-2, no agent runs with the team's seccomp profile, or its file is gone or has changed.
   points: 2
   onNode: {node: node-2, run: *seccomp}
 - name: node-1 loads the AppArmor profile at boot
@@ -51,12 +54,12 @@ checks:
   say: node-2 has not loaded the team's AppArmor rules, or would not load them when it boots.
   onNode: {node: node-2, run: *at-boot}
 - name: New pods get the profiles too
-  say: The DaemonSet is not rolled out, or does not refer to the seccomp profile as agent.json.
+  say: The DaemonSet is not rolled out, or names no seccomp profile of the node.
   object: "daemonset/{{ns}}/agent"
   rolledOut: true
   expr: >-
     [self.spec.template.spec].all(pod, pod.containers[0].?securityContext.?seccompProfile
-      .or(pod.?securityContext.?seccompProfile).?localhostProfile.orValue('') == 'agent.json')
+      .or(pod.?securityContext.?seccompProfile).?localhostProfile.hasValue())
 - name: Only security settings have changed
   say: The DaemonSet was deleted, or changed outside its security contexts and annotations.
   untouched:
