@@ -21,7 +21,11 @@ checks:
     expr: >-
       (pods.map(p, p.spec) + deployments.map(d, d.spec.template.spec)).all(pod, pod.containers.all(c,
         c.?ports.orValue([]).all(p, !has(p.hostPort)) &&
-        !(pod.?hostNetwork.orValue(false) && c.image.matches('nginx|redis'))))
+        !(pod.?hostNetwork.orValue(false) && c.image.matches('nginx|redis')))) &&
+      pods.filter(p, p.metadata.namespace == '{{ns}}' && p.spec.?hostNetwork.orValue(false) &&
+        p.status.phase in ['Pending', 'Running']).all(p, p.spec.containers.all(c,
+          c.image.matches('(^|/)(busybox|alpine|ubuntu|debian|netshoot|curl)(:|$)') &&
+          !(c.?command.orValue([]) + c.?args.orValue([])).exists(w, w.matches(r'\b(httpd|socat|nc)\b'))))
 - name: Port {{node}} is closed
   say: Port {{node}} of the node, or another in its place, still leads to a Service.
   objects: services
