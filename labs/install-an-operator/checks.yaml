@@ -37,15 +37,36 @@ checks:
   object: "deployment/{{ns}}/{{cache}}"
   matches: {metadata: {ownerReferences: [{kind: Cache}]}, status: {readyReplicas: {{members}}}}
 - name: The operator is restricted to {{ns}}
-  say: The operator may delete objects, or has permissions for more than the Caches and Deployments of {{ns}}.
+  say: The operator may create Deployments in other namespaces.
+  cannot: {serviceAccount: operators/cache-operator, verb: create, resource: deployments.apps, outside: "{{ns}}"}
+  brokenBy: kubectl create rolebinding wide --clusterrole=cache-operator --serviceaccount=operators:cache-operator
+- name: The operator reads no Secrets
+  say: A role of the operator has a rule for Secrets.
+  compare:
+    with:
+      roles: {objects: roles, namespace: "*"}
+      clusterRoles: {objects: clusterroles}
+      bindings: {objects: rolebindings, namespace: "*"}
+      clusterBindings: {objects: clusterrolebindings}
+    expr: >-
+      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name.endsWith('cache-operator'))).all(b,
+        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
+          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
+          role.?rules.orValue([]).exists(rule, sets.intersects(rule.?resources.orValue([]), ['secrets', '*']) &&
+            sets.intersects(rule.apiGroups, ['', '*']) && sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']))))
+  brokenBy: >-
+    kubectl -n {{ns}} create role one --verb get --resource secrets --resource-name web &&
+    kubectl -n {{ns}} create rolebinding one --role one --serviceaccount operators:cache-operator
+- name: The operator deletes nothing
+  say: The operator may delete objects, or gain further permissions.
   explain: true
   canOnly:
     serviceAccount: operators/cache-operator
     rules:
-    - verb: [get, list, watch, create, update, patch]
-      resource: ["*.store.example.com", deployments, deployments/*]
-      namespace: "{{ns}}"
-  brokenBy: kubectl create rolebinding wide --clusterrole=cache-operator --serviceaccount=operators:cache-operator
+    - {verb: [get, list, watch, create, update, patch], resource: ["*", "/*"]}
+  brokenBy: |
+    kubectl -n {{ns}} create role remove --verb=delete --resource=deployments
+    kubectl -n {{ns}} create rolebinding remove --role=remove --serviceaccount=operators:cache-operator
 - name: Other ServiceAccounts gain nothing
   say: ServiceAccounts other than the operator's have new permissions.
   explain: true
