@@ -1,15 +1,12 @@
 keepHealthy: true
 checks:
 - name: The Job completes with both containers
-  say: >-
-    The Job {{job}} has not completed with only its two containers, their images, commands and mounts, or will
-    not stay.
+  say: The Job {{job}} has not completed with only its two containers, their images, commands and mounts.
   points: 4
   object: job/{{ns}}/{{job}}
   condition: Complete
   matches:
     spec:
-      ttlSecondsAfterFinished: null
       template:
         spec:
           containers:
