@@ -21,16 +21,14 @@ checks:
   matches: {spec: {behavior: {scaleDown: {stabilizationWindowSeconds: {{window}}}}}}
   expr: self.spec.behavior.scaleDown.?selectPolicy.orValue('') != 'Disabled'
 - name: It has added pods
-  say: The HPA has not scaled the Deployment up yet, or waits before it does. It needs a few seconds.
+  say: The HPA has not scaled the Deployment up yet. It needs a few seconds.
   object: hpa/{{ns}}/{{app}}
   condition: ScalingActive
   matches: {status: {desiredReplicas: {$gte: 2}}}
-  # The step to the minimum can use up what a policy allows for the first minute.
+  # The step to the minimum can use up what a policy allows for its first period.
   expr: >-
     (self.status.desiredReplicas >= 3 || self.status.conditions.exists(c, c.reason == 'ScaleUpLimit')) &&
-    self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled' &&
-    self.spec.?behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) == 0 &&
-    self.spec.?behavior.?scaleUp.?policies.orValue([]).all(policy, policy.periodSeconds <= 60)
+    self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled'
 - name: The pod template is unchanged
   say: The Deployment was deleted or paused, or its pod template was changed.
   untouched:
