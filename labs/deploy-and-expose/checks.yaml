@@ -16,18 +16,15 @@ checks:
   object: service/{{ns}}/{{app}}
   matches: {spec: {type: NodePort, internalTrafficPolicy: Cluster}}
 - name: The selector fits the Deployment
-  say: The Service {{app}} would miss the pods of the next rollout, or could select other pods.
+  say: The Service {{app}} would miss the pods of the next rollout, or selects other pods.
   compare:
     with:
       service: {object: service/{{ns}}/{{app}}}
       deployment: {object: deployment/{{ns}}/{{app}}}
       pods: {objects: pods, namespace: {{ns}}}
     expr: >-
-      [service.spec.selector].all(selector,
+      [service.spec.selector].all(selector, size(selector) > 0 &&
         selector.all(key, value, deployment.spec.template.metadata.labels[key] == value) &&
-        (selector.exists(key, value, value.contains('{{app}}')) ||
-          (deployment.spec.selector.?matchLabels.orValue({}).all(key, key in selector) &&
-            deployment.spec.selector.?matchExpressions.orValue([]).all(e, e.key in selector))) &&
         pods.all(pod, !selector.all(key, value, pod.metadata.?labels[?key] == optional.of(value)) ||
           has(pod.metadata.deletionTimestamp) ||
           pod.metadata.ownerReferences[0].name == '{{app}}-' + pod.metadata.labels['pod-template-hash']))

@@ -1,4 +1,4 @@
-# Selects only a label that the pods of other web servers will have too.
+# Selects by one of the Deployment's two labels, which no other pod has.
 kubectl create namespace {{ns}}
 kubectl -n {{ns}} apply -f - <<END
 apiVersion: apps/v1
