@@ -16,13 +16,14 @@ checks:
       [conf[0].users.map(u, u.?user.orValue({}))].all(users,
         users.all(u, u.all(key, key == 'token')) && users.filter(u, has(u.token)).map(u, u.token).distinct().size() == 1)
 - name: The kubeconfig needs no other file
-  say: ci.conf does not exist, or does not verify the server with a certificate authority that is in the file.
+  say: ci.conf does not exist, or cannot connect to the server with only what is in the file.
+  # kubectl refuses a certificate authority together with insecure-skip-tls-verify.
   compare:
     with: {conf: {file: ci.conf}}
     expr: >-
       conf[0].contexts.exists(context, context.name == conf[0]['current-context'] &&
-        conf[0].clusters.exists(c, c.name == context.context.cluster && 'certificate-authority-data' in c.cluster &&
-          !('certificate-authority' in c.cluster) && !c.cluster[?'insecure-skip-tls-verify'].orValue(false)))
+        conf[0].clusters.exists(c, c.name == context.context.cluster && !('certificate-authority' in c.cluster) &&
+          ('certificate-authority-data' in c.cluster) != c.cluster[?'insecure-skip-tls-verify'].orValue(false)))
 - name: The ServiceAccount can change only web
   say: The ServiceAccount deployer can create or delete objects, or change more than the Deployment web.
   explain: true
