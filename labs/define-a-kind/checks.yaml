@@ -20,53 +20,64 @@ checks:
   say: A queue with the delivery AtLeastOnce is not accepted.
   admits: {object: {<<: *queue, spec: {partitions: 3, delivery: AtLeastOnce}}}
 - name: A queue needs a partition
-  say: The schema does not refuse a queue with 0 partitions.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 0}}}
+  say: The API server does not refuse a queue with 0 partitions.
+  refuses: {object: {<<: *queue, spec: {partitions: 0}}}
 - name: Too many partitions are refused
-  say: The schema does not refuse a queue with more than {{tens}}0 partitions.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: {{tens}}1}}}
+  say: The API server does not refuse a queue with more than {{tens}}0 partitions.
+  refuses: {object: {<<: *queue, spec: {partitions: {{tens}}1}}}
 - name: Half a partition is refused
-  say: The schema does not refuse a queue with 1.5 partitions.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1.5}}}
+  say: The API server does not refuse a queue with 1.5 partitions.
+  refuses: {object: {<<: *queue, spec: {partitions: 1.5}}}
 - name: A negative number of partitions is refused
-  say: The schema does not refuse a queue with -1 partitions.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: -1}}}
+  say: The API server does not refuse a queue with -1 partitions.
+  refuses: {object: {<<: *queue, spec: {partitions: -1}}}
 - name: A string as the number of partitions is refused
-  say: The schema does not refuse a queue whose partitions are a string.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: "3"}}}
+  say: The API server does not refuse a queue whose partitions are a string.
+  refuses: {object: {<<: *queue, spec: {partitions: "3"}}}
 - name: Null as the number of partitions is refused
-  say: The schema does not refuse a queue whose partitions are null.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: null}}}
+  say: The API server does not refuse a queue whose partitions are null.
+  refuses: {object: {<<: *queue, spec: {partitions: null}}}
 - name: An empty delivery is refused
-  say: The schema does not refuse a queue whose delivery is an empty string.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: ""}}}
+  say: The API server does not refuse a queue whose delivery is an empty string.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: ""}}}
 - name: A delivery in lower case is refused
-  say: The schema does not refuse a queue with the delivery atleastonce.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: atleastonce}}}
+  say: The API server does not refuse a queue with the delivery atleastonce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: atleastonce}}}
 - name: A delivery with a similar name is refused
-  say: The schema does not refuse a queue with the delivery AtLeastOnceOrAtMostOnce.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: AtLeastOnceOrAtMostOnce}}}
+  say: The API server does not refuse a queue with the delivery AtLeastOnceOrAtMostOnce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtLeastOnceOrAtMostOnce}}}
 - name: The delivery ExactlyOnce is refused
-  say: The schema does not refuse a queue with the delivery ExactlyOnce.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: ExactlyOnce}}}
+  say: The API server does not refuse a queue with the delivery ExactlyOnce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: ExactlyOnce}}}
 - name: An unknown delivery is refused
-  say: The schema does not refuse a queue with the delivery Sometimes.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {partitions: 1, delivery: Sometimes}}}
+  say: The API server does not refuse a queue with the delivery Sometimes.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: Sometimes}}}
 - name: A queue without partitions is refused
-  say: The schema does not refuse a queue whose spec lacks partitions.
-  refuses: {message: is invalid, object: {<<: *queue, spec: {delivery: AtLeastOnce}}}
+  say: The API server does not refuse a queue whose spec lacks partitions.
+  refuses: {object: {<<: *queue, spec: {delivery: AtLeastOnce}}}
 - name: A queue without a spec is refused
-  say: The schema does not refuse a queue that has no spec.
+  say: The API server does not refuse a queue that has no spec.
   refuses:
-    message: is invalid
     object: {apiVersion: messaging.example.com/v1, kind: Queue, metadata: {name: trial, namespace: "{{ns}}"}}
 - name: The schema lists no other values
-  say: There is no schema for the spec, or it lists a further delivery, or leaves out a number of partitions.
+  say: There is no CRD, or its schema lists a further delivery, or leaves out a number of partitions.
   object: crd/queues.messaging.example.com
   expr: >-
-    [self.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties].all(fields,
-      fields.delivery.?enum.orValue([]).all(value, value in ['AtLeastOnce', 'AtMostOnce'] || value == null) &&
-      (!has(fields.partitions.enum) || sets.equivalent(fields.partitions.enum, lists.range({{tens}}0).map(n, n + 1))))
+    [self.spec.versions[0].schema.openAPIV3Schema.?properties.?spec.?properties.orValue({})].all(fields,
+      fields.?delivery.?enum.orValue([]).all(value, value in ['AtLeastOnce', 'AtMostOnce'] || value == null) &&
+      (!fields.?partitions.?enum.hasValue() ||
+        sets.equivalent(fields.partitions.enum, lists.range({{tens}}0).map(n, n + 1))))
+- name: The rules also apply to updates
+  say: An admission policy checks new queues, but not changed ones.
+  objects: validatingadmissionpolicies
+  expr: "!self.spec.matchConstraints.resourceRules.exists(rule, sets.intersects(rule.operations, ['UPDATE', '*']))"
+  count: 0
+  brokenBy: |
+    echo '---
+    {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: new},
+      spec: {validations: [{expression: "true"}], matchConstraints: {resourceRules: [
+        {apiGroups: [messaging.example.com], apiVersions: [v1], operations: [CREATE], resources: [queues]}]}}}' |
+      kubectl create -f -
 - name: The team manages its queues
   say: The group {{ns}}-team cannot get, list, create and delete queues in {{ns}}.
   points: 5

@@ -1,0 +1,2 @@
+right:
+  value-3aa31d: The name of the binding is free.
