@@ -52,11 +52,17 @@ add_compile_definitions(BOOST_ASIO_DISABLE_STD_ALIGNED_ALLOC BOOST_ASIO_DISABLE_
                         BOOST_ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)
 add_compile_definitions(BOOST_ASIO_NO_DEPRECATED BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION)
 
-include(cmake/dependencies.cmake)
 include(cmake/compile.cmake)
-include(cmake/cold_code.cmake)
+if(EMSCRIPTEN)
+  include(cmake/wasm_dependencies.cmake)
+else()
+  include(cmake/dependencies.cmake)
+  include(cmake/cold_code.cmake)
+endif()
 kubeloop_precompile(base libs/base/precompiled.hpp ${KUBELOOP_OPTIMISE})
-kubeloop_precompile(unoptimised libs/client/precompiled.hpp)
+if(NOT EMSCRIPTEN)
+  kubeloop_precompile(unoptimised libs/client/precompiled.hpp)
+endif()
 if(KUBELOOP_OPTIMISE)
   kubeloop_precompile(client libs/client/precompiled.hpp ${KUBELOOP_OPTIMISE})
 endif()
@@ -70,6 +76,9 @@ function(kubeloop_library name folder)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp)
   list(REMOVE_ITEM sources ${CMAKE_SOURCE_DIR}/${folder}/main.cpp ${CMAKE_SOURCE_DIR}/${virtual_time}
        ${CMAKE_SOURCE_DIR}/${power_loss})
+  if(EMSCRIPTEN)
+    list(FILTER sources EXCLUDE REGEX "/(${KUBELOOP_NATIVE_ONLY})")
+  endif()
   # Files with planted mistakes (libs/base/planted.hpp) are compiled separately from the others, because the tests
   # compile them a second time.
   set(planted "")
@@ -147,7 +156,6 @@ kubeloop_library(kubeloop_clusters clusters kubeloop_apiserver kubeloop_schedule
                  kubeloop_kubelet_sim kubeloop_sim_loop kubeloop_power_loss kubeloop_cel)
 kubeloop_library(kubeloop_scenario_runner scenario-runner kubeloop_clusters)
 kubeloop_library(kubeloop_lab_runner lab-runner kubeloop_scenario_runner)
-kubeloop_library(kubeloop_cli kubeloop kubeloop_lab_runner)
 
 # Embeds the tables of the schema and of the known images in the binary.
 include(cmake/embed_tables.cmake)
@@ -156,6 +164,14 @@ include(cmake/embed_page.cmake)
 include(cmake/embed_files.cmake)
 include(cmake/version.cmake)
 
+if(EMSCRIPTEN)
+  include(cmake/playground.cmake)
+  return()
+endif()
+
+kubeloop_library(kubeloop_cli kubeloop kubeloop_lab_runner)
+kubeloop_embed(kubeloop_cli built_in "the labs and scenarios" labs/* scenarios/* docs/*.schema.json)
+kubeloop_embed(kubeloop_cli manual "the manual" docs/*.md docs/examples/*.yaml)
 kubeloop_program(apiserver kubeloop_apiserver kubeloop_daemon_malloc)
 kubeloop_program(scheduler kubeloop_scheduler kubeloop_daemon_malloc)
 kubeloop_program(controller-manager kubeloop_controller_manager kubeloop_daemon_malloc)

@@ -20,8 +20,8 @@ if(CMAKE_SCRIPT_MODE_FILE)
   return()
 endif()
 
-# kubeloop_embed(name what patterns...): defines NAME_files() with the files that match, and NAME_digest().
-function(kubeloop_embed name what)
+# kubeloop_embed(target name what patterns...): defines NAME_files() with the files that match, and NAME_digest().
+function(kubeloop_embed target name what)
   list(TRANSFORM ARGN PREPEND ${CMAKE_SOURCE_DIR}/ OUTPUT_VARIABLE patterns)
   file(GLOB_RECURSE paths CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${patterns})
   list(FILTER paths EXCLUDE REGEX "/\\.|~$")  # what editors and file managers leave behind
@@ -35,8 +35,5 @@ function(kubeloop_embed name what)
                              -DOUTPUT=${generated}.cpp -P ${CMAKE_CURRENT_FUNCTION_LIST_FILE}
                      DEPENDS ${paths} ${generated}.txt ${CMAKE_CURRENT_FUNCTION_LIST_FILE}
                      COMMENT "Embedding ${what}" VERBATIM)
-  target_sources(kubeloop_cli PRIVATE ${generated}.cpp)
+  target_sources(${target} PRIVATE ${generated}.cpp)
 endfunction()
-
-kubeloop_embed(built_in "the labs and scenarios" labs/* scenarios/* docs/*.schema.json)
-kubeloop_embed(manual "the manual" docs/*.md docs/examples/*.yaml)

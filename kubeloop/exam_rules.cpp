@@ -1,8 +1,6 @@
 // Names the commands that an exam does not allow.
 #include "kubeloop/exam_rules.hpp"
 
-#include <array>
-
 #include "kubeloop/command_runtime.hpp"
 #include "lab-runner/attempt.hpp"
 
@@ -14,15 +12,6 @@ bool refuses_in_exam(const std::string& cluster) {
       "this command is off during an exam, because it would give the diagnosis away; use kubectl and `kubeloop ssh`, "
       "or end the exam with `kubeloop exam finish`");
   return true;
-}
-
-std::string forbidden_command_in(const std::string& task) {
-  constexpr std::array kForbidden = {"explain", "why", "reach", "capacity", "flow", "check"};
-  for (const char* word : kForbidden) {
-    std::string command = std::string("kubeloop ") + word;
-    if (task.contains(command + " ") || task.contains(command + "`") || task.contains(command + "\n")) return command;
-  }
-  return "";
 }
 
 }  // namespace kubeloop::cli

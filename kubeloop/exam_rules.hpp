@@ -6,8 +6,6 @@ namespace kubeloop::cli {
 
 // Says why, and returns true, if `cluster` belongs to a task of an exam.
 bool refuses_in_exam(const std::string& cluster);
-// The first of those commands that the text of a task mentions, as "kubeloop explain"; "" if there is none. Pure.
-std::string forbidden_command_in(const std::string& task);
 
 // Runs a command that asks the cluster `command.name` for a diagnosis.
 template <class Command>

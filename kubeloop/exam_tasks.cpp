@@ -5,36 +5,19 @@
 
 #include <algorithm>
 
-#include "kubeloop/exam_rules.hpp"
 #include "kubeloop/lab_history.hpp"
 #include "lab-runner/exam_plan.hpp"
-#include "libs/base/user_file.hpp"
 
 namespace kubeloop::cli {
 namespace {
 
-constexpr lab::ExamSize kShortExam{.tasks = 8, .minutes = 60};
-constexpr lab::ExamSize kFullExam{.tasks = 17, .minutes = 120, .may_have_fewer_tasks = true};
 constexpr std::size_t kMaxNamedTasks = 50;  // as for --tasks
 
 lab::ExamSize size_of_exam(const LabCommand& command) {
-  lab::ExamSize size = command.is_full ? kFullExam : kShortExam;
+  lab::ExamSize size = command.is_full ? lab::kFullExam : lab::kShortExam;
   if (command.minutes > 0) size.minutes = command.minutes;
   if (command.tasks > 0) size = {.tasks = command.tasks, .minutes = size.minutes};
   return size;
-}
-
-// "" if the lab can be a task.
-std::string why_no_task(const lab::LabInfo& one) {
-  if (const std::string program = lab::missing_program(one); !program.empty())
-    return fmt::format("needs {}, which is not in your PATH", program);
-  // Only `lab check` leads from one step to the next.
-  if (path_exists(one.folder + "/steps") || !path_exists(one.folder + "/lab.yaml"))
-    return "has steps, and a task of an exam cannot have them";
-  const auto task = read_user_file(one.folder + "/task.md", {.pipes = Pipes::kRefuse});
-  if (const std::string command = forbidden_command_in(task.value_or("")); !command.empty())
-    return fmt::format("asks for `{}`, which is off during an exam", command);
-  return "";
 }
 
 // No lab is replaced or left out, so that every learner has the same exam.

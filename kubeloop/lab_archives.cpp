@@ -9,6 +9,7 @@
 #include "kubeloop/lab_commands.hpp"
 #include "kubeloop/run.hpp"
 #include "lab-runner/archive/archive.hpp"
+#include "lab-runner/archive/unpack.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
@@ -30,38 +31,6 @@ bool may_be_archive(const std::string& path) {
   return fs::is_regular_file(path, ignored) && fs::path(path).filename() != "index.json";  // of a Killercoda scenario
 }
 
-// Writes the files that are missing or differ, so it also completes what an interruption has left.
-Result<void> write_tree(const fs::path& root, const lab::FileTree& files) {
-  std::error_code error;
-  fs::create_directories(root, error);
-  for (auto entry = files.begin(); !error && entry != files.end(); ++entry) {
-    const auto& [name, file] = *entry;
-    if (name.ends_with('/')) {
-      fs::create_directories(root / name, error);
-    } else if (read_file(root / name) != file.bytes) {
-      auto written = write_file(root / name, file.bytes, file.is_executable ? 0700 : 0600, Durability::kNone);
-      if (!written) return written;
-    }
-  }
-  if (error) return failure(500, "InternalError", root.string() + ": " + error.message());
-  return {};
-}
-
-// An archive may have its labs below a folder or two, as GitHub's have.
-fs::path folder_with_labs(fs::path folder) {
-  while (lab::lab_folders(folder).empty()) {
-    std::vector<fs::path> inner;
-    std::error_code ignored;
-    for (const auto& entry : fs::directory_iterator(folder, ignored)) {
-      if (entry.is_directory(ignored) && !entry.path().filename().string().starts_with('.'))
-        inner.push_back(entry.path());
-    }
-    if (inner.size() != 1) return "";
-    folder = inner.front();
-  }
-  return folder;
-}
-
 // Returns the folder that has the labs.
 Result<std::string> unpack_archive(const std::string& path) {
   const auto bytes = read_user_bytes(path, {.max_bytes = lab::kMaxArchiveBytes, .pipes = Pipes::kRefuse});
@@ -70,14 +39,11 @@ Result<std::string> unpack_archive(const std::string& path) {
   if (!files) return error_in_archive(path, files.error());
   const fs::path root = fmt::format("{}/{}{}", lab::state_folder(), kArchivePrefix,
                                     crypto::sha256_hex(*bytes).substr(0, kArchiveDigestLength));
-  // If the files of a lab lie at the top, the name of the archive is its id.
-  const std::string name = fs::path(path).filename();
-  const bool is_one_lab = files->contains("lab.yaml") || files->contains("index.json");
-  const fs::path top = root / (is_one_lab ? name.substr(0, name.find('.')) : "labs");
+  const fs::path top = lab::top_of_archive(root, fs::path(path).filename(), *files);
   const bool is_new = !path_exists(top);
-  auto written = write_tree(top, *files);
+  auto written = lab::write_tree(top, *files);
   if (written && is_new) written = sync_tree(root);  // an attempt needs its lab after a power loss too
-  const fs::path folder = written ? folder_with_labs(top) : "";
+  const fs::path folder = written ? lab::folder_with_labs(top) : "";
   std::error_code ignored;
   if (folder.empty() && is_new) fs::remove_all(top, ignored);
   if (!written) return error_in_archive(path, written.error());

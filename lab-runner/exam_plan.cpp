@@ -1,8 +1,14 @@
 // Shares the tasks of an exam among its domains, and exchanges labs for shorter ones until they fit the time.
 #include "lab-runner/exam_plan.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <array>
 #include <span>
+
+#include "libs/base/user_file.hpp"
+#include "libs/base/whole_files.hpp"
 
 namespace kubeloop::lab {
 namespace {
@@ -100,7 +106,29 @@ std::vector<std::string> draw_from(std::vector<DomainPool> pools, ExamSize size,
   return ids;
 }
 
+// The first command in the text of a task that is off during an exam, as "kubeloop explain"; "" if there is none.
+std::string forbidden_command_in(const std::string& task) {
+  constexpr std::array kForbidden = {"explain", "why", "reach", "capacity", "flow", "check"};
+  for (const char* word : kForbidden) {
+    std::string command = std::string("kubeloop ") + word;
+    if (task.contains(command + " ") || task.contains(command + "`") || task.contains(command + "\n")) return command;
+  }
+  return "";
+}
+
 }  // namespace
+
+std::string why_no_task(const LabInfo& one) {
+  if (const std::string program = missing_program(one); !program.empty())
+    return fmt::format("needs {}, which is not in your PATH", program);
+  // Only `lab check` leads from one step to the next.
+  if (path_exists(one.folder + "/steps") || !path_exists(one.folder + "/lab.yaml"))
+    return "has steps, and a task of an exam cannot have them";
+  const auto task = read_user_file(one.folder + "/task.md", {.pipes = Pipes::kRefuse});
+  if (const std::string command = forbidden_command_in(task.value_or("")); !command.empty())
+    return fmt::format("asks for `{}`, which is off during an exam", command);
+  return "";
+}
 
 std::string domain_in(const LabInfo& lab, const std::string& exam) {
   const auto found = std::ranges::find(lab.objectives, exam, &Objective::exam);

@@ -1,4 +1,4 @@
-// Chooses the tasks of an exam, and their weights in its score. Pure functions.
+// Chooses the tasks of an exam, and their weights in its score. Pure functions, except for why_no_task().
 #pragma once
 #include <string>
 #include <vector>
@@ -12,6 +12,11 @@ struct ExamSize {
   int tasks = 0, minutes = 0;
   bool may_have_fewer_tasks = false;
 };
+inline constexpr ExamSize kShortExam{.tasks = 8, .minutes = 60};
+inline constexpr ExamSize kFullExam{.tasks = 17, .minutes = 120, .may_have_fewer_tasks = true};
+
+// Why the lab cannot be a task; "" if it can. Reads its folder.
+std::string why_no_task(const LabInfo& one);
 
 // Draws the ids of different labs, fewer than asked for if there are no more. The rules, the strongest first:
 // 1. The domains that have labs share the tasks by their weights.

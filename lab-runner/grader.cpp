@@ -250,7 +250,7 @@ class Grader {
   }
 
   awaitable<Result<std::string>> problem(const HealthCheck& check) {
-    return read_health_problem(client_, check, start_, env_.clock.wall());
+    return read_health_problem(cluster_, client_, check, start_);
   }
 
   awaitable<Result<std::string>> problem(const PrivilegeCheck& check) {

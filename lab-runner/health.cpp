@@ -254,11 +254,22 @@ std::vector<VitalPermission> vital_permissions(const HealthCheck& check, const C
   return permissions;
 }
 
+std::vector<std::string> nodes_to_ask(const HealthCheck& check, const ClusterView& start, const ClusterView& now) {
+  std::vector<std::string> names;
+  for (const auto& [name, before] : start.objects("nodes")) {
+    const json* after = now.find("nodes", name);
+    const bool is_ready = has_condition(before, "Ready") && after && has_condition(*after, "Ready");
+    if (is_ready && !is_exempt(check, api::kNodes, before) && names.size() < kMaxAskedNodes) names.push_back(name);
+  }
+  return names;
+}
+
 std::string health_problem(const HealthCheck& check, const ClusterView& start, const ClusterView& now,
-                           const std::vector<std::string>& locked_out) {
+                           const std::vector<std::string>& locked_out, const std::vector<std::string>& stopped) {
   std::vector<std::string> found;
-  found.reserve(locked_out.size());
+  found.reserve(locked_out.size() + stopped.size());
   for (const auto& component : locked_out) found.push_back("the API server no longer authorizes " + component);
+  for (const auto& node : stopped) found.push_back("the kubelet of " + node + " does not run");
   for (const HealthRule& rule : kHealthRules) {
     for (const auto& [key, before] : start.objects(rule.kind.plural)) {
       if (is_terminating(before) || is_exempt(check, rule.kind, before)) continue;

@@ -21,9 +21,16 @@ struct VitalPermission {
 // Empty unless the control plane runs as static pods, since only then can the learner change its authorizers.
 std::vector<VitalPermission> vital_permissions(const HealthCheck& check, const simulator::ClusterView& start);
 
+// The protected nodes that are still Ready. A node stays so for up to a minute after its kubelet has stopped, so the
+// node itself must be asked. At most kMaxAskedNodes.
+inline constexpr std::size_t kMaxAskedNodes = 20;
+std::vector<std::string> nodes_to_ask(const HealthCheck& check, const simulator::ClusterView& start,
+                                      const simulator::ClusterView& now);
+
 // Names what is broken; "" if nothing is. `now` has the protected kinds, the EndpointSlices and the present time.
-// `locked_out` lists the components that lack their vital permission.
+// `locked_out` lists the components that lack their vital permission, `stopped` the nodes whose kubelet does not run.
 std::string health_problem(const HealthCheck& check, const simulator::ClusterView& start,
-                           const simulator::ClusterView& now, const std::vector<std::string>& locked_out);
+                           const simulator::ClusterView& now, const std::vector<std::string>& locked_out,
+                           const std::vector<std::string>& stopped = {});
 
 }  // namespace kubeloop::lab

@@ -1,10 +1,13 @@
-// Lists the protected kinds, and sends a SubjectAccessReview for each vital permission.
+// Lists the protected kinds, sends a SubjectAccessReview for each vital permission, and asks nodes for their kubelet.
 #include "lab-runner/health_reader.hpp"
 
 #include "lab-runner/health.hpp"
 
 namespace kubeloop::lab {
 namespace {
+
+constexpr Duration kKubeletQuestionTimeout = 5s;
+constexpr int kUnitNotActiveCode = 3;
 
 std::string review_request(const VitalPermission& permission) {
   const nlohmann::json review = {
@@ -20,10 +23,10 @@ bool is_review_allowed(const std::string& response) {
 
 }  // namespace
 
-awaitable<Result<std::string>> read_health_problem(client::ApiClient& client, const HealthCheck& check,
-                                                   const simulator::ClusterView& start, WallTime now) {
+awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::ApiClient& client,
+                                                   const HealthCheck& check, const simulator::ClusterView& start) {
   simulator::ClusterView view;
-  view.time = now;
+  view.time = cluster.env().clock.wall();
   std::vector<api::Resource> kinds = protected_kinds();
   kinds.push_back(api::kEndpointSlices);
   for (const api::Resource& kind : kinds) {
@@ -40,7 +43,15 @@ awaitable<Result<std::string>> read_health_problem(client::ApiClient& client, co
     if (!response) co_return failure(response.error());
     if (!is_review_allowed(*response)) locked_out.push_back(permission.component);
   }
-  co_return health_problem(check, start, view, locked_out);
+  std::vector<std::string> stopped;
+  const CommandCall ask{{"systemctl", "is-active", "kubelet"}, "", kKubeletQuestionTimeout};
+  const auto nodes = nodes_to_ask(check, start, view);
+  for (const std::string& node : nodes) {
+    // A node that cannot be asked is judged by its condition alone.
+    const auto end = co_await cluster.run_on_node(node, ask);
+    if (end && end->exit_code == kUnitNotActiveCode) stopped.push_back(node);
+  }
+  co_return health_problem(check, start, view, locked_out, stopped);
 }
 
 }  // namespace kubeloop::lab

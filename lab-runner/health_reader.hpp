@@ -1,17 +1,16 @@
-// Reads from the API server what the constraint `keepHealthy` needs, and lets health.hpp decide. It changes nothing in
-// the cluster.
+// Reads from the API server and the nodes what the constraint `keepHealthy` needs, and lets health.hpp decide. It
+// changes nothing in the cluster.
 #pragma once
 #include <string>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "lab-runner/lab.hpp"
+#include "lab-runner/lab_cluster.hpp"
 #include "libs/client/api_client.hpp"
 
 namespace kubeloop::lab {
 
-// What is broken at the time `now`; "" if nothing is. An error is that of a request. The arguments must outlive the
-// call.
-awaitable<Result<std::string>> read_health_problem(client::ApiClient& client, const HealthCheck& check,
-                                                   const simulator::ClusterView& start, WallTime now);
+// What is broken; "" if nothing is. An error is that of a request. The arguments must outlive the call.
+awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::ApiClient& client,
+                                                   const HealthCheck& check, const simulator::ClusterView& start);
 
 }  // namespace kubeloop::lab

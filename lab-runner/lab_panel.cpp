@@ -13,44 +13,43 @@
 namespace kubeloop::lab {
 namespace {
 
-bool may_see_debrief(const Attempt& attempt, const Result<TaskResult>& result) {
-  return !attempt.is_in_exam() && (attempt.progress.saw_play || (result && result->is_solved()));
+bool may_see_debrief(const Progress& progress, const Result<TaskResult>& result) {
+  return progress.saw_play || (result && result->is_solved());
 }
 
-nlohmann::json task_json(const Attempt& attempt) {
-  const Lab& lab = attempt.lab;
-  const std::string task = lab.task + step_text(lab, attempt.progress.steps);
+nlohmann::json task_json(const Lab& lab, const Progress& progress) {
+  const std::string task = lab.task + step_text(lab, progress.steps);
   nlohmann::json out = {{"title", lab.title}, {"task", task}, {"maxPoints", lab.points}};
   for (const auto* question : lab.questions()) {
-    if (is_of_later_step(lab, attempt.progress.steps, *question)) continue;
-    const auto given = attempt.progress.answers.find(std::to_string(question->number));
+    if (is_of_later_step(lab, progress.steps, *question)) continue;
+    const auto given = progress.answers.find(std::to_string(question->number));
     out["questions"].push_back({{"number", question->number},
                                 {"ask", question->ask},
                                 {"choices", question->choices},
-                                {"answer", given == attempt.progress.answers.end() ? "" : given->second}});
+                                {"answer", given == progress.answers.end() ? "" : given->second}});
   }
   return out;
 }
 
+}  // namespace
+
 // A lab that asks for a prediction has its story in play.yaml.
-Result<simulator::RunReport> replay_of(const Attempt& attempt) {
-  if (attempt.lab.play.empty()) return replay_setup(attempt.lab, attempt.progress.seed);
-  auto play = run_play(attempt.lab, attempt.progress.seed);
+Result<simulator::RunReport> replay_of(const Lab& lab, std::uint64_t seed) {
+  if (lab.play.empty()) return replay_setup(lab, seed);
+  auto play = run_play(lab, seed);
   if (!play) return failure(play.error());
   return std::move(play->report);
 }
 
-}  // namespace
-
-nlohmann::json panel_json(const Attempt& attempt, const Result<TaskResult>& result) {
-  nlohmann::json out = task_json(attempt);
-  if (attempt.is_in_exam()) return out;
-  const auto& hints = attempt.lab.hints;
-  const auto taken = static_cast<std::size_t>(std::max(attempt.progress.hints, 0));
+nlohmann::json panel_json(const Lab& lab, const Progress& progress, bool is_in_exam, const Result<TaskResult>& result) {
+  nlohmann::json out = task_json(lab, progress);
+  if (is_in_exam) return out;
+  const auto& hints = lab.hints;
+  const auto taken = static_cast<std::size_t>(std::max(progress.hints, 0));
   for (std::size_t i = 0; i < std::min(taken, hints.size()); ++i)
     out["hints"].push_back({{"title", hints[i].title}, {"text", hints[i].text}});
   if (taken < hints.size()) out["nextHintCost"] = hints[taken].cost;
-  if (may_see_debrief(attempt, result)) out["debrief"] = attempt.lab.debrief;
+  if (may_see_debrief(progress, result)) out["debrief"] = lab.debrief;
   if (!result) {
     out["problem"] = result.error().message;
     return out;
@@ -60,7 +59,7 @@ nlohmann::json panel_json(const Attempt& attempt, const Result<TaskResult>& resu
   for (std::size_t i = 0; i < result->checks.size(); ++i) {
     const CheckResult& check = result->checks[i];
     // What other checks have found may be the value of a Secret.
-    const bool is_question = std::holds_alternative<Question>(attempt.lab.checks.at(i).what);
+    const bool is_question = std::holds_alternative<Question>(lab.checks.at(i).what);
     out["checks"].push_back({{"holds", check.holds},
                              {"pending", check.is_pending},
                              {"text", check_line(check)},
@@ -86,11 +85,12 @@ awaitable<http::Response> serve_lab_panel(Host host, std::string cluster, http::
   Result<TaskResult> result;
   if (!is_exam) result = co_await grade(host, *attempt);
   if (route == "GET /lab") {
-    const auto panel = panel_json(*attempt, result);
+    const auto panel = panel_json(attempt->lab, attempt->progress, is_exam, result);
     co_return simulator::json_answer(simulator::ascii_json(panel));
   }
-  if (!may_see_debrief(*attempt, result)) co_return http::Response(403, "text/plain", "first solve the lab\n");
-  const auto report = replay_of(*attempt);
+  if (is_exam || !may_see_debrief(attempt->progress, result))
+    co_return http::Response(403, "text/plain", "first solve the lab\n");
+  const auto report = replay_of(attempt->lab, attempt->progress.seed);
   if (!report) co_return http::Response(500, "text/plain", report.error().message + "\n");
   co_return simulator::html_answer(simulator::to_html({*report}));
 }

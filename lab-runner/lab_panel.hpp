@@ -6,11 +6,14 @@
 
 #include "lab-runner/attempt.hpp"
 #include "libs/http/message.hpp"
+#include "scenario-runner/views/report/run_report.hpp"
 
 namespace kubeloop::lab {
 
 // `result`: of the latest grading, or why there is none. Pure.
-nlohmann::json panel_json(const Attempt& attempt, const Result<TaskResult>& result);
+nlohmann::json panel_json(const Lab& lab, const Progress& progress, bool is_in_exam, const Result<TaskResult>& result);
+// The run that the debrief offers to replay.
+Result<simulator::RunReport> replay_of(const Lab& lab, std::uint64_t seed);
 
 // GET /lab, POST /lab/hint and GET /lab/replay, for the attempt with that cluster.
 awaitable<http::Response> serve_lab_panel(Host host, std::string cluster, http::Request request);

@@ -26,6 +26,7 @@ LAYERS: dict[str, list[str] | None] = {
     "scenario-runner": [*COMPONENTS, "clusters"],
     "lab-runner": [*CLIENT, "libs/os", "kubelet-sim", "apiserver", "clusters", "scenario-runner"],
     "kubeloop": [*COMPONENTS, "clusters", "scenario-runner", "lab-runner"],
+    "playground": [*COMPONENTS, "clusters", "scenario-runner", "lab-runner", "kubeloop"],  # only its embedded files
     "tests": None,
 }
 

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <spanstream>
+#include <boost/interprocess/streams/bufferstream.hpp>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "clusters/import/dump_text.hpp"
@@ -106,7 +106,7 @@ class DumpReader {
     const auto offset = static_cast<std::size_t>(value_text.data() - text_.data());
     const bool is_array = value_text.starts_with('[');
     std::string key;  // at the top
-    std::ispanstream input(value_text);
+    boost::interprocess::ibufferstream input(value_text.data(), value_text.size());
     auto on_event = [&](int depth, Event event, json& value) {
       if (depth > api::kMaxJsonDepth) throw BrokenDump{"it is nested too deeply"};
       if (depth == 1 && event == Event::key) key = value;

@@ -7,10 +7,12 @@
 #include "kubelet-sim/programs/console/tools.hpp"
 #include "kubelet-sim/programs/kubectl/api_session.hpp"
 #include "lab-runner/predictions.hpp"
+#include "lab-runner/steps.hpp"
 #include "lab-runner/virtual-time/virtual_lab.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/views/questions/explain.hpp"
 #include "scenario-runner/views/questions/why.hpp"
+#include "scenario-runner/views/ui/answers.hpp"
 
 namespace kubeloop::lab {
 namespace {
@@ -20,7 +22,8 @@ using kubelet_sim::Words;
 using kubelet_sim::kubectl::Flags;
 using kubelet_sim::kubectl::give_up;
 
-constexpr int kWrongUsageCode = 2, kSshFailedCode = 255;
+constexpr int kWrongUsageCode = 2, kNotPassedCode = 4, kSshFailedCode = 255;
+constexpr Duration kLongestWatch = 2min;
 
 // Shared by the process and the coroutine, since the process may be killed first.
 struct ProgramRun {
@@ -101,19 +104,84 @@ awaitable<Result<std::string>> work_play(ProgramRun& run) {
   co_return story->message;
 }
 
+awaitable<Result<std::string>> work_reach(ProgramRun& run) {
+  const Words& words = run.flags.operands;
+  const auto slash = words[0].find('/');
+  const std::string space = slash == words[0].npos ? run.flags.value("namespace", "default") : words[0].substr(0, slash);
+  const auto answer =
+      co_await simulator::ask_kubelet_for_reach(run.lab.cluster().admin(), space, words[0].substr(slash + 1), words[1]);
+  if (!answer) co_return failure(answer.error());
+  run.exit_code = answer->value("reached", false) ? 0 : kNotPassedCode;
+  co_return simulator::reach_text(*answer);
+}
+
+awaitable<Result<std::string>> go_to_next_step(VirtualLab& lab, bool is_passed) {
+  if (!has_next_step(lab.lab(), lab.own_progress().steps))
+    co_return failure(400, "BadRequest", "this lab has no further step");
+  const auto begun = co_await begin_next_step(lab, is_passed);
+  if (!begun) co_return failure(begun.error());
+  co_return step_text(lab.lab(), lab.own_progress().steps);
+}
+
+awaitable<Result<std::string>> work_check(ProgramRun& run) {
+  const Lab& lab = run.lab.lab();
+  const StepProgress steps = run.lab.own_progress().steps;
+  const Instant deadline = run.lab.env().clock.now() + (run.flags.has("watch") ? kLongestWatch : 0s);
+  const GoesOn goes_on = [&](const TaskResult& result, Instant) {
+    return find_open_check(lab, steps, result) && run.lab.env().clock.now() < deadline;
+  };
+  const auto result = co_await grade(run.lab, goes_on);
+  if (!result) co_return failure(result.error());
+  const bool is_same_step = run.lab.own_progress().steps.present() == steps.present();
+  if (find_open_check(lab, steps, *result) || !has_next_step(lab, steps) || !is_same_step) {
+    run.exit_code = result->is_solved() ? 0 : kNotPassedCode;
+    co_return to_text(*result, false);
+  }
+  const auto next = co_await go_to_next_step(run.lab, true);
+  if (!next) co_return next;
+  co_return to_text(*result, false) + *next;
+}
+
+awaitable<Result<std::string>> work_skip(ProgramRun& run) {
+  return go_to_next_step(run.lab, false);
+}
+
+awaitable<Result<std::string>> work_hint(ProgramRun& run) {
+  const auto& hints = run.lab.lab().hints;
+  int& taken = run.lab.own_progress().hints;
+  taken = std::min(taken + 1, static_cast<int>(hints.size()));
+  std::string text = hints.empty() ? "This lab has no hints.\n" : "";
+  for (int number = 1; number <= taken; ++number) {
+    const Hint& hint = hints[static_cast<std::size_t>(number - 1)];
+    text += fmt::format("Hint {} of {}: {}\n{}\n", number, hints.size(), hint.title, paragraph(hint.text));
+  }
+  co_return text;
+}
+
+awaitable<Result<std::string>> work_solution(ProgramRun& run) {
+  run.lab.own_progress().saw_solution = true;
+  co_return paragraph(run.lab.lab().solution);
+}
+
 struct ProgramCommand {
   std::string_view name, operands, flags;
   CommandWork* work;  // null: ssh
+  bool is_off_in_exam = false;
 };
 constexpr ProgramCommand kProgramCommands[] = {
     {"ssh", "NODE", "", nullptr},
-    {"explain", "OBJECT", "namespace,n= output,o= node= all-filters would-fit", work_explain},
-    {"capacity", "FILE", "namespace,n= output,o= max=", work_capacity},
-    {"why", "USER VERB TARGET", "namespace,n= output,o= all-namespaces,A group= as-group= subresource=", work_why},
+    {"explain", "OBJECT", "namespace,n= output,o= node= all-filters would-fit", work_explain, true},
+    {"capacity", "FILE", "namespace,n= output,o= max=", work_capacity, true},
+    {"why", "USER VERB TARGET", "namespace,n= output,o= all-namespaces,A group= as-group= subresource=", work_why, true},
+    {"reach", "POD TARGET", "namespace,n=", work_reach, true},
     {"up", "", "apiserver-flag=", work_up},
     {"stop", "", "", work_stop},
     {"lab answer", "N CHOICE", "", work_answer},
-    {"lab play", "", "", work_play},
+    {"lab play", "", "", work_play, true},
+    {"lab check", "", "watch", work_check, true},
+    {"lab skip", "", "", work_skip, true},
+    {"lab hint", "", "", work_hint, true},
+    {"lab solution", "", "", work_solution, true},
 };
 
 const ProgramCommand& command_of_line(const Words& line) {
@@ -154,6 +222,7 @@ awaitable<void> do_command_work(std::shared_ptr<ProgramRun> run, CommandWork* wo
 
 int run_program_command(VirtualLab& lab, Shell& shell, const Words& line) {
   const ProgramCommand& command = command_of_line(line);
+  if (command.is_off_in_exam && lab.is_in_exam()) return shell.fail("error: this command is off during an exam");
   const auto run =
       std::make_shared<ProgramRun>(ProgramRun{lab, flags_of_command(lab, command, line), shell.absolute(".")});
   if (!command.work) return run_ssh_command(lab, shell, run->flags);

@@ -235,15 +235,19 @@ awaitable<Result<void>> VirtualLab::wait_for_kubelets() {
   co_return Result<void>();
 }
 
-Result<void> run_virtual_lab(const LabStart& start, const std::function<awaitable<Result<void>>(VirtualLab&)>& use) {
-  simulator::SimLoop loop;
+Env begin_lab_time(simulator::SimLoop& loop, const LabStart& start, Faults& faults) {
   loop.begin_at(start.time - kVirtualUptime);
   loop.run_until(Instant() + kVirtualUptime);
-  NoFaults no_faults;
   note_seed(start.seed);
   // Other random numbers than those of the setup, or new pods would get the names and uids of old ones.
-  const Env env(loop.executor(), loop, Rng(start.seed).fork("attempt"), Log(), no_faults,
-                start.lab.release.value_or(KubernetesRelease()));
+  const Rng rng = Rng(start.seed).fork("attempt");
+  return {loop.executor(), loop, rng, Log(), faults, start.lab.release.value_or(KubernetesRelease())};
+}
+
+Result<void> run_virtual_lab(const LabStart& start, const std::function<awaitable<Result<void>>(VirtualLab&)>& use) {
+  simulator::SimLoop loop;
+  NoFaults no_faults;
+  const Env env = begin_lab_time(loop, start, no_faults);
   VirtualLab lab(loop, env.child("lab"), start);
   Result<void> result = failure(500, "InternalError", "the lab has failed, or has not ended within a virtual day");
   const auto run = [&](awaitable<void> task) {

@@ -20,6 +20,7 @@ struct LabStart {
   WallTime time;  // at which the setup has ended
   Situation situation;
   std::shared_ptr<const simulator::ClusterView> objects;
+  bool is_in_exam = false;
 };
 // Runs the setup, which ends at a fixed date. Errors: those of run_setup().
 Result<LabStart> prepare_lab(Lab lab, std::uint64_t seed);
@@ -36,7 +37,7 @@ class VirtualLab final : public LabCluster {
 
   const Env& env() const override { return env_; }
   const Lab& lab() const override { return start_.lab; }
-  bool is_in_exam() const override { return false; }
+  bool is_in_exam() const override { return start_.is_in_exam; }
   GradingPauses grading_pauses() const override { return {1s, 3s}; }
   Progress progress() override { return progress_; }
   Result<std::shared_ptr<const simulator::ClusterView>> start_objects() override { return start_.objects; }
@@ -62,12 +63,12 @@ class VirtualLab final : public LabCluster {
   awaitable<Result<void>> start_components(std::vector<std::string> flags, std::string folder);
   // `kubeloop stop`.
   awaitable<void> stop_components();
+  awaitable<Result<void>> start_all_but(std::set<std::string> left_out);
 
  private:
   std::string directory() const { return "/root/.kubeloop/" + name(); }
   simulator::VirtualClusterOptions cluster_options();
   Result<void> change_server_flags(std::vector<std::string> flags, std::string folder);
-  awaitable<Result<void>> start_all_but(std::set<std::string> left_out);
   awaitable<Result<void>> wait_for_kubelets();
 
   Env env_;
@@ -82,6 +83,9 @@ class VirtualLab final : public LabCluster {
   std::unique_ptr<http::Transport> link_;
   LearnerMachine machine_;
 };
+
+// Sets the clock of a new loop to the start of the lab, and returns the Env of its VirtualLab.
+Env begin_lab_time(simulator::SimLoop& loop, const LabStart& start, Faults& faults);
 
 // Starts the lab on a loop of its own, lets `use` work with it, and stops it. Errors: those of begin() and of `use`,
 // and 500 when a component has failed.

@@ -20,10 +20,15 @@ export default [
     },
   },
   {
-    files: ['scenario-runner/**'],
+    files: ['scenario-runner/**', 'playground/**'],
     rules: {
       'no-restricted-properties': ['error', ...['innerHTML', 'outerHTML', 'insertAdjacentHTML'].map((property) =>
         ({property, message: 'text from the cluster must never become markup'}))],
+    },
+  },
+  {
+    files: ['scenario-runner/**'],
+    rules: {
       'no-restricted-syntax': ['error', ...[
         'ImportDefaultSpecifier', 'ImportNamespaceSpecifier', 'ImportExpression', 'ExportSpecifier',
         'ExportDefaultDeclaration', 'ExportAllDeclaration', 'ExportNamedDeclaration > [kind="let"]',

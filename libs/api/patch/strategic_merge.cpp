@@ -164,10 +164,7 @@ Result<void> apply_element_directives(json& original, json& patch, const std::st
   }
   original = std::move(left);
   patch = std::move(kept);
-  if (is_replaced) {
-    strip(patch);
-    original = std::exchange(patch, json::array());
-  }
+  if (is_replaced) original = std::exchange(patch, json::array());
   return {};
 }
 
@@ -319,10 +316,9 @@ Result<void> merge_map(json& original, json patch, const MergeTarget& target) {
       return failure(
           plain_error(fmt::format("unknown patch type: {} in map: {}", go_printed(kind), go_printed(patch))));
     }
-    // As in Kubernetes, a deleted map stays as an empty one.
+    // As in Kubernetes, a deleted map stays as an empty one, and a replacement keeps its nulls.
     if (kind == "delete") patch = json::object();
     patch.erase(kPatch);
-    strip(patch);
     original = std::move(patch);
     return {};
   }

@@ -8,6 +8,7 @@
 #include "libs/http/url.hpp"
 #include "scenario-runner/views/stage/recording.hpp"
 #include "scenario-runner/views/story/plain_words.hpp"
+#include "scheduler/explain/question.hpp"
 
 #include <algorithm>
 
@@ -93,6 +94,28 @@ awaitable<Result<std::string>> fetch_shown_log(http::Transport& hub, std::string
   http::Request request("GET",
                         fmt::format("{}/log?container={}&{}", path, http::url_encode(container), kShownLogLines));
   co_return co_await fetch_text(hub, std::move(request));
+}
+
+awaitable<Result<std::string>> serve_pod_route(http::Transport& hub, const AskScheduler& ask, http::Url url) {
+  const std::string space(url.get("namespace")), pod(url.get("pod"));
+  // Without a name, /delete would delete all pods.
+  if (space.empty() || pod.empty()) co_return failure(400, "BadRequest", "namespace and pod are needed");
+  if (url.path == "/explain") {
+    const scheduler::Question question{.namespace_ = space, .pod = pod};
+    co_return co_await ask(question.target(scheduler::kExplainPath));
+  }
+  const std::string container(url.get("container")), target(url.get("target"));
+  if (url.path == "/log") co_return co_await fetch_shown_log(hub, space, pod, container);
+  if (url.path == "/reach") {
+    const auto answer = co_await ask_kubelet_for_reach(hub, space, pod, target);
+    if (!answer) co_return failure(answer.error());
+    co_return reach_text(*answer);
+  }
+  http::Request request("DELETE", api::kPods.path(http::url_encode(space), http::url_encode(pod)));
+  request.headers.add("Kubeloop-Actor", std::string(kScenarioActor));
+  const auto deleted = co_await fetch_text(hub, std::move(request));
+  if (!deleted) co_return deleted;
+  co_return std::string();
 }
 
 }  // namespace kubeloop::simulator

@@ -1,9 +1,11 @@
 // Questions that the page, and some commands, ask a running cluster through its hub.
 #pragma once
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <string>
 
 #include "libs/http/transport.hpp"
+#include "libs/http/url.hpp"
 
 namespace kubeloop::simulator {
 
@@ -23,5 +25,9 @@ std::string guesses_text(const nlohmann::json& guesses);
 // The end of the log. 403 for a pod that reads a Secret, which it might have printed.
 awaitable<Result<std::string>> fetch_shown_log(http::Transport& hub, std::string namespace_, std::string pod,
                                                std::string container);
+
+// The page's routes /explain, /reach, /log and /delete, for the pod that the query names. `ask` must outlive the call.
+using AskScheduler = std::function<awaitable<Result<std::string>>(const std::string& target)>;
+awaitable<Result<std::string>> serve_pod_route(http::Transport& hub, const AskScheduler& ask, http::Url url);
 
 }  // namespace kubeloop::simulator

@@ -6,8 +6,6 @@
 
 #include <boost/asio/this_coro.hpp>
 
-#include "clusters/launcher/credentials.hpp"
-#include "clusters/launcher/several_hubs.hpp"
 #include "clusters/spec/cluster_view.hpp"
 #include "libs/base/cancellable.hpp"
 #include "scenario-runner/views/stage/director.hpp"
@@ -215,13 +213,10 @@ class ClusterConnection {
   TaskGroup tasks_;
 };
 
-// The folder is read each time: the cluster may have been made anew, with another port and other credentials.
-awaitable<Break> follow_once(const Env& env, boost::asio::io_context& context, const ClusterDirectory& directory,
-                             Feed& feed, std::string greeting) {
-  auto admin = connect_to_cluster(env, context, directory.name());
-  auto hubs = connect_to_apiservers(env, context, directory.name());
-  if (!admin || !hubs) co_return Break::kUnreachable;
-  ClusterConnection connection(env, std::move(*admin), std::move(*hubs), feed);
+awaitable<Break> follow_once(const Env& env, const ConnectToFollow& connect, Feed& feed, std::string greeting) {
+  auto cluster = connect();
+  if (!cluster) co_return Break::kUnreachable;
+  ClusterConnection connection(env, std::move(cluster->admin), std::move(cluster->hubs), feed);
   Break end = Break::kDefect;
   std::exception_ptr error;
   try {
@@ -242,12 +237,11 @@ awaitable<Break> follow_once(const Env& env, boost::asio::io_context& context, c
 
 }  // namespace
 
-awaitable<void> follow_cluster(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
-                               Feed& feed) {
+awaitable<void> follow_cluster(const Env& env, ConnectToFollow connect, Feed& feed) {
   std::string greeting;
   for (bool has_told_silence = false;;) {
     const std::uint64_t before = feed.last();
-    const Break end = co_await follow_once(env, context, directory, feed, greeting);
+    const Break end = co_await follow_once(env, connect, feed, greeting);
     if (end == Break::kDefect) {
       feed.add(remark_step(env.clock.wall(), "The picture has failed, and will begin anew; the terminal says why."));
       greeting = ClusterConnection::kAsItIsNow;

@@ -4,13 +4,11 @@
 #include <charconv>
 
 #include "clusters/launcher/credentials.hpp"
-#include "libs/api/resource.hpp"
+#include "clusters/launcher/several_hubs.hpp"
 #include "libs/base/cancellable.hpp"
-#include "scenario-runner/views/story/plain_words.hpp"
 #include "scenario-runner/views/ui/answers.hpp"
 #include "scenario-runner/views/ui/follower.hpp"
 #include "scenario-runner/views/ui/page_server.hpp"
-#include "scheduler/explain/question.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -22,7 +20,15 @@ constexpr Duration kAnswerWithin = 15s;
 }  // namespace
 
 void LiveCluster::start(TaskGroup& tasks) {
-  tasks.spawn("follow the cluster", follow_cluster(env_, context_, directory_, feed_));
+  // The folder is read each time: the cluster may have been made anew, with another port and other credentials.
+  const auto connect = [this]() -> Result<FollowedCluster> {
+    auto admin = connect_to_cluster(env_, context_, directory_.name());
+    if (!admin) return failure(admin.error());
+    auto hubs = connect_to_apiservers(env_, context_, directory_.name());
+    if (!hubs) return failure(hubs.error());
+    return FollowedCluster{std::move(*admin), std::move(*hubs)};
+  };
+  tasks.spawn("follow the cluster", follow_cluster(env_, connect, feed_));
   tasks.spawn("watch the daemons", switches_.watch(may_break_));
 }
 
@@ -33,7 +39,7 @@ awaitable<http::Response> LiveCluster::serve(http::Request request) {
   const bool is_question = route == "GET /explain" || route == "GET /reach" || route == "GET /log";
   const bool is_action = route == "POST /stop" || route == "POST /start" || route == "POST /delete";
   if (!is_question && !(is_action && may_break_)) co_return no_such_page();
-  auto task = is_question ? ask(url) : act(url);
+  auto task = url.path == "/stop" || url.path == "/start" ? turn(url) : serve_pod(url);
   const auto answer = co_await with_deadline(env_, kAnswerWithin, std::move(task));
   co_return text_answer(answer.value_or(failure(504, "Timeout", "the cluster does not answer")));
 }
@@ -51,38 +57,18 @@ awaitable<http::Response> LiveCluster::serve_steps(http::Url url) {
   co_return json_answer(feed_.answer(after));
 }
 
-awaitable<Result<std::string>> LiveCluster::ask(http::Url url) {
-  const std::string space(url.get("namespace")), pod(url.get("pod"));
-  if (space.empty() || pod.empty()) co_return failure(400, "BadRequest", "namespace and pod are needed");
-  if (url.path == "/explain") {
-    const scheduler::Question question{.namespace_ = space, .pod = pod};
-    http::Request request("GET", question.target(scheduler::kExplainPath));
-    co_return co_await ask_scheduler_of(env_, context_, directory_, std::move(request));
-  }
+awaitable<Result<std::string>> LiveCluster::serve_pod(http::Url url) {
   auto hub = connect_to_cluster(env_, context_, directory_.name());
   if (!hub) co_return failure(hub.error());
-  const std::string container(url.get("container")), target(url.get("target"));
-  if (url.path == "/log") co_return co_await fetch_shown_log(**hub, space, pod, container);
-  const auto answer = co_await ask_kubelet_for_reach(**hub, space, pod, target);
-  if (!answer) co_return failure(answer.error());
-  co_return reach_text(*answer);
+  const AskScheduler ask = [this](const std::string& target) {
+    return ask_scheduler_of(env_, context_, directory_, http::Request("GET", target));
+  };
+  co_return co_await serve_pod_route(**hub, ask, std::move(url));
 }
 
-awaitable<Result<std::string>> LiveCluster::act(http::Url url) {
-  if (url.path != "/delete") {
-    const auto turned = co_await switches_.turn(std::string(url.get("name")), url.path == "/start");
-    if (!turned) co_return failure(turned.error());
-    co_return std::string();
-  }
-  const std::string space = http::url_encode(url.get("namespace")), pod = http::url_encode(url.get("pod"));
-  // Without a name, the request would delete all pods.
-  if (space.empty() || pod.empty()) co_return failure(400, "BadRequest", "namespace and pod are needed");
-  auto hub = connect_to_cluster(env_, context_, directory_.name());
-  if (!hub) co_return failure(hub.error());
-  http::Request request("DELETE", api::kPods.path(space, pod));
-  request.headers.add("Kubeloop-Actor", std::string(kScenarioActor));
-  const auto deleted = co_await fetch_text(**hub, std::move(request));
-  if (!deleted) co_return deleted;
+awaitable<Result<std::string>> LiveCluster::turn(http::Url url) {
+  const auto turned = co_await switches_.turn(std::string(url.get("name")), url.path == "/start");
+  if (!turned) co_return failure(turned.error());
   co_return std::string();
 }
 

@@ -25,8 +25,8 @@ class LiveCluster {
 
  private:
   awaitable<http::Response> serve_steps(http::Url url);
-  awaitable<Result<std::string>> ask(http::Url url);
-  awaitable<Result<std::string>> act(http::Url url);
+  awaitable<Result<std::string>> serve_pod(http::Url url);
+  awaitable<Result<std::string>> turn(http::Url url);
 
   const Env& env_;
   boost::asio::io_context& context_;

@@ -146,6 +146,17 @@ cases:
   current: {metadata: {labels: {x: "1", y: "2"}}}
   patch: {metadata: {labels: {$patch: replace, z: "3"}}}
   expected: {metadata: {labels: {z: "3"}}}
+- name: replaced map keeps a null, which the decoder then reads as ""
+  type: Pod
+  current: {metadata: {labels: {x: "1"}}}
+  patch: {metadata: {labels: {$patch: replace, y: null}}}
+  expected: {metadata: {labels: {y: null}}}
+# Without its watch cache, kube-apiserver puts the new element last.
+- name: new element comes first in a list with a repeated one
+  type: Pod
+  current: {metadata: {finalizers: [c, b, b]}}
+  patch: {metadata: {finalizers: [a]}}
+  expected: {metadata: {finalizers: [a, c, b]}}
 - name: deleted map stays empty
   type: Pod
   current: {metadata: {name: a, labels: {x: "1"}}}

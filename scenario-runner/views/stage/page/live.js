@@ -67,9 +67,10 @@ async function followLab(stage) {
     lab = answer.task !== undefined ? answer : {...lab, ...answer};
     stage.update();
   };
+  const keeping = () => h('p.s-faint', null, h('code', null, 'kubeloop lab check'), ' keeps your result.');
   Object.assign(stage.panel, {
     tab: 'lab',
-    lab: () => labDetails(lab, '/lab/replay?token=' + encodeURIComponent(TOKEN)),
+    lab: () => labDetails(lab, '/lab/replay?token=' + encodeURIComponent(TOKEN), keeping()),
   });
   stage.actions.hint = (number) => void request('POST', 'lab/hint', {number}).then(grade);
   for (const name of ['pointermove', 'keydown', 'focus']) addEventListener(name, () => (activeAt = performance.now()));

@@ -118,6 +118,7 @@
  * @property {string} store
  * @property {boolean} isLive
  * @property {number} began from when the clock of a recording counts
+ * @property {() => number} [now] the time of a live cluster that has a clock of its own
  * @property {string[]} daemons those that have a button
  * @property {Record<string, Record<string, string>>} [logs] of a recording: by pod and container
  * @property {(route: string, query: Record<string, string>) => Promise<Answer>} [ask]

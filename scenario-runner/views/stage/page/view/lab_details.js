@@ -1,4 +1,5 @@
 // The panel of a lab: the task, the checks, the hints, and at the end the debrief (lab-runner/lab_panel.cpp).
+/** @import {Content} from './elements.js' */
 import {counted} from '../model/words.js';
 import {button, h, section} from './elements.js';
 
@@ -103,15 +104,16 @@ function checkItem({holds, pending, text, detail}) {
 /**
  * @param {Lab} lab
  * @param {string} replay the address of that page
+ * @param {Content} [keeping] how the learner keeps the result
  */
-export function labDetails(lab, replay) {
+export function labDetails(lab, replay, keeping) {
   const debrief =
     lab.debrief !== undefined &&
     section(
       lab.solved ? 'Solved' : 'Debrief',
       h('p', null, h('a.s-button', {href: replay, target: '_blank', rel: 'noreferrer'}, 'Replay how it came to this')),
       prose(lab.debrief),
-      h('p.s-faint', null, h('code', null, 'kubeloop lab check'), ' keeps your result.'),
+      keeping,
     );
   return [
     h('h2', null, lab.title ?? 'The lab'),

@@ -41,6 +41,7 @@ export function momentOf(source, player, answers, selected) {
   const decision = decides
     ? lifeOf(timeline.past(), about, timeline.picture.get(about)?.uid ?? '').decision
     : undefined;
+  const present = source.now?.() ?? Date.now() * 1000;
   return {
     source,
     player,
@@ -53,7 +54,7 @@ export function momentOf(source, player, answers, selected) {
     about,
     selected,
     verdicts: decision && verdictsOf(decision, step?.kind !== 'filter'),
-    now: isPresent ? Date.now() * 1000 : (step?.t ?? timeline.at(timeline.place - 1)?.t ?? source.began),
+    now: isPresent ? present : (step?.t ?? timeline.at(timeline.place - 1)?.t ?? source.began),
     isPresent,
   };
 }

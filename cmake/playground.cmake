@@ -1,0 +1,12 @@
+# The engine of the playground: bin/engine.wasm, and bin/engine.mjs, which loads it in a Worker or in Node.js.
+# docs/decisions/0017-the-playground.md explains the options.
+kubeloop_library(kubeloop_playground playground kubeloop_lab_runner)
+kubeloop_embed(kubeloop_playground built_in "the labs and scenarios" labs/* scenarios/*)
+
+add_executable(engine $<TARGET_OBJECTS:kubeloop_playground>)
+target_link_libraries(engine PRIVATE kubeloop_lab_runner)
+set_target_properties(engine PROPERTIES SUFFIX .mjs)
+target_link_options(engine PRIVATE -O1 --no-entry -Wno-version-check
+                    -sJSPI -sJSPI_EXPORTS=serve_call,fiber_begin -sMODULARIZE -sEXPORT_ES6 -sENVIRONMENT=worker,node
+                    -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=8MB -sSTACK_OVERFLOW_CHECK=0
+                    -sDYNAMIC_EXECUTION=0)

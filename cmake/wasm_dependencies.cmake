@@ -1,0 +1,33 @@
+# Takes the place of dependencies.cmake under Emscripten: the same targets, from what tools/wasm_toolchain has built.
+set(KUBELOOP_HEADER_FOLDERS ${KUBELOOP_WASM_LIBRARIES}/include)
+include_directories(SYSTEM ${KUBELOOP_HEADER_FOLDERS})
+add_compile_definitions(BOOST_HAS_PTHREADS FMT_HEADER_ONLY SPDLOG_FMT_EXTERNAL)
+add_compile_options(-Wno-unused-command-line-argument -includeplayground/platform/libcxx_gaps.hpp)
+
+# Every byte is downloaded, so all code is optimised for size.
+set(KUBELOOP_OPTIMISE -Os)
+set(KUBELOOP_COLD "^$")
+if(CCACHE)
+  list(INSERT CMAKE_CXX_COMPILER_LAUNCHER -1 CCACHE_COMPILERTYPE=clang
+       CCACHE_PREFIX=${CMAKE_SOURCE_DIR}/cmake/wasm_compile)
+else()
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_SOURCE_DIR}/cmake/wasm_compile)
+endif()
+
+foreach(target Threads::Threads fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json)
+  add_library(${target} INTERFACE IMPORTED)
+endforeach()
+set(NGHTTP2_LIBRARY ${KUBELOOP_WASM_LIBRARIES}/lib/libnghttp2.a)
+set(targets OpenSSL::SSL OpenSSL::Crypto SQLite::SQLite3 ZLIB::ZLIB yaml-cpp::yaml-cpp kubeloop_re2)
+set(archives ssl crypto sqlite3 z yaml-cpp re2)
+foreach(target archive IN ZIP_LISTS targets archives)
+  add_library(${target} INTERFACE IMPORTED)
+  target_link_libraries(${target} INTERFACE ${KUBELOOP_WASM_LIBRARIES}/lib/lib${archive}.a)
+endforeach()
+
+# Matches the sources that need Linux. The linker fails if the engine can reach a function of theirs.
+set(native_paths
+    libs/base/processes libs/os/kernel/fiber
+    clusters/envtest/ clusters/launcher/process
+    scenario-runner/sweep/ scenario-runner/scheduling/)
+list(JOIN native_paths "|" KUBELOOP_NATIVE_ONLY)

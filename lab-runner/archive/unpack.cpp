@@ -1,0 +1,45 @@
+// Writes the files of an archive, and looks for its labs.
+#include "lab-runner/archive/unpack.hpp"
+
+#include "libs/base/whole_files.hpp"
+
+namespace kubeloop::lab {
+
+namespace fs = std::filesystem;
+
+fs::path top_of_archive(const fs::path& root, const std::string& name, const FileTree& files) {
+  const bool is_one_lab = files.contains("lab.yaml") || files.contains("index.json");
+  return root / (is_one_lab ? name.substr(0, name.find('.')) : "labs");
+}
+
+Result<void> write_tree(const fs::path& root, const FileTree& files) {
+  std::error_code error;
+  fs::create_directories(root, error);
+  for (auto entry = files.begin(); !error && entry != files.end(); ++entry) {
+    const auto& [name, file] = *entry;
+    if (name.ends_with('/')) {
+      fs::create_directories(root / name, error);
+    } else if (read_file(root / name) != file.bytes) {
+      auto written = write_file(root / name, file.bytes, file.is_executable ? 0700 : 0600, Durability::kNone);
+      if (!written) return written;
+    }
+  }
+  if (error) return failure(500, "InternalError", root.string() + ": " + error.message());
+  return {};
+}
+
+fs::path folder_with_labs(fs::path folder) {
+  while (lab_folders(folder).empty()) {
+    std::vector<fs::path> inner;
+    std::error_code ignored;
+    for (const auto& entry : fs::directory_iterator(folder, ignored)) {
+      if (entry.is_directory(ignored) && !entry.path().filename().string().starts_with('.'))
+        inner.push_back(entry.path());
+    }
+    if (inner.size() != 1) return "";
+    folder = inner.front();
+  }
+  return folder;
+}
+
+}  // namespace kubeloop::lab

@@ -1,0 +1,130 @@
+// One function for each call, and the state of the engine.
+#include "playground/engine/calls.hpp"
+
+#include <fmt/format.h>
+
+#include "lab-runner/lab_panel.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "playground/engine/results.hpp"
+#include "playground/engine/work.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+#include "scenario-runner/views/report/formats.hpp"
+
+namespace kubeloop::playground {
+namespace {
+
+using nlohmann::json;
+
+// The free cluster is a lab without a task.
+constexpr const char* kFreeSetup = R"({apiVersion: kubeloop.dev/v1, kind: Scenario, metadata: {name: playground},
+  spec: {cluster: {nodes: 3}, steps: [{wait: {object: serviceaccount/default/default, within: 1m}}]}})";
+
+struct Engine {
+  Library library;
+  Work* work = nullptr;
+};
+
+Result<json> call_add_archive(Engine& engine, const json& call) {
+  const auto bytes = crypto::base64_decode(call.at("bytes").get_ref<const std::string&>());
+  const auto added = bytes ? engine.library.add_archive(call.at("name"), *bytes) : failure(bytes.error());
+  if (!added) return failure(added.error());
+  return json();
+}
+
+Result<json> call_run_scenarios(Engine& /*engine*/, const json& call) {
+  std::vector<Result<simulator::Scenario>> scenarios;
+  if (call.contains("text")) scenarios.push_back(simulator::parse_scenario("scenario.yaml", call.value("text", "")));
+  for (const json& name : call.value("names", json::array())) scenarios.push_back(built_in_scenario(name));
+  const bool is_json = call.value("format", "html") == "json";
+  std::vector<simulator::RunReport> reports;
+  for (const auto& scenario : scenarios) {
+    if (!scenario) return failure(scenario.error());
+    if (!scenario->runs_in_virtual_time)
+      return failure(400, "BadRequest", scenario->name + " runs only in real time, which needs the installed program");
+    simulator::VirtualRunOptions options;
+    options.seed = call.value("seed", scenario->seed);
+    options.shuffle_seed = scenario->shuffle_seed;
+    options.detail = is_json ? simulator::Detail::kStory : simulator::Detail::kObjects;
+    reports.push_back(simulator::run_in_virtual_time(*scenario, options));
+  }
+  return json(is_json ? simulator::to_json_text(reports) : simulator::to_html(reports));
+}
+
+Result<json> call_replay_lab(Engine& engine, const json& call) {
+  const auto lab = engine.library.load_lab(call.at("lab"), call.at("seed"));
+  const auto report = lab ? lab::replay_of(*lab, call.at("seed")) : failure(lab.error());
+  if (!report) return failure(report.error());
+  return json(simulator::to_html({*report}));
+}
+
+Result<json> call_open(Engine& engine, const json& call) {
+  const std::string id = call.at("lab");
+  const int task = call.value("task", 0);
+  Result<lab::Lab> lab = lab::Lab{{.id = "playground", .folder = "playground"}, kFreeSetup};
+  if (!id.empty()) lab = engine.library.load_lab(id, call.at("seed"));
+  if (!lab) return failure(lab.error());
+  if (task > 0) {  // the id and the title are hints
+    lab->id = fmt::format("task-{}", task);
+    lab->title = fmt::format("Task {}", task);
+  }
+  auto start = lab::prepare_lab(std::move(*lab), call.at("seed"));
+  if (!start) return failure(start.error());
+  start->is_in_exam = task > 0;
+  engine.work = new Work(std::move(*start));
+  if (const auto begun = engine.work->begin(); !begun) return failure(begun.error());
+  return json();
+}
+
+Result<json> call_run(Engine& engine, const json& call) {
+  return engine.work->run(call.at("events"), std::chrono::milliseconds(call.at("until").get<std::int64_t>()));
+}
+
+Result<json> call_steps(Engine& engine, const json& call) {
+  const json& after = call.at("after");
+  return json(engine.work->steps_after(after.is_null() ? std::nullopt : std::optional(after.get<std::uint64_t>())));
+}
+
+struct EngineCall {
+  std::string_view name;
+  Result<json> (*answer)(Engine& engine, const json& call);
+  bool is_about_work = false;
+};
+constexpr EngineCall kEngineCalls[] = {
+    {"addArchive", call_add_archive},
+    {"labs", [](Engine& engine, const json&) { return engine.library.describe_labs(); }},
+    {"scenarios", [](Engine&, const json&) { return Result<json>(std::in_place, describe_scenarios()); }},
+    {"runScenarios", call_run_scenarios},
+    {"replayLab", call_replay_lab},
+    {"planExam", [](Engine& engine, const json& call) { return plan_exam(engine.library, call); }},
+    {"writeResult", [](Engine& engine, const json& call) { return write_result(engine.library, call); }},
+    {"open", call_open},
+    {"run", call_run, true},
+    {"steps", call_steps, true},
+};
+
+Result<json> dispatch(Engine& engine, const json& call) {
+  const std::string name = call.at("call");
+  for (const EngineCall& known : kEngineCalls) {
+    // Other calls would draw from the random numbers of the work, and no replay would repeat them.
+    if (known.name == name && known.is_about_work == (engine.work != nullptr)) return known.answer(engine, call);
+  }
+  return failure(400, "BadRequest", fmt::format("the engine does not take the call \"{}\" now", name));
+}
+
+}  // namespace
+
+std::string answer_call(std::string_view call) {
+  static Engine engine;
+  json answer;
+  try {
+    auto value = dispatch(engine, json::parse(call));
+    answer[value ? "value" : "problem"] = value ? std::move(*value) : json(value.error().message);
+  } catch (const std::bad_alloc&) {
+    answer["problem"] = "the cluster needs more memory than the browser gives it";
+  } catch (const std::exception& error) {
+    answer["problem"] = error.what();
+  }
+  return answer.dump(-1, ' ', false, json::error_handler_t::replace);
+}
+
+}  // namespace kubeloop::playground

@@ -1,0 +1,123 @@
+// Writes built-in files and archives below /library, and reads them with the loaders of the command line.
+#include "playground/engine/library.hpp"
+
+#include <fmt/format.h>
+
+#include <fstream>
+#include <ranges>
+
+#include "kubeloop/built_in_files.hpp"
+#include "lab-runner/archive/archive.hpp"
+#include "lab-runner/archive/unpack.hpp"
+#include "lab-runner/virtual-time/virtual_trials.hpp"
+#include "libs/base/whole_files.hpp"
+
+namespace kubeloop::playground {
+namespace {
+
+namespace fs = std::filesystem;
+using nlohmann::json;
+
+constexpr std::string_view kLibraryRoot = "/library/";
+
+// Writes the built-in files whose paths begin with `folder`, and returns where that is.
+std::string unpack_folder(const std::string& folder) {
+  for (const auto& file : cli::built_in_files()) {
+    if (!file.path.starts_with(folder + "/")) continue;
+    const fs::path path = fs::path(kLibraryRoot) / file.path;
+    fs::create_directories(path.parent_path());
+    std::ofstream(path, std::ios::binary) << file.text;
+  }
+  return std::string(kLibraryRoot) + folder;
+}
+
+std::string obstacle_of_lab(const lab::Lab& lab) {
+  if (lab.is_killercoda) return "is a Killercoda scenario, which needs the installed program";
+  const std::string obstacle = lab::virtual_obstacle(lab, {{.script = lab.solution}});
+  return obstacle.empty() ? "" : obstacle.substr(0, obstacle.rfind(',')) + ", which the browser does not have";
+}
+
+}  // namespace
+
+Result<void> Library::add_archive(const std::string& name, std::string_view bytes) {
+  const auto files = lab::read_archive(bytes);
+  if (!files) return failure(files.error().code, files.error().reason, name + ": " + files.error().message);
+  const fs::path root = fmt::format("{}archive-{}", kLibraryRoot, folders_.size());
+  const fs::path top = lab::top_of_archive(root, fs::path(name).filename(), *files);
+  if (auto written = lab::write_tree(top, *files); !written) return written;
+  const fs::path folder = lab::folder_with_labs(top);
+  if (folder.empty()) return failure(404, "NotFound", name + ": there is no lab in this archive");
+  folders_.push_back(folder);
+  return {};
+}
+
+Result<lab::Catalogue> Library::catalogue() const {
+  std::vector<std::string> folders = folders_;
+  folders.insert(folders.begin(), unpack_folder("labs"));
+  return lab::load_catalogue(folders);
+}
+
+Result<lab::Lab> Library::load_lab(const std::string& id, std::uint64_t seed) const {
+  if (auto valid = lab::check_lab_id(id); !valid) return failure(valid.error());
+  std::string folder = unpack_folder("labs/" + id);
+  for (const auto& archive : folders_) {
+    for (const auto& one : lab::lab_folders(archive)) {
+      if (fs::path(one).filename() == id) folder = one;
+    }
+  }
+  if (!path_exists(folder)) return failure(404, "NotFound", fmt::format("there is no lab \"{}\"", id));
+  auto lab = lab::load_lab(folder, seed);
+  if (!lab) return lab;
+  if (const std::string obstacle = obstacle_of_lab(*lab); !obstacle.empty())
+    return failure(501, "NotImplemented", fmt::format("the lab {} {}", id, obstacle));
+  return lab;
+}
+
+Result<json> Library::describe_labs() const {
+  const auto all = catalogue();
+  if (!all) return failure(all.error());
+  json out = {{"tracks", json::object()}, {"labs", json::array()}, {"broken", all->broken}};
+  for (const auto& [exam, track] : all->tracks) out["tracks"][exam] = track.title;
+  for (const auto& [id, one] : all->labs) {
+    std::set<std::string> tracks;
+    for (const auto& objective : one.objectives) tracks.insert(objective.exam);
+    out["labs"].push_back({{"id", id},
+                           {"title", one.title},
+                           {"level", one.level},
+                           {"minutes", one.minutes},
+                           {"tracks", tracks},
+                           {"isOwn", !one.folder.starts_with(fmt::format("{}labs/", kLibraryRoot))},
+                           {"obstacle", obstacle_of(one)}});
+  }
+  return out;
+}
+
+std::string obstacle_of(const lab::LabInfo& info) {
+  return obstacle_of_lab({info, "", "", read_file(info.folder + "/solution.sh").value_or("")});
+}
+
+json describe_scenarios() {
+  unpack_folder("scenarios");
+  json all = json::array();
+  for (const auto& file : cli::built_in_files()) {
+    if (!file.path.starts_with("scenarios/")) continue;
+    const fs::path path = fs::path(kLibraryRoot) / file.path;
+    const auto scenario = simulator::load_scenario(path);
+    if (!scenario || !scenario->runs_in_virtual_time) continue;  // some files are manifests that scenarios read
+    all.push_back({{"name", path.stem().string()},
+                   {"description", scenario->description},
+                   {"isLesson", file.path.contains("/lessons/")}});
+  }
+  return all;
+}
+
+Result<simulator::Scenario> built_in_scenario(const std::string& name) {
+  unpack_folder("scenarios");
+  for (const auto& file : cli::built_in_files()) {
+    if (file.path.starts_with("scenarios/") && fs::path(file.path).stem() == name)
+      return simulator::load_scenario(fs::path(kLibraryRoot) / file.path);
+  }
+  return failure(404, "NotFound", fmt::format("there is no scenario \"{}\"", name));
+}
+
+}  // namespace kubeloop::playground

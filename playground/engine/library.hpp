@@ -1,0 +1,36 @@
+// The labs and scenarios that the playground offers: the built-in ones, and the labs of archives. The code that runs
+// them reads folders, so they are written to the module's file system in memory when they are needed.
+#pragma once
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "lab-runner/lab.hpp"
+#include "scenario-runner/language/scenario.hpp"
+
+namespace kubeloop::playground {
+
+class Library {
+ public:
+  // Its labs replace those with the same ids. Errors: those of read_archive(), and 404 when it has no lab.
+  Result<void> add_archive(const std::string& name, std::string_view bytes);
+
+  Result<lab::Catalogue> catalogue() const;
+  // 404 for an unknown id, 501 for a lab that cannot run here.
+  Result<lab::Lab> load_lab(const std::string& id, std::uint64_t seed) const;
+  // For the page's lists: {tracks, labs, broken}.
+  Result<nlohmann::json> describe_labs() const;
+
+ private:
+  std::vector<std::string> folders_;  // of the archives
+};
+
+// Why the lab cannot run in the browser; "" if it can.
+std::string obstacle_of(const lab::LabInfo& info);
+
+// [{name, description, isLesson}] of those that run in virtual time.
+nlohmann::json describe_scenarios();
+// 404 for an unknown name.
+Result<simulator::Scenario> built_in_scenario(const std::string& name);
+
+}  // namespace kubeloop::playground

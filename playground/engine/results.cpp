@@ -1,0 +1,83 @@
+// Draws tasks from the labs that run in the browser, and joins their grades.
+#include "playground/engine/results.hpp"
+
+#include <fmt/format.h>
+
+#include "lab-runner/exam_plan.hpp"
+#include "lab-runner/lab_contents.hpp"
+#include "libs/base/version.hpp"
+
+namespace kubeloop::playground {
+namespace {
+
+using nlohmann::json;
+
+Result<lab::Outcome> outcome_of_exam(const Library& library, const json& exam, const json& graded) {
+  lab::Outcome outcome{.id = "exam-" + exam.at("track").get<std::string>(),
+                       .title = "Practice exam: " + exam.at("title").get<std::string>(),
+                       .seed = exam.at("seed"),
+                       .pass_percent = exam.at("passPercent")};
+  for (const json& task : exam.at("tasks")) {
+    const std::string text = graded.at(outcome.tasks.size());
+    const auto lab = library.load_lab(task.at("id"), task.at("seed"));
+    if (!lab) return failure(lab.error());
+    lab::TaskResult result{.id = lab->id, .title = lab->title, .domain = task.at("domain"), .max_points = lab->points};
+    result.weight = task.at("weight");
+    result.digest = lab::digest_of_lab(lab->folder);
+    result.task = lab->task;
+    result.debrief = lab->debrief;
+    if (!text.empty()) {
+      const auto own = lab::parse_outcome(text);
+      if (!own) return own;
+      result.points = own->tasks.at(0).points;
+      result.checks = own->tasks.at(0).checks;
+    }
+    outcome.tasks.push_back(std::move(result));
+  }
+  return outcome;
+}
+
+}  // namespace
+
+Result<json> plan_exam(const Library& library, const json& wanted) {
+  auto catalogue = library.catalogue();
+  if (!catalogue) return failure(catalogue.error());
+  std::erase_if(catalogue->labs, [](const auto& one) {
+    return !lab::why_no_task(one.second).empty() || !obstacle_of(one.second).empty();
+  });
+  const std::string track = wanted.at("track");
+  const std::uint64_t seed = wanted.at("seed");
+  const bool is_full = wanted.at("isFull");
+  const lab::ExamSize size = is_full ? lab::kFullExam : lab::kShortExam;
+  lab::History seen;
+  for (const auto& [id, when] : wanted.at("seen").items()) seen[id].last_used = when;
+  const auto ids = catalogue->tracks.contains(track) ? lab::draw_tasks(*catalogue, track, size, Rng(seed), seen)
+                                                     : std::vector<std::string>();
+  if (ids.empty()) return failure(404, "NotFound", "there is no lab for " + track);
+  const lab::Track& about = catalogue->tracks.at(track);
+  const auto weights = is_full ? lab::task_weights(*catalogue, track, ids) : std::vector<double>(ids.size());
+  json exam = {{"track", track}, {"title", about.title}, {"passPercent", about.pass_percent}, {"seed", seed}};
+  exam["minutes"] = size.minutes;
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    const lab::LabInfo& one = catalogue->labs.at(ids[i]);
+    exam["tasks"].push_back({{"id", one.id},
+                             {"seed", seed + i + 1},
+                             {"domain", about.domains.at(lab::domain_in(one, track)).title},
+                             {"points", one.points},
+                             {"weight", weights[i]}});
+  }
+  return exam;
+}
+
+Result<json> write_result(const Library& library, const json& given) {
+  auto outcome = given.contains("exam") ? outcome_of_exam(library, given.at("exam"), given.at("graded"))
+                                        : lab::parse_outcome(given.at("graded"));
+  if (!outcome) return failure(outcome.error());
+  outcome->learner = given.at("learner");
+  outcome->finished = given.at("finished");
+  outcome->seconds = given.at("seconds");
+  outcome->release = fmt::format("{} (commit {})", release_version(), release_commit());
+  return json{{"json", lab::to_json_text(*outcome)}, {"html", lab::to_html(*outcome)}, {"percent", outcome->percent()}};
+}
+
+}  // namespace kubeloop::playground

@@ -1,0 +1,17 @@
+// Plans an exam, and makes the files with the result of a lab or an exam, as the command line does.
+// playground/page/types.js describes the arguments.
+#pragma once
+#include <nlohmann/json.hpp>
+
+#include "playground/engine/library.hpp"
+
+namespace kubeloop::playground {
+
+// From {track, seed, isFull, seen}. 404 for a track without labs.
+Result<nlohmann::json> plan_exam(const Library& library, const nlohmann::json& wanted);
+
+// From {learner, finished, seconds} and either {graded}, the result that a lab's Work has given, or {exam, graded} with
+// one such text for each task, "" if it was not opened. Returns {json, html, percent}.
+Result<nlohmann::json> write_result(const Library& library, const nlohmann::json& given);
+
+}  // namespace kubeloop::playground

@@ -1,0 +1,124 @@
+// Joins the terminal, the picture and the grades with a VirtualLab, and hands the page's events to them.
+#include "playground/engine/work.hpp"
+
+#include <fmt/format.h>
+
+#include "lab-runner/lab_contents.hpp"
+#include "lab-runner/lab_panel.hpp"
+#include "libs/base/cancellable.hpp"
+#include "libs/base/crypto/encoding.hpp"
+
+namespace kubeloop::playground {
+namespace {
+
+using nlohmann::json;
+
+constexpr Duration kLongestBeginning = 1h, kRouteTimeout = 1min;
+constexpr std::string_view kPrompt = "learner$ ";
+
+}  // namespace
+
+Work::Work(lab::LabStart start)
+    : start_(std::move(start)),
+      env_(lab::begin_lab_time(loop_, start_, no_faults_)),
+      lab_(loop_, env_.child("lab"), start_),
+      tasks_(env_),
+      grades_(lab_),
+      picture_(lab_, !is_lab()),
+      terminal_(env_, lab_.machine().system(), [this] { grades_.note_activity(); }) {}
+
+Result<void> Work::begin() {
+  std::optional<Result<void>> result;
+  tasks_.spawn("begin", start_parts(result));
+  if (!loop_.run_until(loop_.now() + kLongestBeginning, [&result] { return result.has_value(); }))
+    return failure(500, "InternalError", "the cluster does not start");
+  begun_ = loop_.now();
+  return *result;
+}
+
+awaitable<void> Work::start_parts(std::optional<Result<void>>& result) {
+  result = co_await lab_.begin();
+  if (!*result) co_return;
+  kubelet_sim::Container& system = *lab_.machine().system();
+  auto variables = system.variables.unpacked();
+  variables["PS1"] = kPrompt;
+  system.variables = kubelet_sim::PackedVariables(variables);
+  tasks_.spawn("terminal", terminal_.run());
+  if (start_.is_in_exam) co_return;
+  picture_.start(tasks_);
+  if (is_lab()) tasks_.spawn("grades", grades_.run());
+}
+
+Result<json> Work::run(const json& events, std::chrono::milliseconds until) {
+  for (const json& event : events) {
+    loop_.run_until(std::max(loop_.now(), begun_ + std::chrono::milliseconds(event.at(0).get<std::int64_t>())));
+    apply(event.at(1), event.at(2));
+  }
+  loop_.run_until(std::max(loop_.now(), begun_ + until));
+  if (const std::string& defect = lab_.cluster().defect(); !defect.empty()) return failure(500, "InternalError", defect);
+  if (tasks_.failures() > 0) return failure(500, "InternalError", "a task of the playground has failed");
+  return news();
+}
+
+void Work::apply(const std::string& kind, const json& value) {
+  if (kind == "keys") {
+    terminal_.type(value.get_ref<const std::string&>());
+  } else if (kind == "size") {
+    terminal_.resize(value.at(0), value.at(1));
+  } else if (kind == "edited") {
+    terminal_.finish_edit(value);
+    has_told_edit_ = false;
+    grades_.note_activity();
+  } else if (kind == "file") {
+    const std::string path = lab_.work_folder() + "/" + value.at(0).get<std::string>();
+    lab_.machine().write_file(path, {value.at(1).get<std::string>()});
+  } else if (kind == "request") {
+    tasks_.spawn("request", answer(value.at(0), value.at(1)));
+  }
+}
+
+awaitable<void> Work::answer(int id, std::string target) {
+  auto serving = serve(http::parse_url(target));
+  const auto served = co_await with_deadline(env_, kRouteTimeout, std::move(serving));
+  const auto text = served.value_or(failure(504, "Timeout", "the cluster does not answer"));
+  answers_.push_back({{"id", id}, {text ? "text" : "problem", text ? *text : text.error().message}});
+}
+
+awaitable<Result<std::string>> Work::serve(http::Url url) {
+  if (url.path == "/result" && is_lab()) {
+    co_await grades_.grade_now();
+    const auto& task = grades_.latest();
+    if (!task) co_return failure(task.error());
+    lab::Outcome outcome{.id = task->id, .title = task->title, .seed = start_.seed, .tasks = {*task}};
+    outcome.tasks[0].digest = lab::digest_of_lab(start_.lab.folder);
+    co_return lab::to_json_text(outcome);
+  }
+  if (start_.is_in_exam) co_return failure(403, "Forbidden", "this is off during an exam");
+  if (url.path != "/help") co_return co_await picture_.serve(std::move(url));
+  // The help that the learner has had so far, also in an earlier attempt. A double click buys only one hint.
+  lab::Progress& progress = lab_.own_progress();
+  const int hints = std::min(leading_number<int>(url.get("hints")), static_cast<int>(start_.lab.hints.size()));
+  progress.hints = std::max(progress.hints, hints);
+  progress.saw_solution |= url.get("solution") == "true";
+  co_await grades_.grade_now();
+  co_return std::string();
+}
+
+json Work::news() {
+  json out = {{"printed", crypto::base64_encode(terminal_.take_output())},
+              {"answers", std::exchange(answers_, json::array())},
+              {"lastStep", picture_.feed().last()},
+              {"date", loop_.wall().time_since_epoch() / 1ms},
+              {"fingerprint", fmt::format("{}-{:x}", loop_.steps(), terminal_.output_hash())}};
+  const auto& edit = terminal_.edit_request();
+  if (!std::exchange(has_told_edit_, edit.has_value()) && edit)
+    out["edit"] = {{"program", edit->editor}, {"name", edit->name}, {"text", edit->text}};
+  if (is_lab() && std::exchange(told_grades_, grades_.count()) != grades_.count()) {
+    const lab::Progress& progress = lab_.own_progress();
+    out["lab"] = lab::panel_json(start_.lab, progress, start_.is_in_exam, grades_.latest());
+    if (progress.saw_solution) out["lab"]["solution"] = start_.lab.solution;
+  }
+  return out;
+}
+
+}  // namespace kubeloop::playground

@@ -1,0 +1,52 @@
+// One cluster with the learner's machine: the free cluster, a lab, or a task of an exam. Its clock moves only when
+// run() is called. All that the page does to it is an event with a time, so the same events give the same work again,
+// however the calls divide them. That is how work is saved (docs/decisions/0017-the-playground.md).
+#pragma once
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <optional>
+
+#include "clusters/sim_loop.hpp"
+#include "playground/engine/cluster_picture.hpp"
+#include "playground/engine/live_grades.hpp"
+#include "playground/engine/terminal.hpp"
+
+namespace kubeloop::playground {
+
+// It is never destroyed: the page ends the whole Worker.
+class Work {
+ public:
+  explicit Work(lab::LabStart start);
+
+  // Starts the cluster and the shell. Errors: those of VirtualLab::begin().
+  Result<void> begin();
+  // Applies the events, each [milliseconds since begin(), kind, value], and lets the clock run until `until`. Returns
+  // the news since the last call; playground/page/types.js describes both. 500 when a component has failed.
+  Result<nlohmann::json> run(const nlohmann::json& events, std::chrono::milliseconds until);
+  // See Feed::answer().
+  std::string steps_after(std::optional<std::uint64_t> after) const { return picture_.feed().answer(after); }
+
+ private:
+  bool is_lab() const { return !start_.lab.checks.empty(); }
+  awaitable<void> start_parts(std::optional<Result<void>>& result);
+  void apply(const std::string& kind, const nlohmann::json& value);
+  awaitable<void> answer(int id, std::string target);
+  awaitable<Result<std::string>> serve(http::Url url);
+  nlohmann::json news();
+
+  lab::LabStart start_;
+  simulator::SimLoop loop_;
+  NoFaults no_faults_;
+  Env env_;
+  lab::VirtualLab lab_;
+  TaskGroup tasks_;
+  LiveGrades grades_;
+  ClusterPicture picture_;
+  LearnerTerminal terminal_;
+  Instant begun_{};
+  nlohmann::json answers_ = nlohmann::json::array();
+  int told_grades_ = -1;
+  bool has_told_edit_ = false;
+};
+
+}  // namespace kubeloop::playground

@@ -1,0 +1,81 @@
+// What all parts of the page use: the message at the top, buttons, downloads, and base64.
+/** @import {Attributes, Content} from '../../scenario-runner/views/stage/page/view/elements.js' */
+import {h} from '../../scenario-runner/views/stage/page/view/elements.js';
+
+export {button, h, morph} from '../../scenario-runner/views/stage/page/view/elements.js';
+
+/**
+ * @param {string} text "" removes the message
+ * @param {Content[]} buttons
+ */
+export function showMessage(text, ...buttons) {
+  const dismiss = h('button.s-button', {'data-do': 'dismiss', 'aria-label': 'Close the message'}, '✕');
+  document.querySelector('#message')?.replaceChildren(...(text ? [h('p', null, h('span', null, text), ...buttons, dismiss)] : []));
+}
+
+/**
+ * @param {string} href
+ * @param {string} text
+ * @param {Attributes} [attributes]
+ */
+export function linkButton(href, text, attributes) {
+  return h('a.s-button', {href, ...attributes}, text);
+}
+
+/**
+ * @param {string} name
+ * @param {string} text
+ */
+export function download(name, text) {
+  const url = URL.createObjectURL(new Blob([text], {type: 'application/octet-stream'}));
+  h('a', {href: url, download: name}).click();
+  setTimeout(() => URL.revokeObjectURL(url), 60e3);
+}
+
+/**
+ * A page that the engine has written. It has no origin, so it cannot reach the saved work.
+ * @param {string} html
+ * @param {string} title
+ */
+export function reportFrame(html, title) {
+  const url = URL.createObjectURL(new Blob([html], {type: 'text/html'}));
+  return h('iframe.p-report', {src: url, title, sandbox: 'allow-scripts'});
+}
+
+/** @param {Uint8Array} bytes */
+export function toBase64(bytes) {
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+}
+
+/** @param {string} text */
+export function fromBase64(text) {
+  return Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+}
+
+/**
+ * "1:05:09", or "5:09"
+ * @param {number} milliseconds
+ */
+export function clockText(milliseconds) {
+  return new Date(milliseconds).toISOString().slice(11, 19).replace(/^(00:)?0?/, '');
+}
+
+/**
+ * The value of a field of a form.
+ * @param {HTMLElement} root
+ * @param {string} name
+ */
+export function fieldValue(root, name) {
+  const field = root.querySelector(`[name=${name}]`);
+  return field instanceof HTMLInputElement || field instanceof HTMLSelectElement ? field.value : '';
+}
+
+/**
+ * A whole number from a link or a form, or else a random one.
+ * @param {string | null} text
+ */
+export function seedOf(text) {
+  if (!text) return Math.floor(Math.random() * 10000);
+  if (!/^\d{1,15}$/.test(text)) throw new Error('A seed is a whole number with at most 15 digits.');
+  return Number(text);
+}

@@ -1,0 +1,69 @@
+// Shows the stage of `kubeloop ui` for a session.
+/** @import {Source} from '../../scenario-runner/views/stage/page/model/types.js' */
+/** @import {Session} from './session.js' */
+/** @import {News} from './types.js' */
+import {Player} from '../../scenario-runner/views/stage/page/model/player.js';
+import {Timeline} from '../../scenario-runner/views/stage/page/model/timeline.js';
+import {Stage} from '../../scenario-runner/views/stage/page/view/stage.js';
+
+const KEPT_STEPS = 5000;
+// The stage measures in rem, and needs so many of them.
+const [WIDTH, HEIGHT] = [80, 42];
+const SMALLEST_REM = 11; // px
+
+export class Picture {
+  /**
+   * @param {HTMLElement} root
+   * @param {Session} session
+   */
+  constructor(root, session) {
+    const isFree = !session.head.lab;
+    /** @type {Source} */
+    const source = {
+      title: 'playground',
+      opening: isFree ? 'Type in the terminal: kubectl create deployment web --image=nginx' : 'Work on the task in the terminal.',
+      store: 'memory',
+      daemons: ['apiserver', 'scheduler', 'controller-manager', 'kubelet-sim'],
+      isLive: true,
+      began: 0,
+      now: () => this.date * 1000,
+      ask: (route, query) => session.request(route, query),
+      act: isFree ? (route, query) => session.request(route, query) : undefined,
+    };
+    this.session = session;
+    this.stage = new Stage(root, source, new Player(new Timeline(KEPT_STEPS), true));
+    this.date = 0;
+    /** @type {number | null} */
+    this.last = null;
+    this.isFetching = false;
+    const frame = root.parentElement ?? root;
+    const sizes = new ResizeObserver(() => {
+      const rem = Math.min(frame.clientWidth / WIDTH, frame.clientHeight / HEIGHT);
+      if (rem > 0) document.documentElement.style.fontSize = Math.max(SMALLEST_REM, rem) + 'px';
+    });
+    sizes.observe(frame);
+    session.ending.addEventListener('abort', () => {
+      sizes.disconnect();
+      this.stage.close();
+      document.documentElement.style.fontSize = '';
+    });
+  }
+
+  /** @param {Pick<News, 'date' | 'lastStep'>} news */
+  async take({date, lastStep}) {
+    this.date = date;
+    if (!this.session.isLive || this.isFetching || lastStep === this.last) return;
+    this.isFetching = true;
+    const {player} = this.stage;
+    // What has happened before the page was opened is history, not news.
+    for (let [more, isHistory] = [true, false]; more; ) {
+      const answer = JSON.parse(await this.session.engine?.call('steps', {after: this.last}));
+      player.take(answer.steps, performance.now(), answer.picture && new Map(Object.entries(answer.picture)));
+      isHistory ||= answer.picture !== undefined;
+      if (isHistory && player.mode === 'live') player.goLive();
+      [this.last, more] = [answer.last, answer.more];
+    }
+    this.isFetching = false;
+    this.stage.update();
+  }
+}

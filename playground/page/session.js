@@ -1,0 +1,202 @@
+// An open cluster: replays its saved events, drives its clock, and saves each new event. It draws nothing.
+/** @import {Answer} from '../../scenario-runner/views/stage/page/model/types.js' */
+/** @import {Archive, News, WorkChoice, WorkEvent, WorkHead} from './types.js' */
+import {ENGINE_DIGEST, Engine} from './engine.js';
+import {hasEngine} from './offline.js';
+import {TakenOver, WORK_FORMAT, saveWork, takeWork} from './storage.js';
+
+// All times are in milliseconds.
+export const MAX_CLUSTER_TIME = 8 * 3600e3;
+const MAX_EVENT_BYTES = 16 << 20;
+const TICK = 100;
+const QUICK_TICK = 15; // for a second after an event
+const LONGEST_TICK = 2000; // a browser that falls behind slows the cluster down
+const SLICE = 20e3; // of the cluster's time, for one call while it replays or skips
+const KEY_TIME = 5; // the shell needs some time, also while the clock is paused
+const COMMAND_TIME = 200;
+const SAVE_EVERY = 2000;
+const IDLE_LIMIT = 10 * 60e3;
+
+/** @param {WorkEvent} event */
+function isCommand([, kind, value]) {
+  return kind === 'keys' ? /[\r\n]/.test(String(value)) : kind !== 'size';
+}
+
+/**
+ * @typedef {object} Listener
+ * @property {(news: News) => void} news
+ * @property {(share: number) => void} restoring
+ * @property {(text: string) => void} warning
+ */
+
+export class Session {
+  /**
+   * @param {WorkChoice} choice
+   * @param {AbortSignal} ending
+   * @param {Listener} listener
+   */
+  constructor(choice, ending, listener) {
+    /** @type {WorkHead} */
+    this.head = {...choice, format: WORK_FORMAT, engine: ENGINE_DIGEST, title: '', until: 0, fingerprint: '',
+      owner: crypto.getRandomValues(new Uint32Array(2)).join('-'), savedAt: Date.now(), seconds: 0};
+    this.ending = ending;
+    this.listener = listener;
+    /** @type {Engine | undefined} */
+    this.engine = undefined;
+    /** @type {Archive[]} */
+    this.archives = [];
+    /** @type {WorkEvent[]} those that the engine has taken */
+    this.events = [];
+    /** @type {WorkEvent[]} */
+    this.waiting = [];
+    this.eventBytes = 0;
+    this.savedEvents = 0;
+    this.hasStorage = true;
+    this.isFull = false;
+    this.lastId = 0;
+    this.isLive = false;
+    this.isPaused = false;
+    this.skipsUntil = 0;
+    this.activeAt = performance.now();
+    /** @type {Map<number, (answer: Answer) => void>} */
+    this.requests = new Map();
+    this.wake = () => {};
+  }
+
+  /** @param {Archive[]} archives for new work; saved work has its own */
+  async open(archives) {
+    const taken = await takeWork(this.head, archives).catch((error) => {
+      this.hasStorage = false;
+      this.listener.warning(`This work is not saved: ${error.message || 'the storage of the browser is full'}.`);
+      return {head: this.head, events: [], archives};
+    });
+    Object.assign(this, taken, {savedEvents: taken.events.length, eventBytes: JSON.stringify(taken.events).length});
+    const {head} = this;
+    const digest = (await hasEngine(head.engine)) ? head.engine : ENGINE_DIGEST;
+    this.engine = await Engine.start(this.ending, this.archives, digest);
+    await this.engine.call('open', {lab: head.lab, seed: head.seed, task: head.task});
+    const fingerprint = await this.replay();
+    if (head.fingerprint && head.fingerprint !== fingerprint) {
+      this.listener.warning('Another version of the playground has saved this work. Your commands were repeated, but ' +
+        'generated names may differ, so look at their results.');
+    }
+    Object.assign(head, {engine: digest, fingerprint});
+    this.isLive = true;
+  }
+
+  async replay() {
+    for (let [until, next] = [0, 0]; ; ) {
+      until = Math.min(until + SLICE, this.head.until);
+      const first = next;
+      while (next < this.events.length && this.events[next][0] <= until) ++next;
+      /** @type {News} */
+      const news = await this.engine?.call('run', {events: this.events.slice(first, next), until});
+      // The editor of an earlier slice has been closed since.
+      const isClosed = this.events.slice(next).some(([, kind]) => kind === 'edited');
+      this.listener.news({...news, edit: isClosed ? undefined : news.edit});
+      if (until === this.head.until) return news.fingerprint;
+      this.listener.restoring(until / this.head.until);
+    }
+  }
+
+  // Ends only with an error.
+  async run() {
+    for (let last = performance.now(); ; ) {
+      const passed = Math.min(performance.now() - last, LONGEST_TICK);
+      last = performance.now();
+      if (!this.isPaused && last > this.activeAt + IDLE_LIMIT) {
+        this.isPaused = true;
+        this.listener.warning('The clock was paused after ten minutes without input.');
+      }
+      if (!document.hidden && last < this.activeAt + IDLE_LIMIT) this.head.seconds += passed / 1000;
+      await this.advance(this.isPaused && this.requests.size === 0 ? 0 : Math.ceil(passed));
+      if (this.savedEvents < this.events.length || Date.now() > this.head.savedAt + SAVE_EVERY) await this.save();
+      if (this.waiting.length > 0 || this.head.until < this.skipsUntil) continue;
+      await new Promise((wake) => {
+        this.wake = () => wake(undefined);
+        setTimeout(wake, last < this.activeAt + 1000 ? QUICK_TICK : TICK);
+      });
+    }
+  }
+
+  /** @param {number} passed */
+  async advance(passed) {
+    const {head} = this;
+    const events = this.waiting.splice(0).map(([, kind, value]) => /** @type {WorkEvent} */ ([head.until, kind, value]));
+    const least = events.some(isCommand) && this.isPaused ? COMMAND_TIME : events.length > 0 ? KEY_TIME : 0;
+    const until = head.until + Math.max(passed, least, Math.min(this.skipsUntil - head.until, SLICE));
+    if (until === head.until) return;
+    this.eventBytes += events.length > 0 ? JSON.stringify(events).length : 0;
+    if (until > MAX_CLUSTER_TIME || this.eventBytes > MAX_EVENT_BYTES)
+      throw new Error('This cluster has reached its limit of 8 hours, or of 16 MiB of input.');
+    /** @type {News} */
+    const news = await this.engine?.call('run', {events, until});
+    this.events.push(...events);
+    Object.assign(head, {until, fingerprint: news.fingerprint});
+    for (const {id, ...answer} of news.answers) {
+      this.requests.get(id)?.(answer);
+      this.requests.delete(id);
+    }
+    this.listener.news(news);
+  }
+
+  // Throws only TakenOver. After another failure, the next call saves what is missing.
+  async save() {
+    if (!this.hasStorage) return;
+    const count = this.events.length;
+    this.head.savedAt = Date.now();
+    try {
+      await saveWork({...this.head}, this.events, this.savedEvents);
+      this.savedEvents = count;
+      if (this.isFull) this.listener.warning('Your work is saved again.');
+      this.isFull = false;
+    } catch (error) {
+      if (error instanceof TakenOver) throw error;
+      if (!this.isFull) this.listener.warning('The storage of the browser is full, so your latest work is not saved. ' +
+        'What was saved before is safe. Keep this tab open, and delete other work in a second one.');
+      this.isFull = true;
+    }
+  }
+
+  // After a crash: removes the last command, with all that came after it, from the saved work.
+  async forgetLastCommand() {
+    const last = this.events.findLastIndex(isCommand);
+    const until = this.events[last]?.[0] ?? 0;
+    await saveWork({...this.head, until, fingerprint: ''}, this.events.slice(0, Math.max(last, 0)), 0);
+  }
+
+  /**
+   * @param {WorkEvent[1]} kind
+   * @param {unknown} value
+   */
+  send(kind, value) {
+    if (!this.isLive) return;
+    this.waiting.push([0, kind, value]);
+    this.touch();
+  }
+
+  touch() {
+    this.activeAt = performance.now();
+    this.wake();
+  }
+
+  /** @param {number} milliseconds */
+  skip(milliseconds) {
+    this.skipsUntil = Math.max(this.skipsUntil, this.head.until) + milliseconds;
+    this.touch();
+  }
+
+  /**
+   * @param {string} route
+   * @param {Record<string, string>} [query]
+   * @returns {Promise<Answer>}
+   */
+  request(route, query = {}) {
+    if (!this.isLive) return Promise.resolve({problem: 'The cluster is not running.'});
+    // Ids are unique among all events, so that the answer to a replayed request finds no other one.
+    this.lastId = Math.max(this.lastId, this.events.length) + 1;
+    const id = this.lastId;
+    this.send('request', [id, `/${route}?${new URLSearchParams(query)}`]);
+    return new Promise((answered) => this.requests.set(id, answered));
+  }
+}

@@ -1,0 +1,120 @@
+// The data that passes between the page, the engine (playground/engine/calls.cpp) and the browser's storage.
+/** @import {Lab} from '../../scenario-runner/views/stage/page/view/lab_details.js' */
+
+/**
+ * What the page does to a cluster: milliseconds since its start, the kind, and a value.
+ * - keys: the text that was typed
+ * - size: [columns, rows] of the terminal
+ * - edited: the text that the editor returns
+ * - file: [name, text] of a file for the work directory
+ * - request: [id, route with query]
+ * @typedef {[number, 'keys' | 'size' | 'edited' | 'file' | 'request', unknown]} WorkEvent
+ */
+
+/**
+ * @typedef {object} EditRequest
+ * @property {string} program
+ * @property {string} name
+ * @property {string} text
+ */
+
+/**
+ * The answer to the call "run".
+ * @typedef {object} News
+ * @property {string} printed in base64
+ * @property {{id: number, text?: string, problem?: string}[]} answers
+ * @property {number} lastStep of the picture
+ * @property {number} date of the cluster, in milliseconds since 1970
+ * @property {string} fingerprint the same events give the same one
+ * @property {EditRequest} [edit]
+ * @property {Lab & {solution?: string}} [lab]
+ */
+
+/**
+ * @typedef {object} Archive
+ * @property {string} name
+ * @property {string} bytes in base64
+ */
+
+/**
+ * Which cluster to open: the free one, that of a lab, or that of a task of the exam.
+ * @typedef {object} WorkChoice
+ * @property {string} key in the storage
+ * @property {string} lab "" for the free cluster
+ * @property {number} seed
+ * @property {number} task from 1; 0 outside an exam
+ */
+
+/**
+ * @typedef {object} WorkState
+ * @property {number} format
+ * @property {string} engine the digest of the build that has saved it
+ * @property {string} owner the tab that may save it
+ * @property {string} title
+ * @property {number} until the cluster's time, like that of an event
+ * @property {string} fingerprint at that time
+ * @property {number} savedAt milliseconds since 1970
+ * @property {number} seconds that the learner has spent
+ * @property {string} [draft] what the open editor holds
+ * @typedef {WorkChoice & WorkState} WorkHead
+ */
+
+/**
+ * @typedef {object} LabEntry
+ * @property {string} id
+ * @property {string} title
+ * @property {string} level
+ * @property {number} minutes
+ * @property {string[]} tracks
+ * @property {boolean} isOwn it comes from an archive
+ * @property {string} obstacle why it cannot run here, or ""
+ */
+
+/**
+ * The answer to the call "labs".
+ * @typedef {object} Labs
+ * @property {Record<string, string>} tracks
+ * @property {LabEntry[]} labs
+ * @property {Record<string, string>} broken
+ */
+
+/**
+ * What the learner has done with a lab, in all attempts.
+ * @typedef {object} LabRecord
+ * @property {number} lastUsed seconds since 1970
+ * @property {number} hints
+ * @property {boolean} sawSolution
+ * @property {number} [best] percent
+ */
+
+/**
+ * The answer to the call "planExam", and what the page adds.
+ * @typedef {object} Exam
+ * @property {string} track
+ * @property {string} title
+ * @property {number} passPercent
+ * @property {number} seed
+ * @property {number} minutes
+ * @property {{id: string, seed: number, domain: string, points: number, weight: number, isFlagged?: boolean}[]} tasks
+ * @property {number} started milliseconds since 1970
+ */
+
+/**
+ * The answer to the call "writeResult".
+ * @typedef {object} ResultFiles
+ * @property {string} json
+ * @property {string} html
+ * @property {number} percent
+ */
+
+/**
+ * What a part of the page gets, to draw itself.
+ * @typedef {object} Place
+ * @property {HTMLElement} root
+ * @property {HTMLElement} tools its part of the bar at the top
+ * @property {URLSearchParams} link
+ * @property {AbortSignal} left aborted when the user goes elsewhere
+ * @property {Record<string, (argument: string) => unknown>} actions for the buttons with data-do
+ */
+
+export {};

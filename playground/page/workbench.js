@@ -1,0 +1,165 @@
+// The screen of an open cluster: the task at the side, the picture, the terminal with its editor, and the clock.
+/** @import {Archive, EditRequest, News, Place, WorkChoice} from './types.js' */
+import {openEditor} from './editor.js';
+import {button, clockText, download, fromBase64, h, morph, showMessage} from './parts.js';
+import {Picture} from './picture.js';
+import {Session} from './session.js';
+import {TakenOver, deleteWork} from './storage.js';
+import {openTerminal} from './terminal.js';
+
+const LAYOUTS = {terminal: 'Terminal', both: 'Both', picture: 'Picture'};
+const SKIPS = {'+1 min': 60e3, '+5 min': 300e3};
+const TALL_WINDOW = 900; // px; a lower one begins a lab without the picture
+
+export class Workbench {
+  /**
+   * @param {Place} place
+   * @param {WorkChoice} choice
+   * @param {(news: News) => void} [onNews]
+   */
+  constructor(place, choice, onNews) {
+    this.place = place;
+    this.side = h('aside.p-side', {'aria-label': 'Task', 'hidden': !choice.lab});
+    this.editor = h('div.p-editor', null);
+    this.waiting = h('p.p-waiting', {role: 'status'}, 'Starting the cluster …');
+    const [stage, screen] = [h('section.s-page', {'aria-label': 'Picture of the cluster'}), h('div', null)];
+    const panes = [h('div.p-picture', null, stage), h('div.p-terminal', null, screen), this.editor, this.waiting];
+    this.main = h('div.p-panes', null, panes);
+    this.main.dataset.layout = choice.task || (choice.lab && innerHeight < TALL_WINDOW) ? 'terminal' : 'both';
+    place.root.replaceChildren(h('div.p-workbench', null, this.side, this.main));
+    // The stage takes keys from the whole window.
+    for (const part of [screen, this.editor, this.side]) part.addEventListener('keydown', (key) => key.stopPropagation());
+    this.session = new Session(choice, place.left, {
+      news: (news) => (this.take(news), onNews?.(news)),
+      restoring: (share) => (this.waiting.textContent = `Restoring your work: ${Math.round(share * 100)} %`),
+      warning: (text) => (showMessage(text), this.drawTools()),
+    });
+    this.terminal = openTerminal(screen, place.left, (kind, value) => this.isLocked || this.session.send(kind, value));
+    this.picture = choice.task ? undefined : new Picture(stage, this.session);
+    this.isLocked = false;
+    /** @type {EditRequest | undefined} */
+    this.edit = undefined;
+    /** @type {import('../../scenario-runner/views/stage/page/view/elements.js').Content[]} */
+    this.moreTools = [];
+    this.main.addEventListener('pointerdown', () => this.session.touch());
+    this.defineActions();
+  }
+
+  defineActions() {
+    const {session, place} = this;
+    /** @type {Record<string, (argument: string) => unknown>} */
+    const tools = {
+      pause: () => (session.isPaused = !session.isPaused),
+      skip: (milliseconds) => session.skip(Number(milliseconds)),
+      layout: (layout) => (this.main.dataset.layout = layout),
+    };
+    for (const [name, action] of Object.entries(tools)) {
+      place.actions[name] = (argument) => (action(argument), session.touch(), this.drawTools(), this.terminal.focus());
+    }
+    Object.assign(place.actions, {
+      'restart': async () => {
+        if (!confirm('Delete this cluster and your files, and begin again?')) return;
+        await deleteWork(session.head.key);
+        location.reload();
+      },
+      'go-back': () => session.forgetLastCommand().then(() => location.reload()),
+      'reload': () => location.reload(),
+      'typed': () => download('typed.txt', this.typedText()),
+    });
+  }
+
+  typedText() {
+    const texts = this.session.events.map(([, kind, value]) =>
+      kind === 'keys' ? String(value) : kind === 'edited' || kind === 'file' ? `\n${[value].flat().join('\n')}\n` : '',
+    );
+    return texts.join('').replaceAll('\r', '\n');
+  }
+
+  /**
+   * Returns when the cluster runs; false if it does not start.
+   * @param {Archive[]} archives
+   */
+  async open(archives) {
+    const {session, terminal} = this;
+    try {
+      await session.open(archives);
+    } catch (error) {
+      // A lab that does not start leaves nothing behind.
+      if (session.events.length === 0 && !this.place.left.aborted) await deleteWork(session.head.key).catch(() => {});
+      this.fail(error);
+      return false;
+    }
+    this.waiting.hidden = true;
+    session.send('size', [terminal.cols, terminal.rows]);
+    terminal.focus();
+    this.showEditor();
+    this.drawTools();
+    session.run().catch((error) => this.fail(error));
+    return true;
+  }
+
+  /** @param {unknown} error */
+  fail(error) {
+    const {session} = this;
+    session.isLive = false;
+    session.engine?.end();
+    if (this.place.left.aborted) return;
+    Object.assign(this.waiting, {hidden: false, textContent: 'The cluster is not running.'});
+    if (error instanceof TakenOver)
+      return showMessage('Another tab has opened or deleted this work.', button('reload', '', 'Continue here'));
+    const text = error instanceof Error ? error.message : String(error);
+    if (session.events.length === 0) return showMessage(text);
+    showMessage(
+      `${text.replace(/[.]?$/, '.')} Your work is saved.`,
+      button('go-back', '', 'Continue from before the last command'),
+      button('typed', '', 'Download what you typed'),
+      !session.head.task && button('restart', '', 'Start again'),
+    );
+  }
+
+  /** @param {News} news */
+  take(news) {
+    if (news.printed) this.terminal.write(fromBase64(news.printed));
+    this.picture?.take(news).catch((error) => this.fail(error));
+    this.edit ??= news.edit;
+    if (!this.session.isLive) return;
+    if (news.edit) this.showEditor();
+    this.drawTools();
+  }
+
+  showEditor() {
+    const {session, edit} = this;
+    if (!edit) return;
+    const remove = openEditor(this.editor, {
+      title: edit.name,
+      text: session.head.draft ?? edit.text,
+      saving: 'Save and close',
+      changed: (text) => {
+        session.head.draft = text;
+        session.touch();
+      },
+      done: (text) => {
+        this.edit = session.head.draft = undefined;
+        session.send('edited', this.isLocked ? edit.text : (text ?? edit.text));
+        this.terminal.focus();
+      },
+    });
+    this.place.left.addEventListener('abort', remove);
+  }
+
+  drawTools() {
+    const {session} = this;
+    if (this.place.left.aborted) return;
+    const layouts = Object.entries(LAYOUTS).map(([layout, name]) =>
+      button('layout', layout, name, {'data-key': layout, 'aria-pressed': String(this.main.dataset.layout === layout)}),
+    );
+    const clock = [
+      h('span.p-clock', {title: 'How long the cluster has run'}, 'Cluster time ', h('b', null, clockText(session.head.until))),
+      button('pause', '', session.isPaused ? 'Resume' : 'Pause', {'data-key': 'pause', 'aria-pressed': String(session.isPaused)}),
+      ...Object.entries(SKIPS).map(([name, time]) => button('skip', time, name, {'data-key': name, 'title': 'Skip ahead'})),
+    ];
+    const restart = !session.head.task && button('restart', '', 'Start again', {'data-key': 'restart'});
+    const groups = [[...this.moreTools.flat(), restart], clock, this.picture ? layouts : []];
+    morph(this.place.tools, h('div', null, groups.map((group, key) => h('span.p-group', {'data-key': key}, group))));
+  }
+}

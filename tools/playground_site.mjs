@@ -1,0 +1,91 @@
+// Puts the site of the playground together, for tools/playground: the engine, the bundled page, the recorded
+// scenarios, the service worker and the notices.
+// usage: node tools/playground_site.mjs FOLDER_OF_THE_ENGINE CACHE OUTPUT
+import {createHash} from 'node:crypto';
+import fs from 'node:fs';
+import {createRequire} from 'node:module';
+import path from 'node:path';
+import {pathToFileURL} from 'node:url';
+import {gzipSync} from 'node:zlib';
+
+import {startModule} from '../playground/page/module.js';
+
+const [built, cache, output] = process.argv.slice(2);
+const checkout = path.join(import.meta.dirname, '..');
+const page = path.join(checkout, 'playground/page');
+const esbuild = createRequire(page + '/')('esbuild');
+const read = (...parts) => fs.readFileSync(path.join(...parts), 'utf8');
+const filesIn = (folder) => fs.readdirSync(folder).sort().map((name) => path.join(folder, name));
+
+function digestOf(...contents) {
+  return contents.reduce((hash, one) => hash.update(one), createHash('sha256')).digest('hex').slice(0, 12);
+}
+
+function bundle(name) {
+  const options = {entryPoints: [path.join(page, name)], bundle: true, minify: true, format: 'esm', write: false};
+  return esbuild.buildSync(options).outputFiles[0].text;
+}
+
+function styles() {
+  const views = path.join(checkout, 'scenario-runner/views');
+  const xterm = path.join(checkout, 'playground/node_modules/@xterm/xterm/css/xterm.css');
+  const files = [views + '/report/page/page.css', ...filesIn(views + '/stage/page/style'), xterm, page + '/style.css'];
+  return files.map((file) => read(file)).join('\n');
+}
+
+function notices() {
+  const locked = Object.entries(JSON.parse(read(checkout, 'playground/package-lock.json')).packages);
+  const ofPackages = locked.filter(([folder, about]) => folder && !about.dev).map(([folder]) => {
+    const licence = filesIn(path.join(checkout, 'playground', folder)).find((file) => /\/licen[cs]e[^/]*$/i.test(file));
+    return [folder.replace('node_modules/', ''), read(licence)];
+  });
+  const emscripten = filesIn(cache + '/emscripten/lib').find((folder) => /\/emscripten-[\d.]+$/.test(folder));
+  const runtime = ['LICENSE', 'system/lib/libc/musl/COPYRIGHT', 'system/lib/libcxx/LICENSE.TXT'];
+  return [
+    ...ofPackages,
+    ...filesIn(cache + '/wasm-libraries/notices').map((file) => [path.basename(file), read(file)]),
+    ...runtime.map((file) => ['Emscripten: ' + file, read(emscripten, file)]),
+  ].map(([name, text]) => `======== ${name}\n\n${text}\n`).join('\n');
+}
+
+async function recordLessons(wasm) {
+  const call = await startModule(pathToFileURL(path.join(built, 'engine.mjs')).href, new WebAssembly.Module(wasm));
+  const lessons = (await call({call: 'scenarios'})).value.filter((one) => one.isLesson).map((one) => one.name);
+  const {value, problem} = await call({call: 'runScenarios', names: ['pod-creation', ...lessons]});
+  if (problem) throw new Error(problem);
+  return value;
+}
+
+// Reports are shown in frames, which inherit this policy; so it has the hash of their script. xterm.js and CodeMirror
+// write style elements, but no style can load anything.
+function policy(report) {
+  const [script] = /'sha256-[^']+'/.exec(/script-src [^;"]*/.exec(report.replaceAll('&#39;', "'"))[0]);
+  return `default-src 'none'; script-src 'self' 'wasm-unsafe-eval' ${script}; style-src 'self' 'unsafe-inline'; ` +
+    "img-src 'self' data:; connect-src 'self'; worker-src 'self'; frame-src blob:; base-uri 'none'; form-action 'none'";
+}
+
+const wasm = fs.readFileSync(path.join(built, 'engine.wasm'));
+const [loader, worker, script, style] = [read(built, 'engine.mjs'), bundle('worker.js'), bundle('main.js'), styles()];
+const engine = digestOf(wasm, loader, worker);
+const recordings = await recordLessons(wasm);
+const values = {engine, policy: policy(recordings), script: `page-${digestOf(script)}.js`, style: `page-${digestOf(style)}.css`};
+const site = {
+  'index.html': read(page, 'index.html').replace(/\{\{(\w+)\}\}/g, (whole, name) => values[name]),
+  'icon.svg': read(page, 'icon.svg'),
+  'labs.json': '{"archives": []}\n',
+  'notices.txt': notices(),
+  [values.script]: script,
+  [values.style]: style,
+  [`worker-${engine}.js`]: worker,
+  [`engine-${engine}.js`]: loader,
+  [`engine-${engine}.bin`]: gzipSync(wasm, {level: 9}),
+};
+const kept = JSON.stringify({engine, files: ['./', ...Object.keys(site)]});
+site['service_worker.js'] = read(page, 'service_worker.js').replace("'SITE_FILES'", `'${kept}'`).replace('export {};', '');
+site['recordings.html'] = recordings;
+
+fs.rmSync(output, {recursive: true, force: true});
+fs.mkdirSync(output, {recursive: true});
+for (const [name, content] of Object.entries(site)) fs.writeFileSync(path.join(output, name), content);
+const compressed = Object.values(site).reduce((sum, content) => sum + gzipSync(content).length, 0);
+console.log(`${output}: ${Object.keys(site).length} files, ${(compressed / 1e6).toFixed(1)} MB with gzip`);
