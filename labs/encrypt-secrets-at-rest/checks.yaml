@@ -38,6 +38,8 @@ checks:
       # A random key may be printable, such as hexadecimal digits, but does not consist of separate words.
       ! echo "$key" | base64 -d | tr '\n_.!-' '     ' | tr -c 'A-Za-z0-9 ' '#' |
         grep -qE '^[A-Za-z][a-z]*( +[A-Za-z][a-z]*)+[0-9 ]*$' || exit 1
+      # Nor does it count up, like the example for secretbox, or repeat a character.
+      ! echo "$key" | base64 -d | tr -c 'A-Za-z0-9' '#' | grep -qiE 'abcdefgh|12345678|a{8}|x{8}|0{8}|1{8}' || exit 1
       started=$(crictl inspect "$(crictl ps -q --name kube-apiserver | head -n 1)" | jq -r .status.startedAt)
       [ "$(stat -L -c %Y "/proc/$pid/root$file")" -le "$(date -d "${started%.*}Z" +%s)" ]
 - name: Only root has the key
