@@ -7,6 +7,7 @@ checks:
   # If the server hangs, the first probe comes up to a period later. Each lasts until its timeout, and the next one
   # waits for it. The limit has one second to spare, for the default timeout.
   # The probe asks for a page of the image, or the template can give each pod another one.
+  # A command must pass the failure on: a pipeline has the exit code of its last program.
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.exists(c, has(c.readinessProbe) && [c.readinessProbe].all(probe,
@@ -17,7 +18,9 @@ checks:
           (probe.httpGet.path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$') ||
             ['command', 'args', 'lifecycle', 'volumeMounts'].exists(field, field in c))
         : probe.exec.command.join(' ').matches('(curl|wget) .*(localhost|127[.]0[.]0[.]1|0[.]0[.]0[.]0|::1|[$])') &&
-          !probe.exec.command.exists(word, word.matches('([|][|]|;) *(true|:|exit 0|echo[^;&]*$)')))))
+          !probe.exec.command.exists(word, word.matches('([|][|]|;) *(true|:|exit 0|echo[^;&]*$)') ||
+            !probe.exec.command.join(' ').contains('pipefail') &&
+              word.matches('[^|][|] *(head|tail|cat|tee|wc|tr|cut|sort)( [^|;&)`]*)?([|][|] *exit 1)?$')))))
 - name: No healthy pod is restarted
   say: A liveness probe asks for a page that the server does not have.
   object: deployment/{{ns}}/{{app}}
@@ -31,11 +34,15 @@ checks:
 - name: A pod leaves the Service before it is restarted
   say: A pod that stops answering would be restarted before it is taken out of the Service, or at the same time.
   object: deployment/{{ns}}/{{app}}
+  # At worst, the liveness probe comes just after the server hangs, and the readiness probe a whole period later.
   expr: >-
     self.spec.template.spec.containers.all(c, !has(c.livenessProbe) || !has(c.readinessProbe) ||
       !(has(c.livenessProbe.httpGet) || c.livenessProbe.?exec.?command.orValue([]).exists(w, w.matches('curl|wget'))) ||
       [c.livenessProbe.periodSeconds, c.livenessProbe.timeoutSeconds].max() * c.livenessProbe.failureThreshold >
-        [c.readinessProbe.periodSeconds, c.readinessProbe.timeoutSeconds].max() * c.readinessProbe.failureThreshold)
+        [c.readinessProbe.periodSeconds, c.readinessProbe.timeoutSeconds].max() * c.readinessProbe.failureThreshold &&
+      [[c.livenessProbe, c.readinessProbe].map(probe,
+        probe.timeoutSeconds + [probe.periodSeconds, probe.timeoutSeconds].max() * (probe.failureThreshold - 1))
+      ].all(seconds, seconds[0] >= seconds[1] + c.readinessProbe.periodSeconds))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80}, periodSeconds: 1}}]}}}'
