@@ -40,6 +40,16 @@ checks:
   say: The operator may create Deployments in other namespaces.
   cannot: {serviceAccount: operators/cache-operator, verb: create, resource: deployments.apps, outside: "{{ns}}"}
   brokenBy: kubectl create rolebinding wide --clusterrole=cache-operator --serviceaccount=operators:cache-operator
+- name: The operator cannot borrow another account
+  say: The operator may run pods in kube-system, and so gain the permissions of the ServiceAccounts there.
+  cannot:
+    serviceAccount: operators/cache-operator
+    verb: [create, update, patch]
+    resource: [pods, deployments.apps, replicasets.apps, statefulsets.apps, daemonsets.apps, jobs.batch, cronjobs.batch]
+    namespace: kube-system
+  brokenBy: |
+    kubectl -n kube-system create role pods --verb=create --resource=pods
+    kubectl -n kube-system create rolebinding pods --role=pods --serviceaccount=operators:cache-operator
 - name: The operator reads no Secrets
   say: A role of the operator has a rule for Secrets.
   compare:
