@@ -12,7 +12,6 @@ checks:
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
 - name: The pod of api runs and knows its database
   say: The Deployment api does not have one ready pod that runs its program with the database host from the ConfigMap.
-  points: 2
   object: deployment/{{ns}}/api
   matches:
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
@@ -23,10 +22,22 @@ checks:
       c.image.matches('(^|/)acme/api:3[.]2(@|$)') && !has(c.command) && !has(c.args) &&
       [c.env.map(e, e.name).lastIndexOf('DB_HOST')].all(last,
         c.env.exists(i, e, (i == last || i < last && c.env[last].?value.orValue('') == '$(' + e.name + ')') &&
+          !c.env.exists(j, later, i < j && j < last && later.name == e.name) &&
           e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'settings' &&
           e.valueFrom.configMapKeyRef.key == 'database-host') ||
         c.?envFrom.orValue([]).exists(source, source.?configMapRef.?name.orValue('') == 'settings' &&
-          c.env[last].value == '$(' + source.?prefix.orValue('') + 'database-host)')))
+          c.env[last].value == '$(' + source.?prefix.orValue('') + 'database-host)' &&
+          !c.env.exists(j, e, j < last && e.name == source.?prefix.orValue('') + 'database-host' && has(e.value)))))
+- name: api has the right database host
+  say: In the container of api, DB_HOST is not the database host from the ConfigMap.
+  onNode:
+    node: node-1
+    # By the name of the pod, because a recreated Deployment may have other labels.
+    run: |
+      for container in $(crictl ps --namespace {{ns}} | grep -E ' api-[a-z0-9]+-[a-z0-9]{5} ' | cut -d ' ' -f 1); do
+        crictl exec $container printenv DB_HOST 2> /dev/null
+      done | sort -u
+    equals: {{database}}
 - name: The ConfigMap is unchanged
   say: The ConfigMap settings was changed or deleted.
   untouched: {object: configmap/{{ns}}/settings}
