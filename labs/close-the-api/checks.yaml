@@ -28,18 +28,21 @@ checks:
         curl -sk -o /dev/null -w '%{http_code}\n' https://172.18.0.1:6443/$path
       done | sort -u
     equals: "401"
-- name: Kubelets are restricted to their own nodes
-  say: The kubelet of controlplane can change the node node-1, or cannot change its own.
-  points: 2
+- name: The kubelet of controlplane is restricted to its own node
+  say: The kubelet of controlplane can change the node node-1 or its status, or cannot change its own.
   onNode:
     node: controlplane
-    run: |
+    run: &changes |
       key=/var/lib/kubelet/pki/kubelet-client-current.pem
-      for node in controlplane node-1; do
+      other=$(printf '%s\n' controlplane node-1 | grep -vx "$HOSTNAME")
+      for path in $HOSTNAME $HOSTNAME/status $other $other/status; do
         curl -sk --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
-          -o /dev/null -w '%{http_code} ' "https://172.18.0.1:6443/api/v1/nodes/$node?dryRun=All"
+          -o /dev/null -w '%{http_code} ' "https://172.18.0.1:6443/api/v1/nodes/$path?dryRun=All"
       done
-    matches: ^200 (403|422)$    # an admission policy may refuse with 422
+    matches: &onlyItsOwn ^200 200 (403|422) (403|422)$    # an admission policy may refuse with 422
+- name: The kubelet of node-1 is restricted to its own node
+  say: The kubelet of node-1 can change the node controlplane or its status, or cannot change its own.
+  onNode: {node: node-1, run: *changes, matches: *onlyItsOwn}
 - name: The probes get responses
   say: The API server refuses a request without credentials for /livez, /readyz or /healthz.
   onNode:
