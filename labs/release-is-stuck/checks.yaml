@@ -39,6 +39,14 @@ checks:
     self.status.observedGeneration == self.metadata.generation &&
     self.metadata.managedFields.exists(m, m.manager.startsWith('helm') &&
       m.fieldsV1[?'f:metadata'][?'f:labels'][?'f:app.kubernetes.io/version'].hasValue())
+- name: Only Helm changed it
+  say: The Deployment {{app}} was changed with kubectl.
+  object: "deployment/{{ns}}/{{app}}"
+  # A restart, a label or an annotation changes no value.
+  expr: >-
+    !self.metadata.managedFields.exists(entry, entry.?subresource.orValue('') == 'scale' ||
+      entry.manager.startsWith('kubectl') && !entry.manager.matches('-(rollout|label|annotate)$'))
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=nginx:1.25
 - name: It was not uninstalled
   say: The Deployment {{app}} was deleted.
   history: {kept: "deployment/{{ns}}/{{app}}"}
