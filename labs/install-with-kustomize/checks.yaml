@@ -21,12 +21,12 @@ checks:
     spec: {serviceAccountName: node-agent, containers: [{name: agent, image: "mirror.example.com/node-agent:2.3.1"}]}
   count: {$gte: 3}
 - name: It has all arguments
-  say: The container agent in {{ns}} does not get both the vendor's arguments and the interval on every node.
+  say: The container agent in {{ns}} does not run the image's program with the vendor's arguments and the interval on every node.
   points: 2
   object: "daemonset/{{ns}}/node-agent"
   matches: {status: {updatedNumberScheduled: 3}}
   expr: >-
-    self.spec.template.spec.containers.exists(c, c.name == 'agent' &&
+    self.spec.template.spec.containers.exists(c, c.name == 'agent' && !has(c.command) &&
       sets.equivalent(c.args.filter(a, a.matches('^--(port|collect|interval)')),
         ['--port=9100', '--collect=cpu,memory', '--interval={{interval}}']))
 - name: It is installed only in {{ns}}
@@ -42,7 +42,7 @@ checks:
     with:
       built: {kustomize: site}
       live: {object: "daemonset/{{ns}}/node-agent"}
-    # The lists name the fields that the API server fills in.
+    # The lists name the fields that the API server fills in. It keeps the pull policy Always from an attempt without a tag.
     expr: >-
       built.exists(o, o.kind == 'ServiceAccount' && o.metadata.namespace == '{{ns}}') &&
       built.exists(o, o.kind == 'ClusterRoleBinding' && o.subjects.exists(s, s.namespace == '{{ns}}')) &&
@@ -51,9 +51,13 @@ checks:
           pod.all(field, field in wanted || pod[field] == {} || field in
             ['dnsPolicy', 'restartPolicy', 'schedulerName', 'serviceAccount', 'terminationGracePeriodSeconds']) &&
           wanted.?nodeSelector == pod.?nodeSelector && wanted.?affinity == pod.?affinity &&
+          wanted.?dnsPolicy.orValue('ClusterFirst') == pod.dnsPolicy &&
+          wanted.?terminationGracePeriodSeconds.orValue(30) == pod.terminationGracePeriodSeconds &&
           wanted.serviceAccountName == pod.serviceAccountName &&
           pod.tolerations.all(t, wanted.tolerations.exists(w, t.all(field, t[field] == w[field]))) &&
           pod.containers.all(c, wanted.containers.exists(w,
+            (w.?imagePullPolicy.orValue('IfNotPresent') == c.imagePullPolicy ||
+              !live.metadata.managedFields.exists(m, m.manager in ['kubectl-edit', 'kubectl-patch'])) &&
             w.image == c.image && w.?args == c.?args && c.all(field, field in w || c[field] == {} ||
               field in ['imagePullPolicy', 'terminationMessagePath', 'terminationMessagePolicy']))))))
 - name: The agent has no other permissions
