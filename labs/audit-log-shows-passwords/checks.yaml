@@ -74,6 +74,21 @@ checks:
   answer:
     file: audit.log
     matches: 'RequestResponse","auditID"[^/]*/[^"]*/pods/[^/"]*/status[^"]*","verb":"(patch|update)"'
+- name: Events are recorded
+  say: audit.log has no creation of an Event with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/events[^"]*","verb":"create"'
+- name: Changes of Leases are recorded
+  say: audit.log has no creation of a Lease with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/leases[^"]*","verb":"create"'
+- name: Changes of Services are recorded
+  say: audit.log has no creation of a Service with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/services[^"]*","verb":"create"'
 - name: Reads of Secrets by a node are recorded
   say: audit.log has no read of a Secret by a node. The API server loads its policy only when it starts.
   answer:
@@ -149,7 +164,10 @@ checks:
       [':secrets', ':configmaps', ':pods', ':pods/status', ':services', ':endpoints', ':events', ':serviceaccounts',
        ':persistentvolumeclaims', 'apps:deployments', 'apps:deployments/scale', 'apps:replicasets', 'batch:jobs',
        'coordination.k8s.io:leases', 'discovery.k8s.io:endpointslices', 'events.k8s.io:events',
-       'networking.k8s.io:ingresses', 'rbac.authorization.k8s.io:rolebindings', 'example.com:widgets'
+       'networking.k8s.io:ingresses', 'rbac.authorization.k8s.io:rolebindings', 'example.com:widgets',
+       ':pods/eviction', ':resourcequotas', ':limitranges', 'apps:deployments/status', 'apps:replicasets/status',
+       'apps:statefulsets', 'apps:daemonsets', 'batch:cronjobs', 'autoscaling:horizontalpodautoscalers',
+       'networking.k8s.io:networkpolicies', 'policy:poddisruptionbudgets'
       ].map(text, text.split(':')).all(kind,
         [policy[0].rules.map(rule, rule.transformMap(key, value, value != null, value)).filter(rule,
           rule.?nonResourceURLs.orValue([]) == [] && (rule.?resources.orValue([]) == [] ||

@@ -12,6 +12,9 @@ kubectl -n {{ns}} delete secret trial
 kubectl delete --raw '/api/v1/namespaces/{{ns}}/secrets?labelSelector=trial' > /dev/null
 kubectl -n {{ns}} create role trial --verb=get --resource=pods
 kubectl -n {{ns}} delete role trial
+kubectl -n {{ns}} create service clusterip trial --tcp=80
+echo '{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "trial"}}' | kubectl -n {{ns}} create -f -
+kubectl -n {{ns}} delete service/trial lease/trial
 kubectl -n {{ns}} create deployment trial --image=nginx:1.27
 # Controllers, the scheduler and the kubelet now make changes too.
 kubectl -n {{ns}} rollout status deployment trial --timeout=2m
