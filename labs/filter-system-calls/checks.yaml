@@ -49,15 +49,15 @@ checks:
         echo "$flags" | grep -oE -e '--seccomp-default(=[A-Za-z0-9]+)?'
       } | tail -n 1 | grep -iE '(-default|[=: ](true|t|1|yes|on))$'
 - name: The profile blocks nothing else
-  say: The profile of {{app}}, as loaded or in its file, does not block exactly the three calls and their variants.
+  say: The profile of {{app}}, as loaded or in its file, does more or less than fail the three calls and their variants.
   onNode:
     node: node-1
     run: |
       fits() {
         jq -e '(.defaultAction == "SCMP_ACT_ALLOW" or .defaultAction == "SCMP_ACT_LOG") and
           ["chmod", "chown", "symlink"] - [.syscalls[] | select(.action == "SCMP_ACT_ERRNO") | .names[]] == [] and
-          all(.syscalls[] | select(.action != "SCMP_ACT_ALLOW" and .action != "SCMP_ACT_LOG") | .names[];
-            test("chmod|chown|symlink"))' | grep true
+          all(.syscalls[] | select(.action != "SCMP_ACT_ALLOW" and .action != "SCMP_ACT_LOG");
+            .action == "SCMP_ACT_ERRNO" and all(.names[]; test("chmod|chown|symlink")))' | grep true
       }
       id=$(crictl ps | grep ' {{app}}-' | cut -d ' ' -f 1 | head -n 1)
       pod=$(crictl inspect "$id" | jq -r '.status.labels["io.kubernetes.pod.name"]')
