@@ -15,6 +15,7 @@ nav:
   - tutorials/scheduling-check-in-ci.md
 - Guides:
   - guides/installing.md
+  - guides/playground.md
   - guides/alternatives.md
   - guides/clusters.md
   - guides/persistence.md

@@ -3,8 +3,14 @@
 kubeloop_library(kubeloop_playground playground kubeloop_lab_runner)
 kubeloop_embed(kubeloop_playground built_in "the labs and scenarios" labs/* scenarios/*)
 
+# These matter less for speed than the API server and its libraries, and -Oz makes them a quarter smaller.
+foreach(library os cel scheduler controller_manager kubelet_sim clusters scenario_runner lab_runner playground)
+  target_compile_options(kubeloop_${library} PRIVATE -Oz)
+endforeach()
+
 add_executable(engine $<TARGET_OBJECTS:kubeloop_playground>)
 target_link_libraries(engine PRIVATE kubeloop_lab_runner)
+kubeloop_link_optimised_first(engine kubeloop_apiserver WITHOUT kubeloop_cel)
 set_target_properties(engine PROPERTIES SUFFIX .mjs)
 target_link_options(engine PRIVATE -O1 --no-entry -Wno-version-check
                     -sJSPI -sJSPI_EXPORTS=serve_call,fiber_begin -sMODULARIZE -sEXPORT_ES6 -sENVIRONMENT=worker,node

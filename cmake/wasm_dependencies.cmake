@@ -4,7 +4,7 @@ include_directories(SYSTEM ${KUBELOOP_HEADER_FOLDERS})
 add_compile_definitions(BOOST_HAS_PTHREADS FMT_HEADER_ONLY SPDLOG_FMT_EXTERNAL)
 add_compile_options(-Wno-unused-command-line-argument -includeplayground/platform/libcxx_gaps.hpp)
 
-# Every byte is downloaded, so all code is optimised for size.
+# Every byte is downloaded, so all code is optimised for size; some more so in playground.cmake.
 set(KUBELOOP_OPTIMISE -Os)
 set(KUBELOOP_COLD "^$")
 if(CCACHE)

@@ -15,10 +15,17 @@ const checkout = path.join(import.meta.dirname, '..');
 const page = path.join(checkout, 'playground/page');
 const esbuild = createRequire(page + '/')('esbuild');
 const read = (...parts) => fs.readFileSync(path.join(...parts), 'utf8');
-const filesIn = (folder) => fs.readdirSync(folder).sort().map((name) => path.join(folder, name));
+const filesIn = (folder) =>
+  fs
+    .readdirSync(folder)
+    .sort()
+    .map((name) => path.join(folder, name));
 
 function digestOf(...contents) {
-  return contents.reduce((hash, one) => hash.update(one), createHash('sha256')).digest('hex').slice(0, 12);
+  return contents
+    .reduce((hash, one) => hash.update(one), createHash('sha256'))
+    .digest('hex')
+    .slice(0, 12);
 }
 
 function bundle(name) {
@@ -35,17 +42,23 @@ function styles() {
 
 function notices() {
   const locked = Object.entries(JSON.parse(read(checkout, 'playground/package-lock.json')).packages);
-  const ofPackages = locked.filter(([folder, about]) => folder && !about.dev).map(([folder]) => {
-    const licence = filesIn(path.join(checkout, 'playground', folder)).find((file) => /\/licen[cs]e[^/]*$/i.test(file));
-    return [folder.replace('node_modules/', ''), read(licence)];
-  });
+  const ofPackages = locked
+    .filter(([folder, about]) => folder && !about.dev)
+    .map(([folder]) => {
+      const licence = filesIn(path.join(checkout, 'playground', folder)).find((file) =>
+        /\/licen[cs]e[^/]*$/i.test(file),
+      );
+      return [folder.replace('node_modules/', ''), read(licence)];
+    });
   const emscripten = filesIn(cache + '/emscripten/lib').find((folder) => /\/emscripten-[\d.]+$/.test(folder));
   const runtime = ['LICENSE', 'system/lib/libc/musl/COPYRIGHT', 'system/lib/libcxx/LICENSE.TXT'];
   return [
     ...ofPackages,
     ...filesIn(cache + '/wasm-libraries/notices').map((file) => [path.basename(file), read(file)]),
     ...runtime.map((file) => ['Emscripten: ' + file, read(emscripten, file)]),
-  ].map(([name, text]) => `======== ${name}\n\n${text}\n`).join('\n');
+  ]
+    .map(([name, text]) => `======== ${name}\n\n${text}\n`)
+    .join('\n');
 }
 
 async function recordLessons(wasm) {
@@ -60,15 +73,22 @@ async function recordLessons(wasm) {
 // write style elements, but no style can load anything.
 function policy(report) {
   const [script] = /'sha256-[^']+'/.exec(/script-src [^;"]*/.exec(report.replaceAll('&#39;', "'"))[0]);
-  return `default-src 'none'; script-src 'self' 'wasm-unsafe-eval' ${script}; style-src 'self' 'unsafe-inline'; ` +
-    "img-src 'self' data:; connect-src 'self'; worker-src 'self'; frame-src blob:; base-uri 'none'; form-action 'none'";
+  return (
+    `default-src 'none'; script-src 'self' 'wasm-unsafe-eval' ${script}; style-src 'self' 'unsafe-inline'; ` +
+    "img-src 'self' data:; connect-src 'self'; worker-src 'self'; frame-src blob:; base-uri 'none'; form-action 'none'"
+  );
 }
 
 const wasm = fs.readFileSync(path.join(built, 'engine.wasm'));
 const [loader, worker, script, style] = [read(built, 'engine.mjs'), bundle('worker.js'), bundle('main.js'), styles()];
 const engine = digestOf(wasm, loader, worker);
 const recordings = await recordLessons(wasm);
-const values = {engine, policy: policy(recordings), script: `page-${digestOf(script)}.js`, style: `page-${digestOf(style)}.css`};
+const values = {
+  engine,
+  policy: policy(recordings),
+  script: `page-${digestOf(script)}.js`,
+  style: `page-${digestOf(style)}.css`,
+};
 const site = {
   'index.html': read(page, 'index.html').replace(/\{\{(\w+)\}\}/g, (whole, name) => values[name]),
   'icon.svg': read(page, 'icon.svg'),
@@ -81,7 +101,9 @@ const site = {
   [`engine-${engine}.bin`]: gzipSync(wasm, {level: 9}),
 };
 const kept = JSON.stringify({engine, files: ['./', ...Object.keys(site)]});
-site['service_worker.js'] = read(page, 'service_worker.js').replace("'SITE_FILES'", `'${kept}'`).replace('export {};', '');
+site['service_worker.js'] = read(page, 'service_worker.js')
+  .replace("'SITE_FILES'", `'${kept}'`)
+  .replace('export {};', '');
 site['recordings.html'] = recordings;
 
 fs.rmSync(output, {recursive: true, force: true});

@@ -1,4 +1,5 @@
-# Builds the packages, the image and the manual's site. For a tag, it attaches them to a draft release.
+# Builds the packages, the image, and the site with the manual and the playground.
+# For a tag, it attaches them to a draft release.
 name: release
 on:
   push:
@@ -52,9 +53,18 @@ jobs:
 
   site:
     runs-on: ubuntu-24.04
+    container: debian:12
     steps:
+    - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git pipx
     - uses: actions/checkout@v4
-    - run: pipx run mkdocs==1.6.1 build && tar -czf kubeloop-site.tar.gz -C build-site .
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
+        micromamba-binary-path: /usr/local/bin/micromamba
+    - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+    - run: tools/install_packages --tests && tools/playground
+    - run: pipx run --spec mkdocs==1.6.1 mkdocs build && cp -r dist/playground build-site/
+    - run: tar -czf kubeloop-site.tar.gz -C build-site .
     - uses: actions/upload-artifact@v4
       with:
         name: site

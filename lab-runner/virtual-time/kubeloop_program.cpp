@@ -107,7 +107,8 @@ awaitable<Result<std::string>> work_play(ProgramRun& run) {
 awaitable<Result<std::string>> work_reach(ProgramRun& run) {
   const Words& words = run.flags.operands;
   const auto slash = words[0].find('/');
-  const std::string space = slash == words[0].npos ? run.flags.value("namespace", "default") : words[0].substr(0, slash);
+  const std::string space =
+      slash == words[0].npos ? run.flags.value("namespace", "default") : words[0].substr(0, slash);
   const auto answer =
       co_await simulator::ask_kubelet_for_reach(run.lab.cluster().admin(), space, words[0].substr(slash + 1), words[1]);
   if (!answer) co_return failure(answer.error());
@@ -172,7 +173,8 @@ constexpr ProgramCommand kProgramCommands[] = {
     {"ssh", "NODE", "", nullptr},
     {"explain", "OBJECT", "namespace,n= output,o= node= all-filters would-fit", work_explain, true},
     {"capacity", "FILE", "namespace,n= output,o= max=", work_capacity, true},
-    {"why", "USER VERB TARGET", "namespace,n= output,o= all-namespaces,A group= as-group= subresource=", work_why, true},
+    {"why", "USER VERB TARGET", "namespace,n= output,o= all-namespaces,A group= as-group= subresource=", work_why,
+     true},
     {"reach", "POD TARGET", "namespace,n=", work_reach, true},
     {"up", "", "apiserver-flag=", work_up},
     {"stop", "", "", work_stop},

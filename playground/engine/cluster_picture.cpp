@@ -40,7 +40,8 @@ void ClusterPicture::look_at_switches() {
   for (const char* name : simulator::kDaemons) note(name, lab_.cluster().is_alive(name));
   const auto* kubelets = lab_.cluster().kubelet_sim();
   if (!may_break_ || !kubelets || !kubelets->is_synced()) return;
-  for (const auto& node : kubelets->node_names()) note(concatenated({kNodeSwitch, node}), kubelets->is_node_running(node));
+  for (const auto& node : kubelets->node_names())
+    note(concatenated({kNodeSwitch, node}), kubelets->is_node_running(node));
 }
 
 awaitable<Result<std::string>> ClusterPicture::serve(http::Url url) {
@@ -48,7 +49,9 @@ awaitable<Result<std::string>> ClusterPicture::serve(http::Url url) {
   const bool is_question = url.path == "/explain" || url.path == "/reach" || url.path == "/log";
   if (!is_question && !(may_break_ && (is_switch || url.path == "/delete")))
     co_return failure(404, "NotFound", "there is no such page");
-  const simulator::AskScheduler ask = [this](const std::string& target) { return lab_.cluster().ask_scheduler(target); };
+  const simulator::AskScheduler ask = [this](const std::string& target) {
+    return lab_.cluster().ask_scheduler(target);
+  };
   if (!is_switch) co_return co_await simulator::serve_pod_route(lab_.cluster().admin(), ask, std::move(url));
   if (std::exchange(is_turning_, true)) co_return failure(409, "Conflict", "the last change is still under way");
   const auto turned = co_await turn(std::string(url.get("name")), url.path == "/start");

@@ -55,7 +55,8 @@ Result<json> Work::run(const json& events, std::chrono::milliseconds until) {
     apply(event.at(1), event.at(2));
   }
   loop_.run_until(std::max(loop_.now(), begun_ + until));
-  if (const std::string& defect = lab_.cluster().defect(); !defect.empty()) return failure(500, "InternalError", defect);
+  if (const std::string& defect = lab_.cluster().defect(); !defect.empty())
+    return failure(500, "InternalError", defect);
   if (tasks_.failures() > 0) return failure(500, "InternalError", "a task of the playground has failed");
   return news();
 }

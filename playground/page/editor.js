@@ -4,6 +4,7 @@ import {yaml} from '@codemirror/lang-yaml';
 import {Compartment, Prec} from '@codemirror/state';
 import {oneDark} from '@codemirror/theme-one-dark';
 import {EditorView, keymap} from '@codemirror/view';
+// @ts-expect-error: the package declares Vim only as a type
 import {Vim, vim} from '@replit/codemirror-vim';
 import {basicSetup} from 'codemirror';
 
@@ -53,6 +54,7 @@ export function openEditor(root, {title, text, saving, changed, done}) {
     return true;
   };
   const current = () => view.state.doc.toString();
+  /** @type {EditorView} */
   const view = new EditorView({
     doc: text,
     extensions: [
@@ -77,7 +79,10 @@ export function openEditor(root, {title, text, saving, changed, done}) {
     useVim(box.checked);
     changeNote('vimKeys', () => box.checked).catch(() => {}); // the choice then lasts for this file
   };
-  const [save, discard] = [h('button.s-button.p-main', null, saving + ' (Ctrl+S)'), h('button.s-button', null, 'Discard')];
+  const [save, discard] = [
+    h('button.s-button.p-main', null, saving + ' (Ctrl+S)'),
+    h('button.s-button', null, 'Discard'),
+  ];
   save.onclick = () => close(current());
   discard.onclick = () => close(undefined);
   const bar = h('div.p-editor-bar', null, h('b', null, title), h('label', null, box, ' Vim keys'), save, discard);

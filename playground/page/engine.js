@@ -29,7 +29,8 @@ export function compile(digest) {
 
 /** @param {string} crash what the browser says */
 function describeCrash(crash) {
-  if (/call stack|recursion|within its stack/i.test(crash)) return 'The simulation has stopped: the recursion is too deep.';
+  if (/call stack|recursion|within its stack/i.test(crash))
+    return 'The simulation has stopped: the recursion is too deep.';
   if (/memory|alloc|OOM/i.test(crash) && !/out of bounds/.test(crash)) return 'The simulation has run out of memory.';
   return `The simulation has crashed: ${crash}`;
 }
@@ -81,7 +82,8 @@ export class Engine {
       // It counts ticks: a timeout would also end when the computer wakes from sleep.
       let seconds = 0;
       const watchdog = setInterval(() => {
-        if (this.ending.aborted || ++seconds >= PATIENCE) fail(`The simulation has not answered for ${PATIENCE} seconds.`);
+        if (this.ending.aborted || ++seconds >= PATIENCE)
+          fail(`The simulation has not answered for ${PATIENCE} seconds.`);
       }, 1000);
       const fail = (/** @type {string} */ text) => {
         clearInterval(watchdog);

@@ -33,23 +33,56 @@ async function showForm(place) {
   const {tracks} = await callOnce(place.left, archives, 'labs');
   const [options, last] = [Object.entries(tracks), await readNote('examResult')];
   const field = (/** @type {string} */ label, /** @type {HTMLElement} */ input) => h('label', null, label, input);
-  place.root.replaceChildren(h('div.p-sheet.p-form', null,
-    h('h1', null, 'Take a practice exam'),
-    h('p', null, 'Each task has its own cluster. There are no hints, checks or pictures until you finish. The time ' +
-      'runs on while the page is closed.'),
-    field('Exam', h('select', {name: 'track'}, options.map(([value, title]) => h('option', {value}, title)))),
-    field('Length', h('select', {name: 'length'},
-      h('option', {value: 'short'}, 'Short: 8 tasks in one hour'),
-      h('option', {value: 'full'}, 'Full: about 17 tasks in two hours, weighted as the curriculum is'))),
-    field('Seed, to give a class the same tasks', h('input', {name: 'seed', placeholder: 'random', inputmode: 'numeric'})),
-    h('p.s-buttons', null, button('start', '', 'Start the exam', {class: 's-button p-main'}),
-      last && linkButton('#exam=result', `Your last result: ${last.percent} %`)),
-  ));
+  place.root.replaceChildren(
+    h(
+      'div.p-sheet.p-form',
+      null,
+      h('h1', null, 'Take a practice exam'),
+      h(
+        'p',
+        null,
+        'Each task has its own cluster. There are no hints, checks or pictures until you finish. The time ' +
+          'runs on while the page is closed.',
+      ),
+      field(
+        'Exam',
+        h(
+          'select',
+          {name: 'track'},
+          options.map(([value, title]) => h('option', {value}, title)),
+        ),
+      ),
+      field(
+        'Length',
+        h(
+          'select',
+          {name: 'length'},
+          h('option', {value: 'short'}, 'Short: 8 tasks in one hour'),
+          h('option', {value: 'full'}, 'Full: about 17 tasks in two hours, weighted as the curriculum is'),
+        ),
+      ),
+      field(
+        'Seed, to give a class the same tasks',
+        h('input', {name: 'seed', placeholder: 'random', inputmode: 'numeric'}),
+      ),
+      h(
+        'p.s-buttons',
+        null,
+        button('start', '', 'Start the exam', {class: 's-button p-main'}),
+        last && linkButton('#exam=result', `Your last result: ${last.percent} %`),
+      ),
+    ),
+  );
   place.actions.start = async () => {
     const [track, length, seed] = ['track', 'length', 'seed'].map((name) => fieldValue(place.root, name));
     const records = seed ? [] : Object.entries(await labRecords());
     const seen = Object.fromEntries(records.map(([id, record]) => [id, record.lastUsed]));
-    const plan = await callOnce(place.left, archives, 'planExam', {track, seed: seedOf(seed), isFull: length === 'full', seen});
+    const plan = await callOnce(place.left, archives, 'planExam', {
+      track,
+      seed: seedOf(seed),
+      isFull: length === 'full',
+      seen,
+    });
     await changeNote('exam', (running) => running ?? {...plan, started: Date.now()});
     location.hash = '#exam=1';
   };
@@ -61,13 +94,27 @@ async function showForm(place) {
  */
 function examBar(exam, task) {
   const links = exam.tasks.map(({isFlagged}, index) =>
-    linkButton(`#exam=${index + 1}`, `${index + 1}${isFlagged ? ' ⚑' : ''}`, {'data-key': index, 'aria-current': index + 1 === task}),
+    linkButton(`#exam=${index + 1}`, `${index + 1}${isFlagged ? ' ⚑' : ''}`, {
+      'data-key': index,
+      'aria-current': index + 1 === task,
+    }),
   );
   const {domain, points, weight, isFlagged} = exam.tasks[task - 1];
-  return h('div.s-details.p-exam', null,
-    h('p', {role: 'timer'}, timeLeft(exam) > 0 ? [h('b', null, clockText(timeLeft(exam))), ' left'] : h('b.s-alarm', null, 'The time is up.')),
+  return h(
+    'div.s-details.p-exam',
+    null,
+    h(
+      'p',
+      {role: 'timer'},
+      timeLeft(exam) > 0 ? [h('b', null, clockText(timeLeft(exam))), ' left'] : h('b.s-alarm', null, 'The time is up.'),
+    ),
     h('nav.s-buttons', {'aria-label': 'Tasks'}, links),
-    h('p.s-buttons', null, button('flag', '', isFlagged ? 'Remove the flag' : 'Flag this task'), linkButton('#exam=finish', 'Finish …')),
+    h(
+      'p.s-buttons',
+      null,
+      button('flag', '', isFlagged ? 'Remove the flag' : 'Flag this task'),
+      linkButton('#exam=finish', 'Finish …'),
+    ),
     h('p.s-faint', null, `${domain}: ${weight > 0 ? weight.toFixed(1) + ' % of the score' : points + ' points'}`),
   );
 }
@@ -126,26 +173,48 @@ async function showFinish(place, exam) {
   const works = exam.tasks.map((task, index) => workOf(exam, index + 1));
   const saved = new Set((await listWorks()).map((work) => work.key));
   const status = h('p', {role: 'status'});
-  place.root.replaceChildren(h('div.p-sheet.p-form', null,
-    h('h1', null, 'Finish the exam'),
-    h('p', null, `You have opened ${works.filter(({key}) => saved.has(key)).length} of ${works.length} tasks.`),
-    nameField((await readNote('learner')) ?? ''),
-    h('p.s-buttons', null, button('finish', '', 'Grade my work', {class: 's-button p-main'}), linkButton('#exam=1', 'Back to the tasks')),
-    status,
-  ));
+  place.root.replaceChildren(
+    h(
+      'div.p-sheet.p-form',
+      null,
+      h('h1', null, 'Finish the exam'),
+      h('p', null, `You have opened ${works.filter(({key}) => saved.has(key)).length} of ${works.length} tasks.`),
+      nameField((await readNote('learner')) ?? ''),
+      h(
+        'p.s-buttons',
+        null,
+        button('finish', '', 'Grade my work', {class: 's-button p-main'}),
+        linkButton('#exam=1', 'Back to the tasks'),
+      ),
+      status,
+    ),
+  );
   place.actions.finish = async () => {
     if (status.textContent) return;
     const seconds = (exam.minutes * 60e3 - timeLeft(exam)) / 1000;
     const graded = [];
     for (const work of works) {
       status.textContent = `Grading task ${work.task} of ${works.length} …`;
-      graded.push(!saved.has(work.key) ? '' : await gradeTask(place, work).catch((error) => {
-        if (!place.left.aborted && confirm(`Task ${work.task} cannot be graded: ${error.message}\nGive it no points?`)) return '';
-        status.textContent = '';
-        throw error;
-      }));
+      graded.push(
+        !saved.has(work.key)
+          ? ''
+          : await gradeTask(place, work).catch((error) => {
+              if (
+                !place.left.aborted &&
+                confirm(`Task ${work.task} cannot be graded: ${error.message}\nGive it no points?`)
+              )
+                return '';
+              status.textContent = '';
+              throw error;
+            }),
+      );
     }
-    const files = await writeResult(place, await siteArchives(), {learner: fieldValue(place.root, 'learner'), seconds, graded, exam});
+    const files = await writeResult(place, await siteArchives(), {
+      learner: fieldValue(place.root, 'learner'),
+      seconds,
+      graded,
+      exam,
+    });
     // The result is stored before the work is deleted.
     await changeNote('examResult', () => files);
     await changeNote('exam', () => undefined);

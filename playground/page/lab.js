@@ -18,16 +18,30 @@ function labPanel(lab, learner) {
     'div.s-details',
     null,
     ...labDetails(lab, location.hash + '&replay'),
-    lab.solution !== undefined && h('section.s-section', {'data-key': 'solution'}, h('h3', null, 'Solution'), h('pre.s-output', null, lab.solution)),
+    lab.solution !== undefined &&
+      h(
+        'section.s-section',
+        {'data-key': 'solution'},
+        h('h3', null, 'Solution'),
+        h('pre.s-output', null, lab.solution),
+      ),
     h(
       'p.s-buttons',
       {'data-key': 'buttons'},
       !lab.solved && button('check', '', 'Check now', {'data-key': 'check'}),
-      !lab.solved && lab.solution === undefined && button('solution', '', 'Show the solution', {'data-key': 'solution'}),
+      !lab.solved &&
+        lab.solution === undefined &&
+        button('solution', '', 'Show the solution', {'data-key': 'solution'}),
     ),
     h('p.s-buttons', {'data-key': 'result'}, nameField(learner), button('result', '', 'Download the result')),
-    h('p.s-faint', {'data-key': 'tips'}, code('kubeloop ssh NODE'), ' opens a shell on a node, and ', code('vi FILE'),
-      ' the editor. To wait less, skip ahead with +1 min.'),
+    h(
+      'p.s-faint',
+      {'data-key': 'tips'},
+      code('kubeloop ssh NODE'),
+      ' opens a shell on a node, and ',
+      code('vi FILE'),
+      ' the editor. To wait less, skip ahead with +1 min.',
+    ),
   );
 }
 
@@ -59,7 +73,10 @@ export async function showLab(place) {
     if (session.isLive) void recordLab(id, {hints: lab.hints?.length, sawSolution: lab.solution !== undefined, best});
   });
   const {session} = bench;
-  const ask = (/** @type {Record<string, string>} */ help) => (void session.request('help', help), bench.terminal.focus());
+  const ask = (/** @type {Record<string, string>} */ help) => (
+    void session.request('help', help),
+    bench.terminal.focus()
+  );
   Object.assign(place.actions, {
     check: () => ask({}),
     hint: (/** @type {string} */ hints) => ask({hints}),

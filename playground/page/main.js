@@ -28,12 +28,20 @@ let present;
 
 /** @param {Place} place */
 async function showWithoutJspi(place) {
-  place.root.replaceChildren(h('div.p-sheet', null,
-    h('h1', null, 'This browser cannot run the cluster'),
-    h('p', null, 'The playground needs WebAssembly with JavaScript Promise Integration (JSPI). Chrome and Edge have ' +
-      'it since version 137, Firefox since 153, and Safari since 27.'),
-    h('p', null, linkButton('recordings.html', 'Watch the recorded scenarios')),
-  ));
+  place.root.replaceChildren(
+    h(
+      'div.p-sheet',
+      null,
+      h('h1', null, 'This browser cannot run the cluster'),
+      h(
+        'p',
+        null,
+        'The playground needs WebAssembly with JavaScript Promise Integration (JSPI). Chrome and Edge have ' +
+          'it since version 137, Firefox since 153, and Safari since 27.',
+      ),
+      h('p', null, linkButton('recordings.html', 'Watch the recorded scenarios')),
+    ),
+  );
 }
 
 /**

@@ -10,7 +10,9 @@ export {button, h, morph} from '../../scenario-runner/views/stage/page/view/elem
  */
 export function showMessage(text, ...buttons) {
   const dismiss = h('button.s-button', {'data-do': 'dismiss', 'aria-label': 'Close the message'}, '✕');
-  document.querySelector('#message')?.replaceChildren(...(text ? [h('p', null, h('span', null, text), ...buttons, dismiss)] : []));
+  document
+    .querySelector('#message')
+    ?.replaceChildren(...(text ? [h('p', null, h('span', null, text), ...buttons, dismiss)] : []));
 }
 
 /**
@@ -57,7 +59,10 @@ export function fromBase64(text) {
  * @param {number} milliseconds
  */
 export function clockText(milliseconds) {
-  return new Date(milliseconds).toISOString().slice(11, 19).replace(/^(00:)?0?/, '');
+  return new Date(milliseconds)
+    .toISOString()
+    .slice(11, 19)
+    .replace(/^(00:)?0?/, '');
 }
 
 /**

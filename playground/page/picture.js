@@ -21,7 +21,9 @@ export class Picture {
     /** @type {Source} */
     const source = {
       title: 'playground',
-      opening: isFree ? 'Type in the terminal: kubectl create deployment web --image=nginx' : 'Work on the task in the terminal.',
+      opening: isFree
+        ? 'Type in the terminal: kubectl create deployment web --image=nginx'
+        : 'Work on the task in the terminal.',
       store: 'memory',
       daemons: ['apiserver', 'scheduler', 'controller-manager', 'kubelet-sim'],
       isLive: true,
@@ -56,7 +58,7 @@ export class Picture {
     this.isFetching = true;
     const {player} = this.stage;
     // What has happened before the page was opened is history, not news.
-    for (let [more, isHistory] = [true, false]; more; ) {
+    for (let [more, isHistory] = [true, false]; more;) {
       const answer = JSON.parse(await this.session.engine?.call('steps', {after: this.last}));
       player.take(answer.steps, performance.now(), answer.picture && new Map(Object.entries(answer.picture)));
       isHistory ||= answer.picture !== undefined;

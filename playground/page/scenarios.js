@@ -25,14 +25,33 @@ spec:
 export async function showScenarios(place) {
   /** @type {{name: string, description: string, isLesson: boolean}[]} */
   const all = await callOnce(place.left, [], 'scenarios');
-  const list = (/** @type {boolean} */ areLessons) => h('ul.p-list', null,
-    all.filter(({isLesson}) => isLesson === areLessons).map(({name, description}) =>
-      h('li', null, h('a', {href: '#scenario=' + name}, name), h('span', null, description))));
-  place.root.replaceChildren(h('div.p-sheet', null,
-    h('h1', null, 'Scenarios'),
-    h('p', null, 'A scenario runs in a moment, and you can then step through all that happened. ', linkButton('#yaml', 'Write your own')),
-    h('h2', null, 'Lessons'), list(true), h('h2', null, 'Further scenarios'), list(false),
-  ));
+  const list = (/** @type {boolean} */ areLessons) =>
+    h(
+      'ul.p-list',
+      null,
+      all
+        .filter(({isLesson}) => isLesson === areLessons)
+        .map(({name, description}) =>
+          h('li', null, h('a', {href: '#scenario=' + name}, name), h('span', null, description)),
+        ),
+    );
+  place.root.replaceChildren(
+    h(
+      'div.p-sheet',
+      null,
+      h('h1', null, 'Scenarios'),
+      h(
+        'p',
+        null,
+        'A scenario runs in a moment, and you can then step through all that happened. ',
+        linkButton('#yaml', 'Write your own'),
+      ),
+      h('h2', null, 'Lessons'),
+      list(true),
+      h('h2', null, 'Further scenarios'),
+      list(false),
+    ),
+  );
 }
 
 /** @param {Place} place */
@@ -60,13 +79,19 @@ export async function showOwnScenario(place) {
   // The address always has the text, so it is the link to share, and a reload loses nothing.
   const changed = (/** @type {string} */ newText) => {
     const bytes = new TextEncoder().encode((text = newText));
-    if (bytes.length > MAX_SCENARIO) return showMessage('This is more than 16 KiB, so the address no longer has your text.');
-    history.replaceState(null, '', '#yaml=' + toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', ''));
+    if (bytes.length > MAX_SCENARIO)
+      return showMessage('This is more than 16 KiB, so the address no longer has your text.');
+    history.replaceState(
+      null,
+      '',
+      '#yaml=' + toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', ''),
+    );
   };
   const edit = () => {
     place.tools.replaceChildren(h('span.p-clock', null, 'To share the scenario, copy the address of this page.'));
     place.root.replaceChildren(editor);
-    const done = (/** @type {string | undefined} */ result) => (result === undefined ? (location.hash = '#scenarios') : void run());
+    const done = (/** @type {string | undefined} */ result) =>
+      result === undefined ? (location.hash = '#scenarios') : void run();
     openEditor(editor, {title: 'scenario.yaml', text, saving: 'Run', changed, done});
   };
   const run = async () => {

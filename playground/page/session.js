@@ -37,8 +37,17 @@ export class Session {
    */
   constructor(choice, ending, listener) {
     /** @type {WorkHead} */
-    this.head = {...choice, format: WORK_FORMAT, engine: ENGINE_DIGEST, title: '', until: 0, fingerprint: '',
-      owner: crypto.getRandomValues(new Uint32Array(2)).join('-'), savedAt: Date.now(), seconds: 0};
+    this.head = {
+      ...choice,
+      format: WORK_FORMAT,
+      engine: ENGINE_DIGEST,
+      title: '',
+      until: 0,
+      fingerprint: '',
+      owner: crypto.getRandomValues(new Uint32Array(2)).join('-'),
+      savedAt: Date.now(),
+      seconds: 0,
+    };
     this.ending = ending;
     this.listener = listener;
     /** @type {Engine | undefined} */
@@ -77,15 +86,17 @@ export class Session {
     await this.engine.call('open', {lab: head.lab, seed: head.seed, task: head.task});
     const fingerprint = await this.replay();
     if (head.fingerprint && head.fingerprint !== fingerprint) {
-      this.listener.warning('Another version of the playground has saved this work. Your commands were repeated, but ' +
-        'generated names may differ, so look at their results.');
+      this.listener.warning(
+        'Another version of the playground has saved this work. Your commands were repeated, but ' +
+          'generated names may differ, so look at their results.',
+      );
     }
     Object.assign(head, {engine: digest, fingerprint});
     this.isLive = true;
   }
 
   async replay() {
-    for (let [until, next] = [0, 0]; ; ) {
+    for (let [until, next] = [0, 0]; ;) {
       until = Math.min(until + SLICE, this.head.until);
       const first = next;
       while (next < this.events.length && this.events[next][0] <= until) ++next;
@@ -101,7 +112,7 @@ export class Session {
 
   // Ends only with an error.
   async run() {
-    for (let last = performance.now(); ; ) {
+    for (let last = performance.now(); ;) {
       const passed = Math.min(performance.now() - last, LONGEST_TICK);
       last = performance.now();
       if (!this.isPaused && last > this.activeAt + IDLE_LIMIT) {
@@ -122,7 +133,9 @@ export class Session {
   /** @param {number} passed */
   async advance(passed) {
     const {head} = this;
-    const events = this.waiting.splice(0).map(([, kind, value]) => /** @type {WorkEvent} */ ([head.until, kind, value]));
+    const events = this.waiting
+      .splice(0)
+      .map(([, kind, value]) => /** @type {WorkEvent} */ ([head.until, kind, value]));
     const least = events.some(isCommand) && this.isPaused ? COMMAND_TIME : events.length > 0 ? KEY_TIME : 0;
     const until = head.until + Math.max(passed, least, Math.min(this.skipsUntil - head.until, SLICE));
     if (until === head.until) return;
@@ -152,8 +165,11 @@ export class Session {
       this.isFull = false;
     } catch (error) {
       if (error instanceof TakenOver) throw error;
-      if (!this.isFull) this.listener.warning('The storage of the browser is full, so your latest work is not saved. ' +
-        'What was saved before is safe. Keep this tab open, and delete other work in a second one.');
+      if (!this.isFull)
+        this.listener.warning(
+          'The storage of the browser is full, so your latest work is not saved. ' +
+            'What was saved before is safe. Keep this tab open, and delete other work in a second one.',
+        );
       this.isFull = true;
     }
   }

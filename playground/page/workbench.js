@@ -28,7 +28,8 @@ export class Workbench {
     this.main.dataset.layout = choice.task || (choice.lab && innerHeight < TALL_WINDOW) ? 'terminal' : 'both';
     place.root.replaceChildren(h('div.p-workbench', null, this.side, this.main));
     // The stage takes keys from the whole window.
-    for (const part of [screen, this.editor, this.side]) part.addEventListener('keydown', (key) => key.stopPropagation());
+    for (const part of [screen, this.editor, this.side])
+      part.addEventListener('keydown', (key) => key.stopPropagation());
     this.session = new Session(choice, place.left, {
       news: (news) => (this.take(news), onNews?.(news)),
       restoring: (share) => (this.waiting.textContent = `Restoring your work: ${Math.round(share * 100)} %`),
@@ -154,12 +155,29 @@ export class Workbench {
       button('layout', layout, name, {'data-key': layout, 'aria-pressed': String(this.main.dataset.layout === layout)}),
     );
     const clock = [
-      h('span.p-clock', {title: 'How long the cluster has run'}, 'Cluster time ', h('b', null, clockText(session.head.until))),
-      button('pause', '', session.isPaused ? 'Resume' : 'Pause', {'data-key': 'pause', 'aria-pressed': String(session.isPaused)}),
-      ...Object.entries(SKIPS).map(([name, time]) => button('skip', time, name, {'data-key': name, 'title': 'Skip ahead'})),
+      h(
+        'span.p-clock',
+        {title: 'How long the cluster has run'},
+        'Cluster time ',
+        h('b', null, clockText(session.head.until)),
+      ),
+      button('pause', '', session.isPaused ? 'Resume' : 'Pause', {
+        'data-key': 'pause',
+        'aria-pressed': String(session.isPaused),
+      }),
+      ...Object.entries(SKIPS).map(([name, time]) =>
+        button('skip', time, name, {'data-key': name, 'title': 'Skip ahead'}),
+      ),
     ];
     const restart = !session.head.task && button('restart', '', 'Start again', {'data-key': 'restart'});
     const groups = [[...this.moreTools.flat(), restart], clock, this.picture ? layouts : []];
-    morph(this.place.tools, h('div', null, groups.map((group, key) => h('span.p-group', {'data-key': key}, group))));
+    morph(
+      this.place.tools,
+      h(
+        'div',
+        null,
+        groups.map((group, key) => h('span.p-group', {'data-key': key}, group)),
+      ),
+    );
   }
 }

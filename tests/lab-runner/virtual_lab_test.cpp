@@ -92,6 +92,33 @@ kubectl --kubeconfig own.conf --user own auth can-i list secrets
 kubectl auth can-i list secrets)x") == "system:serviceaccount:default:default\nno\nyes\n");
 }
 
+TEST_CASE("the learner's program grades the lab, and gives its hints and its solution") {
+  CHECK(learner_sees(R"(
+kubeloop lab check > /dev/null; echo "code $?"
+kubeloop lab hint | head -1
+kubeloop lab solution | bash
+kubeloop lab check | tail -1
+kubeloop lab skip
+kubeloop reach - nowhere:80 > /dev/null; echo "code $?")") ==
+        "code 4\nHint 1 of 1: One\nconfigmap/sizes created\n9 of 10 points (1 deducted for a hint); the solution was "
+        "shown\nerror: this lab has no further step\ncode 4\n");
+}
+
+TEST_CASE("keepHealthy notices a stopped kubelet while its node is still Ready") {
+  const SloppyLab lab;
+  lab.write("checks.yaml", "keepHealthy: true\nchecks:\n- {name: a, say: b, object: configmap/default/sizes}\n");
+  const std::string script = R"(
+kubeloop lab solution | bash > /dev/null
+kubeloop ssh node-1 -- systemctl stop kubelet
+kubeloop lab check | grep -o 'the kubelet of node-1 does not run'
+kubectl get nodes --no-headers | awk '{print $2}'
+kubeloop ssh node-1 -- systemctl start kubelet
+kubeloop lab check --watch > /dev/null; echo "code $?")";
+  std::string output;
+  REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
+  CHECK(output == "the kubelet of node-1 does not run\nReady\ncode 0\n");
+}
+
 TEST_CASE("a command that does not end is killed") {
   CHECK(learner_sees("sleep 1h").starts_with("failure: it does not end within 1m"));
 }

@@ -14,7 +14,7 @@ import tempfile
 
 OLDER_FILES = "tools/linting/older_files.txt"
 # The folders that .gitignore names, for a checkout without git.
-IGNORED_FOLDER = re.compile(r"(build[^/]*|dist|\.cache|\.git)$|(.*/)?__pycache__$")
+IGNORED_FOLDER = re.compile(r"(build[^/]*|dist|\.cache|\.git)$|(.*/)?(__pycache__|node_modules)$")
 MAX_FIRST_LINE = 200
 
 

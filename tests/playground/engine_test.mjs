@@ -1,0 +1,57 @@
+// Tests the engine in Node.js: beside the native program, and that events alone decide what becomes of a cluster.
+import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import test from 'node:test';
+
+import {KUBELOOP, startEngine} from './engine.mjs';
+
+test('every scenario gives the same report as with the native program', async (context) => {
+  const home = fs.mkdtempSync(path.join(os.tmpdir(), 'kubeloop-playground-'));
+  context.after(() => fs.rmSync(home, {recursive: true}));
+  // Only these members name the place of the scenario's file.
+  const read = (text) => JSON.parse(text, (key, value) => (['command', 'file'].includes(key) ? undefined : value));
+  const call = await startEngine();
+  const scenarios = await call('scenarios');
+  assert.ok(scenarios.length > 60);
+  for (const {name} of scenarios) {
+    const report = path.join(home, 'report.json');
+    execFileSync(KUBELOOP, ['run', name, '--time', 'virtual', '--report', 'json=' + report], {
+      env: {KUBELOOP_HOME: home},
+      stdio: 'ignore',
+    });
+    const ours = await call('runScenarios', {names: [name], format: 'json'});
+    assert.match(ours, /"history\w*": *"\w+"/);
+    assert.deepEqual(read(ours), read(fs.readFileSync(report, 'utf8')), name);
+  }
+});
+
+async function play(lab, events, slice, end) {
+  const call = await startEngine();
+  await call('open', {lab, seed: 3});
+  let [news, printed] = [undefined, ''];
+  for (let until = slice; until <= end; until += slice) {
+    news = await call('run', {events: events.filter(([at]) => at > until - slice && at <= until), until});
+    printed += Buffer.from(news.printed, 'base64');
+    if (slice < end) await call('steps', {after: null});
+  }
+  return {printed, fingerprint: news.fingerprint};
+}
+
+test('the same events give the same work, however the calls divide them', async () => {
+  const events = [
+    [10, 'keys', 'kubectl create deployment own --image=nginx --replicas=2; openssl rand -hex 8\r'],
+    [2500, 'request', [1, '/help?hints=1']],
+    [9000, 'keys', 'kubeloop ssh controlplane\rkubectl get pods -A -o wide; echo "pid $$"\r'],
+  ];
+  const whole = await play('back-up-etcd', events, 20000, 20000);
+  assert.match(whole.printed, /own-\S+ +1\/1 +Running[^]*pid \d+/);
+  assert.deepEqual(await play('back-up-etcd', events, 250, 20000), whole);
+});
+
+test('deep recursion in the shell gives an error, and the shell goes on', async () => {
+  const events = [[10, 'keys', 'bash -c "f() { f; }; f"; echo "alive $((6 * 7))"\r']];
+  assert.match((await play('', events, 20000, 20000)).printed, /alive 42/);
+});
