@@ -43,7 +43,7 @@ checks:
     message: ValidatingAdmissionPolicy
     object: {<<: *pod, spec: {containers: [{name: main, image: "example.net/{{registry}}/web:1.4"}]}}
 - name: Updates of pods are checked
-  say: The pipeline can change the pod web to a public image, or cannot change it to one of ours.
+  say: The pipeline can change an image of the pod web to a public one, or cannot change it to one of ours.
   exec-in:
     namespace: playground
     pod: pipeline
@@ -51,8 +51,11 @@ checks:
     - sh
     - -c
     - |
-      try() { kubectl -n {{ns}} set image pod/web "*=$1" --dry-run=server; }
-      try {{registry}}/shop/web:1.5 && try nginx:1.27 2>&1 | grep ValidatingAdmissionPolicy
+      try() { kubectl -n {{ns}} set image pod/web "$1" --dry-run=server; }
+      for container in main prepare; do
+        try $container={{registry}}/shop/web:1.5 &&
+          try $container=nginx:1.27 2>&1 | grep ValidatingAdmissionPolicy || exit 1
+      done
 - name: No other registry is admitted
   say: The pipeline can change the pod web to an image from another registry.
   exec-in:
@@ -65,7 +68,7 @@ checks:
       similar=$(echo {{registry}} | sed 's/[.]/-/')
       for image in $similar/shop/web:1.5 my-{{registry}}/shop/web:1.5 other.{{registry}}/shop/web:1.5 \
           docker.io/library/nginx:1.27 registry.k8s.io/pause:3.10 ghcr.io/shop/web:1.5 quay.io/shop/web:1.5 nginx; do
-        kubectl -n {{ns}} set image pod/web "*=$image" --dry-run=server 2>&1 |
+        kubectl -n {{ns}} set image pod/web main=$image --dry-run=server 2>&1 |
           grep -q ValidatingAdmissionPolicy || exit 1
       done
 # Later namespaces, and all users and pods, cannot be tried. So these checks look at what the policy reads.

@@ -16,7 +16,9 @@ spec:
     - apiVersion: v1
       kind: Pod
       metadata: {name: web, namespace: "{{ns}}"}
-      spec: {containers: [{name: main, image: "{{registry}}/shop/web:1.4"}]}
+      spec:
+        initContainers: [{name: prepare, image: "{{registry}}/shop/web:1.4", command: [echo, prepared]}]
+        containers: [{name: main, image: "{{registry}}/shop/web:1.4"}]
     - apiVersion: v1
       kind: Pod
       metadata: {name: pipeline, namespace: playground}
@@ -29,4 +31,5 @@ spec:
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
       subjects: [{kind: ServiceAccount, name: default, namespace: playground}]
   - sleep: 1m
+  - assert: {object: "pod/{{ns}}/web", condition: Ready}
   - assert: {objects: validatingadmissionpolicies, count: 0}

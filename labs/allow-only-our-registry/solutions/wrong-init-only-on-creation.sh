@@ -1,0 +1,24 @@
+# Checks init containers only in new pods, although their images can be changed too.
+kubectl apply -f - <<END
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: our-registry}
+spec:
+  matchConstraints:
+    resourceRules:
+    - {apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [pods]}
+  variables:
+  - name: containers
+    expression: "object.spec.containers + (request.operation == 'CREATE' ? object.spec.?initContainers.orValue([]) : [])"
+  validations:
+  - expression: variables.containers.all(c, c.image.startsWith('{{registry}}/'))
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: our-registry}
+spec:
+  policyName: our-registry
+  validationActions: [Deny]
+  matchResources:
+    namespaceSelector: {matchLabels: {stage: production}}
+END
