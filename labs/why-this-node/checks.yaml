@@ -7,17 +7,26 @@ checks:
   matches:
     spec:
       nodeName: {{pool}}-2
-      nodeSelector: null
+      restartPolicy: Always
+      # The API server adds these two.
+      tolerations: {$size: 2, $all: {effect: NoExecute, tolerationSeconds: 300}}
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution: null
           preferredDuringSchedulingIgnoredDuringExecution:
             $size: 1
             $all: {weight: 1, preference: {matchExpressions: [{key: disk, operator: In, values: [ssd]}]}}
-      containers: [{image: "nginx:1.27", resources: {requests: {cpu: "1", memory: 1Gi}}}]
+      containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: "1", memory: 1Gi}}}]
+  # The pod has only the fields of the file and those with a default.
   # A manifest that names the node bypasses the scheduler.
   expr: >-
-    size(self.spec.containers) == 1 &&
+    self.spec.all(field, field in ['affinity', 'containers', 'dnsPolicy', 'enableServiceLinks', 'ephemeralContainers',
+      'nodeName', 'preemptionPolicy', 'priority', 'restartPolicy', 'schedulerName', 'securityContext', 'serviceAccount',
+      'serviceAccountName', 'terminationGracePeriodSeconds', 'tolerations', 'volumes']) &&
+    size(self.spec.affinity) == 1 && size(self.spec.containers) == 1 &&
+    self.spec.containers.all(c, size(c.resources) == 1 && size(c.resources.requests) == 2 && c.all(field, field in [
+      'image', 'imagePullPolicy', 'name', 'resources', 'terminationMessagePath', 'terminationMessagePolicy',
+      'volumeMounts'])) &&
     !self.metadata.?managedFields.orValue([]).exists(m, m.fieldsV1[?'f:spec'][?'f:nodeName'].hasValue())
 - name: You found the node that was refused
   say: refused.txt does not name the node that a filter refused, or also names another.
