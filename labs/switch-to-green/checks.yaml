@@ -78,3 +78,12 @@ checks:
       matches: {spec: {replicas: 3, template: {spec: {containers: [{image: "nginx:1.26"}]}}}}
       expr: self.metadata.?annotations[?'deployment.kubernetes.io/revision'].orValue('1') == '1'
   brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=2
+- name: The blue pods were not restarted
+  say: A pod of {{app}}-blue was deleted or replaced.
+  compare:
+    with:
+      before: {objects: pods, namespace: "{{ns}}", atStart: true}
+      now: {objects: pods, namespace: "{{ns}}", selector: colour=blue}
+    expr: >-
+      before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp)))
+  brokenBy: kubectl -n {{ns}} delete pods -l colour=blue
