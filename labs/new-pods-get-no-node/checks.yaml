@@ -26,6 +26,17 @@ checks:
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'
+- name: The other components are unchanged
+  say: The manifest of a control plane component that worked was changed or removed.
+  onNode:
+    node: controlplane
+    run: |
+      for name in etcd kube-apiserver kube-controller-manager; do
+        yq -o json .spec /etc/kubernetes/manifests/$name.yaml
+      done | jq -S . | cmp -s - /var/lib/misc/components.json
+  brokenBy: >-
+    kubeloop ssh controlplane --
+    sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-controller-manager.yaml
 - name: No backup copy can be loaded
   say: The kubelet of controlplane finds two manifests for one component.
   onNode:
