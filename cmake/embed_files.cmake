@@ -25,6 +25,9 @@ function(kubeloop_embed target name what)
   list(TRANSFORM ARGN PREPEND ${CMAKE_SOURCE_DIR}/ OUTPUT_VARIABLE patterns)
   file(GLOB_RECURSE paths CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${patterns})
   list(FILTER paths EXCLUDE REGEX "/\\.|~$")  # what editors and file managers leave behind
+  if(EMSCRIPTEN)  # only `lab lint` reads these
+    list(FILTER paths EXCLUDE REGEX "/solutions/((right|wrong)-.*sh|mutants.yaml)$")
+  endif()
   list(SORT paths)
   list(JOIN paths "\n" lines)
   set(generated ${CMAKE_BINARY_DIR}/generated/${name}_files)

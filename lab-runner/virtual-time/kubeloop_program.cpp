@@ -165,26 +165,36 @@ awaitable<Result<std::string>> work_solution(ProgramRun& run) {
 }
 
 struct ProgramCommand {
-  std::string_view name, operands, flags;
+  std::string_view name, operands, summary, flags;
   CommandWork* work;  // null: ssh
   bool is_off_in_exam = false;
 };
 constexpr ProgramCommand kProgramCommands[] = {
-    {"ssh", "NODE", "", nullptr},
-    {"explain", "OBJECT", "namespace,n= output,o= node= all-filters would-fit", work_explain, true},
-    {"capacity", "FILE", "namespace,n= output,o= max=", work_capacity, true},
-    {"why", "USER VERB TARGET", "namespace,n= output,o= all-namespaces,A group= as-group= subresource=", work_why,
-     true},
-    {"reach", "POD TARGET", "namespace,n=", work_reach, true},
-    {"up", "", "apiserver-flag=", work_up},
-    {"stop", "", "", work_stop},
-    {"lab answer", "N CHOICE", "", work_answer},
-    {"lab play", "", "", work_play, true},
-    {"lab check", "", "watch", work_check, true},
-    {"lab skip", "", "", work_skip, true},
-    {"lab hint", "", "", work_hint, true},
-    {"lab solution", "", "", work_solution, true},
+    {"ssh", "NODE", "open a shell on a node, or run the command after --", "", nullptr},
+    {"explain", "OBJECT", "say why an object is not ready, or why a pod got its node",
+     "namespace,n= output,o= node= all-filters would-fit", work_explain, true},
+    {"capacity", "FILE", "count how many more such pods would fit", "namespace,n= output,o= max=", work_capacity, true},
+    {"why", "USER VERB TARGET", "say which RBAC rule allows a request",
+     "namespace,n= output,o= all-namespaces,A group= as-group= subresource=", work_why, true},
+    {"reach", "POD TARGET", "say whether a pod can reach HOST:PORT, and why", "namespace,n=", work_reach, true},
+    {"up", "", "start the components of the cluster that do not run", "apiserver-flag=", work_up},
+    {"stop", "", "stop all components of the cluster", "", work_stop},
+    {"lab answer", "N CHOICE", "answer a question of the task", "", work_answer},
+    {"lab play", "", "show what really happens, after your predictions", "", work_play, true},
+    {"lab check", "", "grade your work, and go on to the next step", "watch", work_check, true},
+    {"lab skip", "", "give up this step", "", work_skip, true},
+    {"lab hint", "", "take the next hint, which costs points", "", work_hint, true},
+    {"lab solution", "", "show the solution", "", work_solution, true},
 };
+
+std::string program_help(const VirtualLab& lab) {
+  std::vector<std::vector<std::string>> rows;
+  for (const auto& command : kProgramCommands) {
+    if (command.is_off_in_exam && lab.is_in_exam()) continue;
+    rows.push_back({fmt::format("  kubeloop {} {}", command.name, command.operands), std::string(command.summary)});
+  }
+  return "These commands of kubeloop work here:\n" + aligned_rows(rows);
+}
 
 const ProgramCommand& command_of_line(const Words& line) {
   std::vector<std::string_view> names;
@@ -223,6 +233,12 @@ awaitable<void> do_command_work(std::shared_ptr<ProgramRun> run, CommandWork* wo
 }
 
 int run_program_command(VirtualLab& lab, Shell& shell, const Words& line) {
+  const auto own_end = std::ranges::find(line, "--");
+  const bool has_help_option = std::find(line.begin(), own_end, "--help") != own_end;
+  if (has_help_option || line.size() == 1 || line[1] == "help" || line[1] == "-h") {
+    shell.print(program_help(lab));
+    return 0;
+  }
   const ProgramCommand& command = command_of_line(line);
   if (command.is_off_in_exam && lab.is_in_exam()) return shell.fail("error: this command is off during an exam");
   const auto run =

@@ -19,17 +19,21 @@ Result<lab::Outcome> outcome_of_exam(const Library& library, const json& exam, c
                        .pass_percent = exam.at("passPercent")};
   for (const json& task : exam.at("tasks")) {
     const std::string text = graded.at(outcome.tasks.size());
-    const auto lab = library.load_lab(task.at("id"), task.at("seed"));
-    if (!lab) return failure(lab.error());
-    lab::TaskResult result{.id = lab->id, .title = lab->title, .domain = task.at("domain"), .max_points = lab->points};
+    lab::TaskResult result{.id = task.at("id"), .title = task.at("id"), .domain = task.at("domain")};
+    result.max_points = task.at("points");
     result.weight = task.at("weight");
-    result.digest = lab::digest_of_lab(lab->folder);
-    result.task = lab->task;
-    result.debrief = lab->debrief;
+    // An update of the site may have removed the lab.
+    if (const auto lab = library.load_lab(result.id, task.at("seed"))) {
+      result.title = lab->title;
+      result.digest = lab::digest_of_lab(lab->folder);
+      result.task = lab->task;
+      result.debrief = lab->debrief;
+    }
     if (!text.empty()) {
       const auto own = lab::parse_outcome(text);
       if (!own) return own;
       result.points = own->tasks.at(0).points;
+      result.digest = own->tasks.at(0).digest;
       result.checks = own->tasks.at(0).checks;
     }
     outcome.tasks.push_back(std::move(result));

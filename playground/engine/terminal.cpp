@@ -3,12 +3,15 @@
 
 #include <fmt/format.h>
 
+#include <nlohmann/json.hpp>
+
 #include "libs/os/kernel/wait_list.hpp"
 
 namespace kubeloop::playground {
 namespace {
 
 constexpr Duration kPauseBeforeNewShell = 100ms;
+constexpr Duration kTimePerByte = 2us;  // so that a program that prints without end does not keep the engine busy
 constexpr kubelet_sim::ChannelRequest kWholeTerminal{
     .has_input = true, .has_output = true, .has_terminal = true, .is_console = true, .has_editor = true};
 
@@ -20,24 +23,33 @@ awaitable<void> LearnerTerminal::run() {
   for (;;) {
     session_ = kubelet_sim::UserSession::exec(system_, shell, kWholeTerminal);
     send_size();
-    for (drain(); !session_->final_status(); drain()) {
-      session_->watch(waiter);
-      co_await waiter->signal.wait();
+    for (auto piece = session_->take_output(); !piece.empty() || !session_->final_status();
+         piece = session_->take_output()) {
+      edit_bytes_ += piece.edit_request;
+      if (auto request = kubelet_sim::take_edit_message(edit_bytes_)) edit_request_ = std::move(request);
+      show(piece.printed);
+      if (piece.empty()) {
+        session_->watch(waiter);
+        co_await waiter->signal.wait();
+      } else {
+        co_await sleep_for(env_, kTimePerByte * std::ssize(piece.printed));
+      }
     }
     edit_request_.reset();
+    const auto status = nlohmann::json::parse(*session_->final_status());
+    const std::string code = status.value("/details/causes/0/message"_json_pointer, "0");
+    const char* cause =
+        code == "139" ? " (the recursion is too deep)" : code == "137" ? " (killed, or out of memory)" : "";
+    show(fmt::format("\r\n[The shell has ended with exit code {}{}. This is a new one.]\r\n", code, cause));
     co_await sleep_for(env_, kPauseBeforeNewShell);
   }
 }
 
-void LearnerTerminal::drain() {
-  for (auto piece = session_->take_output(); !piece.empty(); piece = session_->take_output()) {
-    output_ += piece.printed;
-    output_hash_ = fnv1a(piece.printed, output_hash_);
-    if (output_.size() > 2 * kMaxKeptOutput) output_.erase(0, output_.size() - kMaxKeptOutput);
-    if (piece.printed.contains('\n')) on_line_();
-    edit_bytes_ += piece.edit_request;
-    if (auto request = kubelet_sim::take_edit_message(edit_bytes_)) edit_request_ = std::move(request);
-  }
+void LearnerTerminal::show(const std::string& text) {
+  output_ += text;
+  output_hash_ = fnv1a(text, output_hash_);
+  if (output_.size() > 2 * kMaxKeptOutput) output_.erase(0, output_.size() - kMaxKeptOutput);
+  if (text.contains('\n')) on_line_();
 }
 
 void LearnerTerminal::type(std::string_view keys) {
@@ -53,11 +65,10 @@ void LearnerTerminal::send_size() {
   session_->receive_about_terminal(kubelet_sim::Channel::kSize, size_);
 }
 
-void LearnerTerminal::finish_edit(std::string text) {
-  if (!std::exchange(edit_request_, std::nullopt)) return;
-  const bool fits = text.size() <= kubelet_sim::kMaxEditedBytes;
-  const kubelet_sim::EditMessage answer{fits ? "" : "the text is larger than 1 MiB, so the file stays as it was", "",
-                                        fits ? std::move(text) : ""};
+void LearnerTerminal::finish_edit(std::optional<std::string> text) {
+  const auto request = std::exchange(edit_request_, std::nullopt);
+  if (!request) return;
+  const kubelet_sim::EditMessage answer{"", "", std::move(text).value_or(request->text)};
   session_->receive_about_terminal(kubelet_sim::Channel::kEdit, kubelet_sim::encode_edit_message(answer));
 }
 

@@ -29,14 +29,15 @@ class LearnerTerminal {
   void resize(int columns, int rows);
   // The file that a program wants to have edited, if any.
   const std::optional<kubelet_sim::EditMessage>& edit_request() const { return edit_request_; }
-  void finish_edit(std::string text);
+  // Without a text, the file stays as it is.
+  void finish_edit(std::optional<std::string> text);
 
   std::string take_output() { return std::exchange(output_, ""); }
   // Of all that has been printed.
   std::uint64_t output_hash() const { return output_hash_; }
 
  private:
-  void drain();
+  void show(const std::string& text);
   void send_size();
 
   const Env& env_;

@@ -15,6 +15,11 @@ using nlohmann::json;
 
 constexpr Duration kLongestBeginning = 1h, kRouteTimeout = 1min;
 constexpr std::string_view kPrompt = "learner$ ";
+// What the machine of an exam has, and a learner's own computer may lack.
+constexpr std::pair<const char*, const char*> kLearnerScripts[] = {
+    {"/usr/bin/ssh", "#!/bin/bash\nnode=${1#root@}\nshift\n[[ $1 != -- ]] || shift\nkubeloop ssh $node -- \"$@\"\n"},
+    {"/usr/bin/ll", "#!/bin/bash\nls -al \"$@\"\n"},
+};
 
 }  // namespace
 
@@ -43,6 +48,7 @@ awaitable<void> Work::start_parts(std::optional<Result<void>>& result) {
   auto variables = system.variables.unpacked();
   variables["PS1"] = kPrompt;
   system.variables = kubelet_sim::PackedVariables(variables);
+  for (const auto& [path, text] : kLearnerScripts) lab_.machine().write_file(path, {text, true});
   tasks_.spawn("terminal", terminal_.run());
   if (start_.is_in_exam) co_return;
   picture_.start(tasks_);
@@ -67,7 +73,7 @@ void Work::apply(const std::string& kind, const json& value) {
   } else if (kind == "size") {
     terminal_.resize(value.at(0), value.at(1));
   } else if (kind == "edited") {
-    terminal_.finish_edit(value);
+    terminal_.finish_edit(value.is_null() ? std::nullopt : std::optional(value.get<std::string>()));
     has_told_edit_ = false;
     grades_.note_activity();
   } else if (kind == "file") {
@@ -114,9 +120,11 @@ json Work::news() {
   const auto& edit = terminal_.edit_request();
   if (!std::exchange(has_told_edit_, edit.has_value()) && edit)
     out["edit"] = {{"program", edit->editor}, {"name", edit->name}, {"text", edit->text}};
-  if (is_lab() && std::exchange(told_grades_, grades_.count()) != grades_.count()) {
-    const lab::Progress& progress = lab_.own_progress();
+  const lab::Progress& progress = lab_.own_progress();
+  const std::pair state(grades_.count(), progress.answers);
+  if (is_lab() && std::exchange(told_lab_, state) != state) {
     out["lab"] = lab::panel_json(start_.lab, progress, start_.is_in_exam, grades_.latest());
+    out["lab"]["sawPlay"] = progress.saw_play;
     if (progress.saw_solution) out["lab"]["solution"] = start_.lab.solution;
   }
   return out;

@@ -45,7 +45,7 @@ class Work {
   LearnerTerminal terminal_;
   Instant begun_{};
   nlohmann::json answers_ = nlohmann::json::array();
-  int told_grades_ = -1;
+  std::pair<int, std::map<std::string, std::string>> told_lab_{-1, {}};  // the count of grades, and the answers
   bool has_told_edit_ = false;
 };
 

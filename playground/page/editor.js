@@ -8,13 +8,16 @@ import {EditorView, keymap} from '@codemirror/view';
 import {Vim, vim} from '@replit/codemirror-vim';
 import {basicSetup} from 'codemirror';
 
-import {h} from './parts.js';
+import {h, showMessage} from './parts.js';
 import {changeNote, readNote} from './storage.js';
+
+const MAX_TEXT = 1 << 20; // bytes
 
 /**
  * @typedef {object} Editing
  * @property {string} title
  * @property {string} text
+ * @property {boolean} [suggestsVim] unless the user has chosen
  * @property {string} saving the text of the button
  * @property {(text: string) => void} [changed]
  * @property {(text: string | undefined) => void} done gets no text if the changes are discarded
@@ -23,18 +26,23 @@ import {changeNote, readNote} from './storage.js';
 // Brackets and quotes are not closed and lines not indented by themselves, so typed text is what the file gets.
 const PLAIN_TYPING = Prec.highest([
   EditorView.inputHandler.of((view, from, to, insert) => {
-    view.dispatch({changes: {from, to, insert}, selection: {anchor: from + insert.length}, userEvent: 'input.plain'});
+    view.dispatch({changes: {from, to, insert}, selection: {anchor: from + insert.length}, userEvent: 'input.type'});
     return true;
   }),
 ]);
 
-/** @param {(text: string | undefined) => void} close @param {() => string} text */
-function defineVimCommands(close, text) {
-  /** @type {string | undefined} */
-  let written;
-  Vim.defineEx('write', 'w', () => void (written = text()));
-  Vim.defineEx('quit', 'q', () => close(written));
-  for (const name of ['wq', 'x']) Vim.defineEx(name, name, () => close(text()));
+/**
+ * @param {Record<'write' | 'quit' | 'writeAndQuit', () => unknown>} commands
+ */
+function defineVimCommands({write, quit, writeAndQuit}) {
+  Vim.defineEx('write', 'w', write);
+  Vim.defineEx('quit', 'q', quit);
+  for (const name of ['wq', 'x']) Vim.defineEx(name, name, writeAndQuit);
+  Vim.map('ZZ', ':wq<CR>', 'normal');
+  Vim.map('ZQ', ':q<CR>', 'normal');
+  Vim.defineEx('set', 'se', () =>
+    showMessage('This editor has no :set. It indents with two spaces, and pastes text as it is.'),
+  );
 }
 
 /**
@@ -42,18 +50,19 @@ function defineVimCommands(close, text) {
  * @param {HTMLElement} root
  * @param {Editing} editing
  */
-export function openEditor(root, {title, text, saving, changed, done}) {
+export function openEditor(root, {title, text, suggestsVim = false, saving, changed, done}) {
   const vimKeys = new Compartment();
   const remove = () => {
     view.destroy();
     root.replaceChildren();
   };
   const close = (/** @type {string | undefined} */ result) => {
+    if (new Blob([result ?? '']).size > MAX_TEXT) return (showMessage('The text may have at most 1 MiB.'), true);
     // Vim's command line still uses the editor until it returns.
     queueMicrotask(() => (remove(), done(result)));
     return true;
   };
-  const current = () => view.state.doc.toString();
+  const current = () => view.state.doc.toString().replace(/[^\n]$/, '$&\n');
   /** @type {EditorView} */
   const view = new EditorView({
     doc: text,
@@ -68,7 +77,13 @@ export function openEditor(root, {title, text, saving, changed, done}) {
       EditorView.updateListener.of((update) => update.docChanged && changed?.(current())),
     ],
   });
-  defineVimCommands(close, current);
+  /** @type {string | undefined} by :w; the file gets it when the editor closes */
+  let written;
+  defineVimCommands({
+    write: () => (written = current()),
+    quit: () => close(written),
+    writeAndQuit: () => close(current()),
+  });
   const box = /** @type {HTMLInputElement} */ (h('input', {type: 'checkbox', name: 'vim'}));
   const useVim = (/** @type {boolean} */ isOn) => {
     box.checked = isOn;
@@ -84,9 +99,9 @@ export function openEditor(root, {title, text, saving, changed, done}) {
     h('button.s-button', null, 'Discard'),
   ];
   save.onclick = () => close(current());
-  discard.onclick = () => close(undefined);
+  discard.onclick = () => close(written);
   const bar = h('div.p-editor-bar', null, h('b', null, title), h('label', null, box, ' Vim keys'), save, discard);
   root.replaceChildren(bar, view.dom);
-  void readNote('vimKeys').then((isOn) => view.dom.isConnected && useVim(isOn === true));
+  void readNote('vimKeys').then((isOn) => view.dom.isConnected && useVim(isOn ?? suggestsVim));
   return remove;
 }

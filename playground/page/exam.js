@@ -1,30 +1,13 @@
 // A practice exam. Each task has saved work of its own, and only the open one runs.
-/** @import {Exam, Labs, Place, ResultFiles, WorkChoice} from './types.js' */
+/** @import {Exam, Labs, Place, ResultFiles} from './types.js' */
 import {labDetails} from '../../scenario-runner/views/stage/page/view/lab_details.js';
 import {siteArchives} from './archives.js';
 import {callOnce} from './engine.js';
+import {showFinish, timeLeft, workOf} from './exam_end.js';
 import {button, clockText, download, fieldValue, h, linkButton, morph, reportFrame, seedOf} from './parts.js';
-import {labRecords, nameField, recordLab, writeResult} from './results.js';
-import {Session} from './session.js';
-import {changeNote, deleteWork, listWorks, readNote} from './storage.js';
+import {labRecords, recordLab} from './results.js';
+import {changeNote, readNote} from './storage.js';
 import {Workbench} from './workbench.js';
-
-const TIME_TO_SETTLE = 60e3; // ms; a real cluster would have gone on while the learner was at other tasks
-
-/** @param {Exam} exam */
-function timeLeft(exam) {
-  return Math.max(0, exam.started + exam.minutes * 60e3 - Date.now());
-}
-
-/**
- * @param {Exam} exam
- * @param {number} task from 1
- * @returns {WorkChoice}
- */
-function workOf(exam, task) {
-  const {id, seed} = exam.tasks[task - 1];
-  return {key: `exam/${exam.started}/${task}`, lab: id, seed, task};
-}
 
 /** @param {Place} place */
 async function showForm(place) {
@@ -83,6 +66,8 @@ async function showForm(place) {
       isFull: length === 'full',
       seen,
     });
+    // The site's labs may change during the exam.
+    if (!(await readNote('exam'))) await changeNote('examArchives', () => archives);
     await changeNote('exam', (running) => running ?? {...plan, started: Date.now()});
     location.hash = '#exam=1';
   };
@@ -125,7 +110,7 @@ function examBar(exam, task) {
  * @param {number} task
  */
 async function showTask(place, exam, task) {
-  const archives = await siteArchives();
+  const archives = (await readNote('examArchives')) ?? [];
   place.left.throwIfAborted();
   const [bar, text] = [h('div', null), h('div', null)];
   const bench = new Workbench(place, workOf(exam, task), ({lab}) => {
@@ -146,81 +131,6 @@ async function showTask(place, exam, task) {
   tick();
   await bench.open(archives);
   await recordLab(exam.tasks[task - 1].id, {});
-}
-
-/**
- * Returns the result of the task as the engine writes it.
- * @param {Place} place
- * @param {WorkChoice} choice
- */
-async function gradeTask(place, choice) {
-  const session = new Session(choice, place.left, {news: () => {}, restoring: () => {}, warning: () => {}});
-  await session.open([]);
-  await session.advance(TIME_TO_SETTLE);
-  const answer = session.request('result');
-  while (session.requests.size > 0) await session.advance(1000);
-  session.engine?.end();
-  const {text, problem} = await answer;
-  if (text === undefined) throw new Error(problem);
-  return text;
-}
-
-/**
- * @param {Place} place
- * @param {Exam} exam
- */
-async function showFinish(place, exam) {
-  const works = exam.tasks.map((task, index) => workOf(exam, index + 1));
-  const saved = new Set((await listWorks()).map((work) => work.key));
-  const status = h('p', {role: 'status'});
-  place.root.replaceChildren(
-    h(
-      'div.p-sheet.p-form',
-      null,
-      h('h1', null, 'Finish the exam'),
-      h('p', null, `You have opened ${works.filter(({key}) => saved.has(key)).length} of ${works.length} tasks.`),
-      nameField((await readNote('learner')) ?? ''),
-      h(
-        'p.s-buttons',
-        null,
-        button('finish', '', 'Grade my work', {class: 's-button p-main'}),
-        linkButton('#exam=1', 'Back to the tasks'),
-      ),
-      status,
-    ),
-  );
-  place.actions.finish = async () => {
-    if (status.textContent) return;
-    const seconds = (exam.minutes * 60e3 - timeLeft(exam)) / 1000;
-    const graded = [];
-    for (const work of works) {
-      status.textContent = `Grading task ${work.task} of ${works.length} …`;
-      graded.push(
-        !saved.has(work.key)
-          ? ''
-          : await gradeTask(place, work).catch((error) => {
-              if (
-                !place.left.aborted &&
-                confirm(`Task ${work.task} cannot be graded: ${error.message}\nGive it no points?`)
-              )
-                return '';
-              status.textContent = '';
-              throw error;
-            }),
-      );
-    }
-    const files = await writeResult(place, await siteArchives(), {
-      learner: fieldValue(place.root, 'learner'),
-      seconds,
-      graded,
-      exam,
-    });
-    // The result is stored before the work is deleted.
-    await changeNote('examResult', () => files);
-    await changeNote('exam', () => undefined);
-    for (const {key} of works) await deleteWork(key);
-    location.hash = '#exam=result';
-  };
 }
 
 /** @param {Place} place */

@@ -4,7 +4,6 @@ import {openEditor} from './editor.js';
 import {button, showMessage} from './parts.js';
 import {Workbench} from './workbench.js';
 
-const MAX_MANIFESTS = 1 << 20; // characters
 const EXAMPLE = `# Replace this with your own manifests, or apply it as it is.
 apiVersion: apps/v1
 kind: Deployment
@@ -37,21 +36,19 @@ function runCommand(bench, command) {
 
 /** @param {Workbench} bench */
 function pasteManifests(bench) {
-  if (bench.edit) return showMessage('First close the file that you are editing.');
-  const last = bench.session.events.findLast(([, kind]) => kind === 'file')?.[2];
-  const edit = (/** @type {string} */ text) =>
-    openEditor(bench.editor, {
-      title: 'manifests.yaml',
-      text,
-      saving: 'Apply',
-      done: (result) => {
-        if (result === undefined) return bench.terminal.focus();
-        if (result.length > MAX_MANIFESTS) return (showMessage('The manifests may have at most 1 MiB.'), edit(result));
-        bench.session.send('file', ['manifests.yaml', result]);
-        runCommand(bench, 'kubectl apply -f manifests.yaml');
-      },
-    });
-  edit(Array.isArray(last) ? last[1] : EXAMPLE);
+  if (bench.editor.hasChildNodes()) return showMessage('First close the file that you are editing.');
+  const {session} = bench;
+  openEditor(bench.editor, {
+    title: 'manifests.yaml',
+    text: session.head.manifests ?? EXAMPLE,
+    saving: 'Apply',
+    changed: (manifests) => session.keep({manifests}),
+    done: (text) => {
+      if (text === undefined) return bench.terminal.focus();
+      session.send('file', ['manifests.yaml', text]);
+      runCommand(bench, 'kubectl apply -f manifests.yaml');
+    },
+  });
 }
 
 /** @param {Workbench} bench */

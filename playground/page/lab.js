@@ -4,7 +4,7 @@ import {labDetails} from '../../scenario-runner/views/stage/page/view/lab_detail
 import {siteArchives} from './archives.js';
 import {callOnce} from './engine.js';
 import {button, download, fieldValue, h, morph, reportFrame, seedOf} from './parts.js';
-import {nameField, recordLab, writeResult} from './results.js';
+import {labRecords, nameField, recordLab, writeResult} from './results.js';
 import {listWorks, readNote} from './storage.js';
 import {Workbench} from './workbench.js';
 
@@ -25,22 +25,21 @@ function labPanel(lab, learner) {
         h('h3', null, 'Solution'),
         h('pre.s-output', null, lab.solution),
       ),
-    h(
-      'p.s-buttons',
-      {'data-key': 'buttons'},
-      !lab.solved && button('check', '', 'Check now', {'data-key': 'check'}),
-      !lab.solved &&
-        lab.solution === undefined &&
-        button('solution', '', 'Show the solution', {'data-key': 'solution'}),
-    ),
     h('p.s-buttons', {'data-key': 'result'}, nameField(learner), button('result', '', 'Download the result')),
     h(
       'p.s-faint',
       {'data-key': 'tips'},
-      code('kubeloop ssh NODE'),
+      code('ssh NODE'),
       ' opens a shell on a node, and ',
       code('vi FILE'),
       ' the editor. To wait less, skip ahead with +1 min.',
+    ),
+    h(
+      'p.s-buttons.p-score',
+      {'data-solved': lab.solved},
+      lab.points !== undefined && h('b', null, `${lab.solved ? 'Solved: ' : ''}${lab.points} of ${lab.maxPoints}`),
+      !lab.solved && button('check', '', 'Check now', {'data-key': 'check'}),
+      !lab.solved && lab.solution === undefined && button('solution', '', 'Show solution', {'data-key': 'solution'}),
     ),
   );
 }
@@ -51,6 +50,7 @@ function labPanel(lab, learner) {
  * @param {number} seed
  */
 async function showReplay(place, id, seed) {
+  if (!(await labRecords())[id]?.sawDebrief) throw new Error('First solve the lab.');
   const html = await callOnce(place.left, await siteArchives(), 'replayLab', {lab: id, seed});
   place.root.replaceChildren(reportFrame(html, 'Replay'));
 }
@@ -59,7 +59,7 @@ async function showReplay(place, id, seed) {
 export async function showLab(place) {
   const id = place.link.get('lab') ?? '';
   if (!id) throw new Error('This link names no lab.');
-  const latest = (await listWorks()).find((work) => work.lab === id && !work.task);
+  const latest = (await listWorks().catch(() => [])).find((work) => work.lab === id && !work.task);
   const seed = seedOf(place.link.get('seed') ?? (latest ? String(latest.seed) : null));
   if (place.link.has('replay')) return showReplay(place, id, seed);
   const [archives, learner] = [await siteArchives(), (await readNote('learner')) ?? ''];
@@ -70,7 +70,8 @@ export async function showLab(place) {
     session.head.title = lab.title ?? id;
     morph(bench.side, h('div', null, labPanel(lab, learner)));
     const best = Math.round(((lab.points ?? 0) / (lab.maxPoints ?? 1)) * 100);
-    if (session.isLive) void recordLab(id, {hints: lab.hints?.length, sawSolution: lab.solution !== undefined, best});
+    const seen = {sawSolution: lab.solution !== undefined, sawPlay: lab.sawPlay, sawDebrief: lab.debrief !== undefined};
+    if (session.isLive) void recordLab(id, {...seen, hints: lab.hints?.length, best});
   });
   const {session} = bench;
   const ask = (/** @type {Record<string, string>} */ help) => (
@@ -90,6 +91,7 @@ export async function showLab(place) {
   });
   if (!(await bench.open(archives))) return;
   // Help that was taken in an earlier attempt still counts.
-  const {hints, sawSolution} = await recordLab(id, {});
-  if (hints > 0 || sawSolution) ask({hints: String(hints), solution: String(sawSolution)});
+  const {hints, sawSolution, sawPlay} = await recordLab(id, {});
+  const knowsSolution = sawSolution || (session.isNew && sawPlay === true);
+  if (hints > 0 || knowsSolution) ask({hints: String(hints), solution: String(knowsSolution)});
 }

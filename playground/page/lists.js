@@ -32,7 +32,7 @@ function savedWork({key, lab, seed, title, savedAt}) {
 
 /** @param {Place} place */
 export async function showWelcome(place) {
-  const works = (await listWorks()).filter((work) => !work.task).map(savedWork);
+  const works = (await listWorks().catch(() => [])).filter((work) => !work.task).map(savedWork);
   if (await readNote('exam')) works.unshift(h('li', null, h('a', {href: '#exam'}, 'Your exam')));
   place.root.replaceChildren(
     h(
@@ -84,7 +84,10 @@ export async function showLabs(place) {
   /** @type {Labs} */
   const {tracks, labs, broken} = await callOnce(place.left, await siteArchives(), 'labs');
   const [records, rows] = [await labRecords(), h('tbody', null)];
-  labs.sort((a, b) => Number(b.isOwn) - Number(a.isOwn) || LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level));
+  labs.sort(
+    (a, b) =>
+      Number(b.isOwn) - Number(a.isOwn) || LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level) || a.minutes - b.minutes,
+  );
   const filter = () => {
     const [track, words] = [fieldValue(place.root, 'track'), fieldValue(place.root, 'words').toLowerCase()];
     const found = labs.filter(

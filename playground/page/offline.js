@@ -15,8 +15,14 @@ export async function keepOffline() {
   }
 }
 
-/** @param {string} digest */
-export async function hasEngine(digest) {
-  if (digest === ENGINE_DIGEST) return true;
-  return Boolean(navigator.serviceWorker?.controller && (await caches.match(`engine-${digest}.bin`)));
+/**
+ * The build that continues work which this one has saved.
+ * @param {string} digest
+ */
+export async function engineFor(digest) {
+  if (digest === ENGINE_DIGEST || !('caches' in self) || !(await caches.match(`engine-${digest}.bin`)))
+    return ENGINE_DIGEST;
+  // A forced reload bypasses the service worker.
+  if (!navigator.serviceWorker?.controller) throw new Error('To continue this work, reload the page without Shift.');
+  return digest;
 }

@@ -41,7 +41,9 @@ export function download(name, text) {
  */
 export function reportFrame(html, title) {
   const url = URL.createObjectURL(new Blob([html], {type: 'text/html'}));
-  return h('iframe.p-report', {src: url, title, sandbox: 'allow-scripts'});
+  const frame = h('iframe.p-report', {src: url, title, sandbox: 'allow-scripts'});
+  frame.onload = () => frame.focus(); // for the keys of its stage
+  return frame;
 }
 
 /** @param {Uint8Array} bytes */

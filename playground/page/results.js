@@ -18,14 +18,18 @@ export async function labRecords() {
  * @param {Partial<LabRecord>} news
  * @returns {Promise<LabRecord>}
  */
-export async function recordLab(id, {hints = 0, sawSolution = false, best} = {}) {
+export async function recordLab(id, {hints = 0, sawSolution = false, sawPlay, sawDebrief, best} = {}) {
   const lastUsed = Math.floor(Date.now() / 1000);
   /** @type {LabRecord} */
-  const record = {lastUsed, hints, sawSolution, best};
+  const record = {lastUsed, hints, sawSolution, sawPlay, sawDebrief, best};
   await changeNote('labs', (all = {}) => {
     const old = Object.hasOwn(all, id) ? all[id] : record;
-    if (old.lastUsed > lastUsed - HELP_COUNTS)
-      Object.assign(record, {hints: Math.max(hints, old.hints), sawSolution: sawSolution || old.sawSolution});
+    if (old.lastUsed > lastUsed - HELP_COUNTS) {
+      record.hints = Math.max(hints, old.hints);
+      record.sawSolution ||= old.sawSolution;
+      record.sawPlay ||= old.sawPlay;
+    }
+    record.sawDebrief ||= old.sawDebrief;
     record.best = record.sawSolution || best === undefined ? old.best : Math.max(best, old.best ?? 0);
     return {...all, [id]: record};
   }).catch(() => {});

@@ -22,8 +22,11 @@ async function answer(request) {
   const cached = (await cache.match(request, {ignoreSearch: true})) ?? (await caches.match(request));
   if (cached && /-[0-9a-f]{12}\.\w+$/.test(request.url)) return cached;
   try {
-    const signal = cached && AbortSignal.timeout(SERVER_PATIENCE);
-    const response = await fetch(request.url, {cache: 'no-cache', signal});
+    const stopping = new AbortController();
+    const timer = cached && setTimeout(() => stopping.abort(), SERVER_PATIENCE);
+    const response = await fetch(request.url, {cache: 'no-cache', signal: stopping.signal});
+    clearTimeout(timer);
+    if (cached && response.status >= 500) return cached;
     // The page itself stays that of this build, whose other files are in the cache.
     if (response.ok && request.mode !== 'navigate') await cache.put(request, response.clone()).catch(() => {});
     return response.redirected ? new Response(response.body, response) : response;

@@ -2,7 +2,7 @@
 /** @import {Answer} from '../../scenario-runner/views/stage/page/model/types.js' */
 /** @import {Archive, News, WorkChoice, WorkEvent, WorkHead} from './types.js' */
 import {ENGINE_DIGEST, Engine} from './engine.js';
-import {hasEngine} from './offline.js';
+import {engineFor} from './offline.js';
 import {TakenOver, WORK_FORMAT, saveWork, takeWork} from './storage.js';
 
 // All times are in milliseconds.
@@ -11,7 +11,10 @@ const MAX_EVENT_BYTES = 16 << 20;
 const TICK = 100;
 const QUICK_TICK = 15; // for a second after an event
 const LONGEST_TICK = 2000; // a browser that falls behind slows the cluster down
-const SLICE = 20e3; // of the cluster's time, for one call while it replays or skips
+// How much of the cluster's time one call covers. A command may keep the engine busy, so the slice begins small after
+// each, and grows while the calls return quickly.
+const [FIRST_SLICE, LONGEST_SLICE] = [200, 20e3];
+const QUICK_CALL = 100;
 const KEY_TIME = 5; // the shell needs some time, also while the clock is paused
 const COMMAND_TIME = 200;
 const SAVE_EVERY = 2000;
@@ -60,6 +63,10 @@ export class Session {
     this.waiting = [];
     this.eventBytes = 0;
     this.savedEvents = 0;
+    this.slice = FIRST_SLICE;
+    this.isNew = false;
+    this.isRunningCommand = false;
+    this.hasNewDraft = false;
     this.hasStorage = true;
     this.isFull = false;
     this.lastId = 0;
@@ -81,7 +88,7 @@ export class Session {
     });
     Object.assign(this, taken, {savedEvents: taken.events.length, eventBytes: JSON.stringify(taken.events).length});
     const {head} = this;
-    const digest = (await hasEngine(head.engine)) ? head.engine : ENGINE_DIGEST;
+    const digest = await engineFor(head.engine);
     this.engine = await Engine.start(this.ending, this.archives, digest);
     await this.engine.call('open', {lab: head.lab, seed: head.seed, task: head.task});
     const fingerprint = await this.replay();
@@ -95,24 +102,40 @@ export class Session {
     this.isLive = true;
   }
 
+  /**
+   * @param {WorkEvent[]} events
+   * @param {number} until
+   * @returns {Promise<News>}
+   */
+  async runSlice(events, until) {
+    const began = performance.now();
+    const news = await this.engine?.call('run', {events, until});
+    const next = performance.now() - began < QUICK_CALL ? this.slice * 2 : Math.ceil(this.slice / 2);
+    this.slice = Math.min(next, events.some(isCommand) ? FIRST_SLICE : LONGEST_SLICE);
+    return news;
+  }
+
   async replay() {
+    const {events, head} = this;
+    const lastEdited = events.findLastIndex(([, kind]) => kind === 'edited');
     for (let [until, next] = [0, 0]; ;) {
-      until = Math.min(until + SLICE, this.head.until);
+      until = Math.min(until + this.slice, head.until);
       const first = next;
-      while (next < this.events.length && this.events[next][0] <= until) ++next;
-      /** @type {News} */
-      const news = await this.engine?.call('run', {events: this.events.slice(first, next), until});
+      for (; next < events.length && events[next][0] <= until; ++next) {
+        if (isCommand(events[next])) until = Math.min(until, events[next][0] + FIRST_SLICE);
+      }
+      const news = await this.runSlice(events.slice(first, next), until);
       // The editor of an earlier slice has been closed since.
-      const isClosed = this.events.slice(next).some(([, kind]) => kind === 'edited');
-      this.listener.news({...news, edit: isClosed ? undefined : news.edit});
-      if (until === this.head.until) return news.fingerprint;
-      this.listener.restoring(until / this.head.until);
+      this.listener.news({...news, edit: next > lastEdited ? news.edit : undefined});
+      if (until === head.until) return news.fingerprint;
+      this.listener.restoring(until / head.until);
     }
   }
 
   // Ends only with an error.
   async run() {
     for (let last = performance.now(); ;) {
+      this.ending.throwIfAborted();
       const passed = Math.min(performance.now() - last, LONGEST_TICK);
       last = performance.now();
       if (!this.isPaused && last > this.activeAt + IDLE_LIMIT) {
@@ -121,7 +144,8 @@ export class Session {
       }
       if (!document.hidden && last < this.activeAt + IDLE_LIMIT) this.head.seconds += passed / 1000;
       await this.advance(this.isPaused && this.requests.size === 0 ? 0 : Math.ceil(passed));
-      if (this.savedEvents < this.events.length || Date.now() > this.head.savedAt + SAVE_EVERY) await this.save();
+      const hasNews = this.savedEvents < this.events.length || this.hasNewDraft;
+      if (hasNews || Date.now() > this.head.savedAt + SAVE_EVERY) await this.save();
       if (this.waiting.length > 0 || this.head.until < this.skipsUntil) continue;
       await new Promise((wake) => {
         this.wake = () => wake(undefined);
@@ -136,14 +160,16 @@ export class Session {
     const events = this.waiting
       .splice(0)
       .map(([, kind, value]) => /** @type {WorkEvent} */ ([head.until, kind, value]));
+    const slice = events.some(isCommand) ? Math.min(this.slice, FIRST_SLICE) : this.slice;
     const least = events.some(isCommand) && this.isPaused ? COMMAND_TIME : events.length > 0 ? KEY_TIME : 0;
-    const until = head.until + Math.max(passed, least, Math.min(this.skipsUntil - head.until, SLICE));
+    const until = head.until + Math.max(least, Math.min(Math.max(passed, this.skipsUntil - head.until), slice));
     if (until === head.until) return;
     this.eventBytes += events.length > 0 ? JSON.stringify(events).length : 0;
     if (until > MAX_CLUSTER_TIME || this.eventBytes > MAX_EVENT_BYTES)
       throw new Error('This cluster has reached its limit of 8 hours, or of 16 MiB of input.');
-    /** @type {News} */
-    const news = await this.engine?.call('run', {events, until});
+    this.isRunningCommand = events.some(isCommand);
+    const news = await this.runSlice(events, until);
+    this.isRunningCommand = false;
     this.events.push(...events);
     Object.assign(head, {until, fingerprint: news.fingerprint});
     for (const {id, ...answer} of news.answers) {
@@ -158,6 +184,7 @@ export class Session {
     if (!this.hasStorage) return;
     const count = this.events.length;
     this.head.savedAt = Date.now();
+    this.hasNewDraft = false;
     try {
       await saveWork({...this.head}, this.events, this.savedEvents);
       this.savedEvents = count;
@@ -176,6 +203,7 @@ export class Session {
 
   // After a crash: removes the last command, with all that came after it, from the saved work.
   async forgetLastCommand() {
+    if (this.isRunningCommand) return; // that one was never saved
     const last = this.events.findLastIndex(isCommand);
     const until = this.events[last]?.[0] ?? 0;
     await saveWork({...this.head, until, fingerprint: ''}, this.events.slice(0, Math.max(last, 0)), 0);
@@ -188,6 +216,13 @@ export class Session {
   send(kind, value) {
     if (!this.isLive) return;
     this.waiting.push([0, kind, value]);
+    this.touch();
+  }
+
+  /** @param {Pick<WorkHead, 'draft' | 'manifests'>} drafts */
+  keep(drafts) {
+    Object.assign(this.head, drafts);
+    this.hasNewDraft = true;
     this.touch();
   }
 

@@ -60,9 +60,9 @@ function partsOf(key, first = ARCHIVES_PART) {
   return IDBKeyRange.bound([key, first], [key, Infinity]);
 }
 
-/** @returns {Promise<WorkHead[]>} the latest first; none if the browser has no storage */
+/** @returns {Promise<WorkHead[]>} the latest first */
 export async function listWorks() {
-  const all = await transact(({works}) => resultOf(works.getAll()), 'readonly').catch(() => []);
+  const all = await transact(({works}) => resultOf(works.getAll()), 'readonly');
   return all.sort((a, b) => b.savedAt - a.savedAt);
 }
 
@@ -70,7 +70,7 @@ export async function listWorks() {
  * Reads the work, or stores `fresh` if there is none. From now on only `fresh.owner` may save it.
  * @param {WorkHead} fresh
  * @param {Archive[]} archives
- * @returns {Promise<{head: WorkHead, events: WorkEvent[], archives: Archive[]}>}
+ * @returns {Promise<{head: WorkHead, events: WorkEvent[], archives: Archive[], isNew: boolean}>}
  */
 export function takeWork(fresh, archives) {
   return transact(async ({works, parts}) => {
@@ -82,7 +82,7 @@ export function takeWork(fresh, archives) {
     const head = {...(saved ?? fresh), owner};
     works.put(head, key);
     const [itsArchives, ...events] = await resultOf(parts.getAll(partsOf(key)));
-    return {head, events: events.flat(), archives: itsArchives};
+    return {head, events: events.flat(), archives: itsArchives, isNew: !saved};
   });
 }
 
@@ -111,7 +111,7 @@ export function deleteWork(key) {
 }
 
 /**
- * @param {'exam' | 'examResult' | 'labs' | 'learner' | 'vimKeys'} name
+ * @param {'exam' | 'examArchives' | 'examResult' | 'labs' | 'learner' | 'vimKeys'} name
  * @returns {Promise<any>} undefined if there is none, or no storage
  */
 export function readNote(name) {

@@ -5,7 +5,7 @@
  * What the page does to a cluster: milliseconds since its start, the kind, and a value.
  * - keys: the text that was typed
  * - size: [columns, rows] of the terminal
- * - edited: the text that the editor returns
+ * - edited: the text that the editor returns; null leaves the file as it is
  * - file: [name, text] of a file for the work directory
  * - request: [id, route with query]
  * @typedef {[number, 'keys' | 'size' | 'edited' | 'file' | 'request', unknown]} WorkEvent
@@ -27,7 +27,7 @@
  * @property {number} date of the cluster, in milliseconds since 1970
  * @property {string} fingerprint the same events give the same one
  * @property {EditRequest} [edit]
- * @property {Lab & {solution?: string}} [lab]
+ * @property {Lab & {solution?: string, sawPlay?: boolean}} [lab]
  */
 
 /**
@@ -56,6 +56,7 @@
  * @property {number} savedAt milliseconds since 1970
  * @property {number} seconds that the learner has spent
  * @property {string} [draft] what the open editor holds
+ * @property {string} [manifests] what was last written under "Paste manifests"
  * @typedef {WorkChoice & WorkState} WorkHead
  */
 
@@ -84,6 +85,8 @@
  * @property {number} lastUsed seconds since 1970
  * @property {number} hints
  * @property {boolean} sawSolution
+ * @property {boolean} [sawPlay] the answers to its questions, which then count as its solution in a new attempt
+ * @property {boolean} [sawDebrief]
  * @property {number} [best] percent
  */
 

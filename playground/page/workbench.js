@@ -71,7 +71,11 @@ export class Workbench {
 
   typedText() {
     const texts = this.session.events.map(([, kind, value]) =>
-      kind === 'keys' ? String(value) : kind === 'edited' || kind === 'file' ? `\n${[value].flat().join('\n')}\n` : '',
+      kind === 'keys'
+        ? String(value)
+        : value && (kind === 'edited' || kind === 'file')
+          ? `\n${[value].flat().join('\n')}\n`
+          : '',
     );
     return texts.join('').replaceAll('\r', '\n');
   }
@@ -86,7 +90,7 @@ export class Workbench {
       await session.open(archives);
     } catch (error) {
       // A lab that does not start leaves nothing behind.
-      if (session.events.length === 0 && !this.place.left.aborted) await deleteWork(session.head.key).catch(() => {});
+      if (session.isNew && !this.place.left.aborted) await deleteWork(session.head.key).catch(() => {});
       this.fail(error);
       return false;
     }
@@ -110,9 +114,11 @@ export class Workbench {
       return showMessage('Another tab has opened or deleted this work.', button('reload', '', 'Continue here'));
     const text = error instanceof Error ? error.message : String(error);
     if (session.events.length === 0) return showMessage(text);
+    if (!session.engine) return showMessage(text, button('reload', '', 'Try again'));
+    const isSaved = session.hasStorage && !session.isFull;
     showMessage(
-      `${text.replace(/[.]?$/, '.')} Your work is saved.`,
-      button('go-back', '', 'Continue from before the last command'),
+      `${text.replace(/[.]?$/, '.')} Your ${isSaved ? 'work is' : 'latest work is not'} saved.`,
+      isSaved && button('go-back', '', 'Continue from before the last command'),
       button('typed', '', 'Download what you typed'),
       !session.head.task && button('restart', '', 'Start again'),
     );
@@ -134,14 +140,12 @@ export class Workbench {
     const remove = openEditor(this.editor, {
       title: edit.name,
       text: session.head.draft ?? edit.text,
+      suggestsVim: edit.program !== 'nano',
       saving: 'Save and close',
-      changed: (text) => {
-        session.head.draft = text;
-        session.touch();
-      },
+      changed: (draft) => session.keep({draft}),
       done: (text) => {
         this.edit = session.head.draft = undefined;
-        session.send('edited', this.isLocked ? edit.text : (text ?? edit.text));
+        session.send('edited', this.isLocked || text === edit.text ? null : (text ?? null));
         this.terminal.focus();
       },
     });
@@ -161,7 +165,7 @@ export class Workbench {
         'Cluster time ',
         h('b', null, clockText(session.head.until)),
       ),
-      button('pause', '', session.isPaused ? 'Resume' : 'Pause', {
+      button('pause', '', session.isPaused ? 'Resume clock' : 'Pause clock', {
         'data-key': 'pause',
         'aria-pressed': String(session.isPaused),
       }),

@@ -38,10 +38,10 @@ EM_ASYNC_JS(void, switch_sides, (int fiber), {
 namespace kubeloop::kubelet_sim {
 namespace {
 
-// As large as the engine's own stack of a fiber. Only the pages that are used take memory.
-constexpr std::size_t kStackBytes = 1 << 20, kStackAlignment = 16;
+// Twice the engine's own stack of a fiber, whose overflow is a clean trap. Only the pages that are used take memory.
+constexpr std::size_t kStackBytes = 2 << 20, kStackAlignment = 16;
 // There are no guard pages, so the end of a stack has a pattern, which is checked before other code runs.
-constexpr std::size_t kGuardWords = 64;
+constexpr std::size_t kGuardWords = 512;
 constexpr std::uint64_t kGuardPattern = 0x6b7562656c6f6f70;
 
 // Never freed: other allocations would touch their pages.

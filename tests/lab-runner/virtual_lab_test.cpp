@@ -99,9 +99,10 @@ kubeloop lab hint | head -1
 kubeloop lab solution | bash
 kubeloop lab check | tail -1
 kubeloop lab skip
+kubeloop --help | grep -c 'kubeloop up .*start the components'
 kubeloop reach - nowhere:80 > /dev/null; echo "code $?")") ==
         "code 4\nHint 1 of 1: One\nconfigmap/sizes created\n9 of 10 points (1 deducted for a hint); the solution was "
-        "shown\nerror: this lab has no further step\ncode 4\n");
+        "shown\nerror: this lab has no further step\n1\ncode 4\n");
 }
 
 TEST_CASE("keepHealthy notices a stopped kubelet while its node is still Ready") {

@@ -51,7 +51,18 @@ test('the same events give the same work, however the calls divide them', async 
   assert.deepEqual(await play('back-up-etcd', events, 250, 20000), whole);
 });
 
-test('deep recursion in the shell gives an error, and the shell goes on', async () => {
-  const events = [[10, 'keys', 'bash -c "f() { f; }; f"; echo "alive $((6 * 7))"\r']];
-  assert.match((await play('', events, 20000, 20000)).printed, /alive 42/);
+test('a file that is not UTF-8 stays as it is when the editor is closed without a change', async () => {
+  const events = [
+    [10, 'keys', "printf 'a\\377b' > f; vi f; xxd -p f\r"],
+    [1000, 'edited', null],
+  ];
+  assert.match((await play('', events, 2000, 2000)).printed, /61ff62/);
+});
+
+test('deep recursion ends the shell with a message, and a new one starts', async () => {
+  const events = [
+    [10, 'keys', 'f() { f; }; f\r'],
+    [10000, 'keys', 'echo "alive $((6 * 7))"\r'],
+  ];
+  assert.match((await play('', events, 20000, 20000)).printed, /recursion is too deep[^]*alive 42/);
 });

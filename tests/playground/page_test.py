@@ -75,13 +75,12 @@ class Learning(PageTest):
         tab.visit("#lab=api-server-is-gone&seed=1")
         tab.until_prompt()
         tab.until_text(".p-side", "Checks: 0 of 10")
-        tab.press("kubeloop ssh controlplane\n")
+        tab.press("ssh controlplane\n")
         tab.until_prompt("#")
         tab.press("vi /etc/kubernetes/manifests/kube-apis\t\n")
         tab.until(EDITOR)
-        tab.click("input[name=vim]")
         tab.until("document.querySelector('.cm-vim-panel')")
-        tab.press(":%s/authorizat-mode/authorization-mode/\n")
+        tab.press(":%s/authorizaton-mode/authorization-mode/\n")
         tab.until_text(".cm-content", "--authorization-mode")
         tab.until_saved()
         tab.visit("#lab=api-server-is-gone")
@@ -97,6 +96,18 @@ class Learning(PageTest):
         table = class_table(tab.downloaded("result"))
         self.assertRegex(table.stdout, r"Ada .*100")
         self.assertNotIn("edited", table.stdout + table.stderr)
+
+    def test_kubectl_edit_opens_the_file_again_after_a_mistake(self):
+        tab = self.tab
+        tab.visit("#cluster")
+        tab.until_prompt()
+        tab.press("kubectl create deployment web --image=nginx; kubectl edit deployment web\n")
+        tab.until(f"{EDITOR} && document.querySelector('.cm-vim-panel')")
+        tab.press(":%s/ replicas: 1/ replicas: -1/\nZZ")
+        tab.until_text(".cm-content", "must be greater than or equal to 0")
+        tab.until(f"{EDITOR} && document.querySelector('.cm-vim-panel')")
+        tab.press(":%s/replicas: -1/replicas: 2/\n:wq\n")
+        tab.until_shown("deployment.apps/web edited")
 
     def test_hints_cost_points_and_count_after_starting_again(self):
         tab = self.tab
@@ -123,19 +134,28 @@ class Learning(PageTest):
         tab.press("kubeloop explain web\n")
         tab.until_shown("off during an exam")
         exam = tab.run(f"{read_store('notes')}.then((notes) => notes.find((note) => note.tasks))")
-        solutions = [(ROOT / "labs" / task["id"] / "solution.sh").read_text() for task in exam["tasks"]]
-        number = next(place for place, text in enumerate(solutions) if "{{" not in text) + 1
-        tab.visit(f"#exam={number}")
+        tab.visit("#lab={id}&seed={seed}".format(**exam["tasks"][1]))
+        solution = tab.reveal_solution()
+        tab.visit("#exam=2")
         tab.until_prompt()
-        tab.paste(f"cat > ~/s <<'END-OF-IT'\n{solutions[number - 1]}\nEND-OF-IT\nbash ~/s < /dev/null; echo ended:$?\n")
+        tab.run_script(solution)
         tab.do("skip", 300000)
         tab.until_shown("ended:0")
         tab.until_saved()
         tab.click("a[href='#exam=finish']")
+        tab.until("document.querySelector('[data-do=finish]')")
+        note = "indexedDB.open('kubeloop /class/k8s/').onsuccess = ({target}) => target.result.transaction('notes', " \
+               "'readwrite').objectStore('notes').put(%s, 'exam')"
+        tab.run(note % json.dumps({**exam, "started": 1}))
+        tab.until(f"{read_store('notes')}.then((notes) => notes.some((note) => note.started === 1))")
+        tab.do("finish")
+        tab.until_text("#message", "Another tab has ended this exam")
+        tab.run(note % json.dumps(exam))
+        tab.until(f"{read_store('notes')}.then((notes) => notes.some((note) => note.started > 1))")
         tab.do("finish")
         result = tab.downloaded("download")
         solved = [task["points"] == task["max_points"] for task in json.loads(result)["tasks"]]
-        self.assertEqual(solved, [place + 1 == number for place in range(len(solutions))])
+        self.assertEqual(solved, [False, True] + [False] * 6)
         self.assertIn("exam-", class_table(result).stdout)
 
     def test_a_teacher_adds_a_lab_and_labs_that_cannot_run_say_why(self):
@@ -162,6 +182,7 @@ class BadInput(PageTest):
         self.assertIn("whole number", self.message_of("#lab=api-server-is-gone&seed=-1"))
         self.assertIn("damaged", self.message_of("#yaml=%25"))
         self.assertIn("16 KiB", self.message_of("#yaml=" + "YWFh" * 6000))
+        self.assertEqual(self.message_of("#lab=api-server-is-gone&seed=1&replay"), "First solve the lab.")
         self.assertIn("32 KiB", self.message_of("#yaml=" + "YWFh" * 9000))
         self.assertEqual(self.tab.run(read_store("works")), [])
 
@@ -187,17 +208,17 @@ class BadInput(PageTest):
         tab.until_prompt()
         tab.press("echo kept-$((6 * 7)) > notes; echo done-$((6 * 7))\n")
         tab.until_shown("done-42")
-        tab.press("rm notes; echo gone-$((6 * 7))\n")
-        tab.until_shown("gone-42")
-        tab.run("Worker.prototype.postMessage = function () { this.onmessage({data: {crash: 'Aborted(OOM)'}}); }")
-        tab.until_text("#message", "has run out of memory. Your work is saved.")
+        tab.press("rm notes; sleep 1; f() { eval f; }; f\n")  # this overflows the stack of the browser's engine
+        tab.until_text("#message", "the recursion is too deep. Your work is saved.")
         self.assertIn("rm notes", tab.downloaded("typed"))
         tab.do("go-back")
         tab.until("!document.querySelector('#message span')")
-        tab.until_prompt("* 7))")
+        tab.until_prompt("}; f")
         tab.control("u")
         tab.press("cat notes\n")
         tab.until_shown("\nkept-42")
+        tab.run("Worker.prototype.postMessage = function () { this.onmessage({data: {crash: 'Aborted(OOM)'}}); }")
+        tab.until_text("#message", "has run out of memory. Your work is saved.")
 
     def test_full_storage_gives_a_message_and_the_work_is_saved_later(self):
         tab = self.tab

@@ -17,6 +17,7 @@ from browser import Browser, BrowserError, find_chromium  # noqa: E402
 
 KUBELOOP = os.environ.get("KUBELOOP", str(ROOT / "build" / "bin" / "kubeloop"))
 SITE = ROOT / "dist" / "playground"
+PATIENCE = 60  # seconds
 KEYS = {"\n": ("Enter", 13), "\t": ("Tab", 9), "\x1b": ("Escape", 27)}
 SCREEN = "[...document.querySelectorAll('.xterm-rows > div')].map((row) => row.textContent.replaceAll('\\xa0', ' '))"
 
@@ -60,7 +61,7 @@ class Tab(Browser):
         self.open("about:blank")
         self.open(self.url + link)
 
-    def until(self, condition, seconds=60):
+    def until(self, condition, seconds=PATIENCE):
         """Unlike wait(), it outlasts a reload, and says what the page shows."""
         end = time.monotonic() + seconds
         while time.monotonic() < end:
@@ -76,13 +77,13 @@ class Tab(Browser):
     def text(self, selector):
         return self.run(f"document.querySelector({json.dumps(selector)})?.innerText ?? ''")
 
-    def until_text(self, selector, text, seconds=60):
+    def until_text(self, selector, text, seconds=PATIENCE):
         self.until(f"document.querySelector({json.dumps(selector)})?.innerText.includes({json.dumps(text)})", seconds)
 
     def screen(self):
         return "\n".join(row.rstrip() for row in self.run(SCREEN)).rstrip()
 
-    def until_shown(self, text, seconds=60):
+    def until_shown(self, text, seconds=PATIENCE):
         self.until(f"{SCREEN}.join('\\n').includes({json.dumps(text)})", seconds)
 
     def until_prompt(self, prompt="learner$"):
@@ -129,6 +130,15 @@ class Tab(Browser):
                 time.sleep(0.05)
             return files[0].read_text()
 
+    def reveal_solution(self):
+        self.until_prompt()
+        self.do("solution")
+        self.until("document.querySelector('section[data-key=solution] pre')")
+        return self.run("document.querySelector('section[data-key=solution] pre').textContent")
+
+    def run_script(self, script):
+        self.paste(f"cat > ~/script <<'END-OF-IT'\n{script}\nEND-OF-IT\nbash ~/script < /dev/null; echo ended:$?\n")
+
     def solve(self, lab):
         """Returns the points before and after the lab's own solution, and the most."""
         def points():
@@ -138,10 +148,7 @@ class Tab(Browser):
         self.until_prompt()
         self.until_text(".p-side", "Checks: ")
         before, most = points()
-        self.do("solution")
-        self.until("document.querySelector('section[data-key=solution] pre')")
-        solution = self.run("document.querySelector('section[data-key=solution] pre').textContent")
-        self.paste(f"cat > ~/solution <<'END-OF-IT'\n{solution}\nEND-OF-IT\nbash ~/solution < /dev/null; echo ended:$?\n")
+        self.run_script(self.reveal_solution())
         for _ in range(15):
             clock = self.text(".p-clock b")
             self.do("skip", 60000)

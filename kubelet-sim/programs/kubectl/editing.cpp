@@ -12,6 +12,28 @@
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
+void save_edited(Invocation& run, const Target& target, const Json& before, const std::string& path) {
+  auto after = read_yaml(run.shell, read_file(run.shell, path), path);
+  if (after.empty() || after[0] == before) return void(run.shell.fail("Edit cancelled, no changes made."));
+  for (const char* field : {"apiVersion", "kind", "metadata.name"}) {
+    if (json_at(after[0], field) != json_at(before, field))
+      give_up("At least one of apiVersion, kind and name was changed");
+  }
+  record_command(run, after[0]);
+  if (run.flags.is_on("save-config")) api::note_as_applied(after[0]);
+  const Json result = run.api.patch(target.path() + validated_query(run, "kubectl-edit"), "merge",
+                                    merge_difference(before, after[0]));
+  run.report(target, result, "edited");
+}
+
+// The text, with the problem in place of the comment at its top.
+std::string with_problem_on_top(std::string_view text, std::string_view problem) {
+  while (text.starts_with('#') && text.contains('\n')) text.remove_prefix(text.find('\n') + 1);
+  std::string top = "# Correct the object below, or close the file unchanged to cancel the edit.\n";
+  for (const auto line : split(problem, '\n')) top += concatenated({"# ", line, "\n"});
+  return top.append(text);
+}
+
 void edit_object(Invocation& run, const Target& target) {
   Shell& shell = run.shell;
   Json before = target.manifest;
@@ -19,29 +41,24 @@ void edit_object(Invocation& run, const Target& target) {
   const std::string format = run.flags.value("output", "yaml");
   if (format != "yaml" && format != "json") give_up("the flag 'output' must be one of yaml|json");
   const auto path = fmt::format("/tmp/kubectl-edit-{}.{}", shell.container().rng.below(1U << 31), format);
-  const std::string text = format == "json"
-                               ? json_text(before, 4) + "\n"
-                               : "# Change the object below. An empty file cancels the edit.\n" + api::to_yaml(before);
-  if (!shell.write_file(path, text)) give_up("the object cannot be written to a file");
+  std::string text = format == "json"
+                         ? json_text(before, 4) + "\n"
+                         : "# Change the object below. An empty file cancels the edit.\n" + api::to_yaml(before);
   const std::string editor = shell.value_of("KUBE_EDITOR").value_or(shell.value_of("EDITOR").value_or("vi"));
-  if (shell.run({"sh", "-c", editor + " " + path}) != 0)
-    give_up("there was a problem with the editor \"" + editor + "\"");
-  const auto refusal = refusal_of([&] {
-    auto after = read_yaml(shell, read_file(shell, path), path);
-    if (after.empty() || after[0] == before) return void(shell.fail("Edit cancelled, no changes made."));
-    for (const char* field : {"apiVersion", "kind", "metadata.name"}) {
-      if (json_at(after[0], field) != json_at(before, field))
-        give_up("At least one of apiVersion, kind and name was changed");
+  for (;;) {
+    if (!shell.write_file(path, text)) give_up("the object cannot be written to a file");
+    if (shell.run({"sh", "-c", concatenated({editor, " ", path})}) != 0)
+      give_up("there was a problem with the editor \"" + editor + "\"");
+    const auto refusal = refusal_of([&] { save_edited(run, target, before, path); });
+    if (!refusal) return void(shell.remove_file(path));
+    // A person gets the file again, for as long as they change it.
+    const std::string edited = read_file(shell, path);
+    if (!shell.input()->is_terminal || format == "json" || edited == text) {
+      shell.fail(refusal->text + "\nA copy of your changes has been stored to \"" + path + "\"");
+      give_up("Edit cancelled, no valid changes were saved.");
     }
-    record_command(run, after[0]);
-    if (run.flags.is_on("save-config")) api::note_as_applied(after[0]);
-    const Json result = run.api.patch(target.path() + validated_query(run, "kubectl-edit"), "merge",
-                                      merge_difference(before, after[0]));
-    run.report(target, result, "edited");
-  });
-  if (!refusal) return void(shell.remove_file(path));
-  shell.fail(refusal->text + "\nA copy of your changes has been stored to \"" + path + "\"");
-  give_up("Edit cancelled, no valid changes were saved.");
+    text = with_problem_on_top(edited, refusal->text);
+  }
 }
 
 void decide_requests(Invocation& run, Words words, const std::string& type, const std::string& verb,

@@ -1,0 +1,129 @@
+// Ends an exam: restores and grades each task that was opened, and stores the result.
+/** @import {Exam, Place, WorkChoice} from './types.js' */
+import {button, fieldValue, h, linkButton} from './parts.js';
+import {nameField, writeResult} from './results.js';
+import {Session} from './session.js';
+import {changeNote, deleteWork, listWorks, readNote} from './storage.js';
+
+const TIME_TO_SETTLE = 60e3; // ms; a real cluster would have gone on while the learner was at other tasks
+
+/** @param {Exam} exam */
+export function timeLeft(exam) {
+  return Math.max(0, exam.started + exam.minutes * 60e3 - Date.now());
+}
+
+/**
+ * @param {Exam} exam
+ * @param {number} task from 1
+ * @returns {WorkChoice}
+ */
+export function workOf(exam, task) {
+  const {id, seed} = exam.tasks[task - 1];
+  return {key: `exam/${exam.started}/${task}`, lab: id, seed, task};
+}
+
+/** @param {Exam} exam */
+async function openedTasks(exam) {
+  const saved = new Set((await listWorks()).map((work) => work.key));
+  return exam.tasks.map((task, index) => workOf(exam, index + 1)).filter(({key}) => saved.has(key));
+}
+
+/**
+ * Returns the result of the task as the engine writes it.
+ * @param {Place} place
+ * @param {WorkChoice} choice
+ */
+async function gradeTask(place, choice) {
+  let warning = '';
+  const session = new Session(choice, place.left, {
+    news: () => {},
+    restoring: () => {},
+    warning: (text) => (warning = text),
+  });
+  try {
+    await session.open([]);
+    if (!session.hasStorage || session.isNew) throw new Error('its saved work cannot be read.');
+    if (warning && !confirm(`Task ${choice.task}: ${warning}\nGrade it as it is now?`)) throw new Error(warning);
+    session.skip(TIME_TO_SETTLE);
+    while (session.head.until < session.skipsUntil) await session.advance(0);
+    const answer = session.request('result');
+    while (session.requests.size > 0) await session.advance(1000);
+    const {text, problem} = await answer;
+    if (text === undefined) throw new Error(problem);
+    return text;
+  } finally {
+    session.engine?.end();
+  }
+}
+
+/** @param {Exam} exam */
+async function checkStillRunning(exam) {
+  if ((await readNote('exam'))?.started !== exam.started) throw new Error('Another tab has ended this exam.');
+}
+
+/** @param {Exam} exam */
+async function removeExam(exam) {
+  await changeNote('exam', (running) => (running?.started === exam.started ? undefined : running));
+  for (const {key} of await openedTasks(exam)) await deleteWork(key);
+}
+
+/**
+ * @param {Place} place
+ * @param {Exam} exam
+ * @param {HTMLElement} status
+ */
+async function finish(place, exam, status) {
+  await checkStillRunning(exam);
+  const seconds = (exam.minutes * 60e3 - timeLeft(exam)) / 1000;
+  const graded = exam.tasks.map(() => '');
+  for (const work of await openedTasks(exam)) {
+    status.textContent = `Grading task ${work.task} of ${graded.length} …`;
+    graded[work.task - 1] = await gradeTask(place, work).catch((error) => {
+      const question = `Task ${work.task} cannot be graded: ${error.message}\nGive it no points?`;
+      if (place.left.aborted || !confirm(question)) throw error;
+      return '';
+    });
+  }
+  const given = {learner: fieldValue(place.root, 'learner'), seconds, graded, exam};
+  const files = await writeResult(place, (await readNote('examArchives')) ?? [], given);
+  await checkStillRunning(exam);
+  // The result is stored before the work is deleted.
+  await changeNote('examResult', () => files);
+  await removeExam(exam);
+  location.hash = '#exam=result';
+}
+
+/**
+ * @param {Place} place
+ * @param {Exam} exam
+ */
+export async function showFinish(place, exam) {
+  const status = h('p', {role: 'status'});
+  place.root.replaceChildren(
+    h(
+      'div.p-sheet.p-form',
+      null,
+      h('h1', null, timeLeft(exam) > 0 ? 'Finish the exam' : 'The time is up'),
+      h('p', null, `You have opened ${(await openedTasks(exam)).length} of ${exam.tasks.length} tasks.`),
+      nameField((await readNote('learner')) ?? ''),
+      h(
+        'p.s-buttons',
+        null,
+        button('finish', '', 'Grade my work', {class: 's-button p-main'}),
+        timeLeft(exam) > 0 && linkButton('#exam=1', 'Back to the tasks'),
+        button('abandon', '', 'Abandon the exam'),
+      ),
+      status,
+    ),
+  );
+  place.actions.finish = async () => {
+    if (status.textContent) return;
+    status.textContent = 'Grading …';
+    await finish(place, exam, status).finally(() => (status.textContent = ''));
+  };
+  place.actions.abandon = async () => {
+    if (!confirm('Delete this exam and your work on it, without a result?')) return;
+    await removeExam(exam);
+    location.hash = '#';
+  };
+}
