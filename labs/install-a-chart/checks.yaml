@@ -27,11 +27,15 @@ checks:
   say: A request to port 8080 of the Service {{release}} reaches no pod.
   reaches: {namespace: "{{ns}}", to: "{{release}}:8080"}
 - name: The handbook is upgraded
-  say: Helm has no later revision of handbook that is deployed.
-  objects: secrets
-  namespace: intranet
-  selector: owner=helm,name=handbook,status=deployed,version!=1
-  count: 1
+  say: Helm has no later revision of handbook that is deployed with the values that it was given.
+  # Only Helm's record tells the values of a release from the defaults of an edited chart.
+  onNode:
+    node: controlplane
+    run: |
+      kubectl -n intranet get secrets -l 'owner=helm,name=handbook,status=deployed,version!=1' \
+        --kubeconfig /etc/kubernetes/admin.conf -o jsonpath='{.items[0].data.release}' | base64 -d | base64 -d | gunzip |
+        jq -r '.config.server | "\(.count) \(.colour)"'
+    equals: 2 {{colour}}
 - name: It has the right version, and its values
   say: The handbook does not run the newest chart below 2.0.0 with the values that it had, or was changed with kubectl.
   points: 3

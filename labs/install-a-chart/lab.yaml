@@ -3,6 +3,7 @@ level: intermediate
 minutes: 10
 points: 10
 needs: [helm]
+kubeadm: true
 tracks:
 - {exam: ckad, domain: deployment, objective: helm}
 - {exam: cka, domain: architecture, objective: packages}

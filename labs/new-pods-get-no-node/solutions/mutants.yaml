@@ -1,0 +1,2 @@
+right:
+  restart-9710a6: The task allows a restart of the Deployment, but does not ask for one.
