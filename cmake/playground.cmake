@@ -12,7 +12,9 @@ add_executable(engine $<TARGET_OBJECTS:kubeloop_playground>)
 target_link_libraries(engine PRIVATE kubeloop_lab_runner)
 kubeloop_link_optimised_first(engine kubeloop_apiserver WITHOUT kubeloop_cel)
 set_target_properties(engine PROPERTIES SUFFIX .mjs)
+# These passes remove what the conversion to 32-bit memory leaves. Binaryen's whole -Os would take much longer.
+set(passes duplicate-function-elimination,optimize-instructions,simplify-locals,vacuum,reorder-functions)
 target_link_options(engine PRIVATE -O1 --no-entry -Wno-version-check
                     -sJSPI -sJSPI_EXPORTS=serve_call,fiber_begin -sMODULARIZE -sEXPORT_ES6 -sENVIRONMENT=worker,node
                     -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=8MB -sSTACK_OVERFLOW_CHECK=0
-                    -sDYNAMIC_EXECUTION=0)
+                    -sDYNAMIC_EXECUTION=0 -sMALLOC=mimalloc -sBINARYEN_EXTRA_PASSES=${passes})

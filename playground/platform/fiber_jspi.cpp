@@ -76,7 +76,7 @@ std::unique_ptr<Fiber> Fiber::create(std::move_only_function<void()> body) {
   return fiber;
 }
 
-Fiber::~Fiber() {
+Fiber::~Fiber() {  // NOLINT(bugprone-exception-escape): without memory, the engine ends anyway
   spare_stacks.push_back(stack_);
 }
 

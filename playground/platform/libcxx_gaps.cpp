@@ -8,6 +8,7 @@
 #include <string_view>
 
 #ifndef __cpp_lib_to_chars
+// NOLINTNEXTLINE(bugprone-std-namespace-modification): the name must be that of the standard
 std::from_chars_result std::from_chars(const char* first, const char* last, double& value, chars_format format) {
   const std::string_view text(first, static_cast<std::size_t>(last - first));
   const char* allowed = format == chars_format::fixed ? "-.0123456789" : "-.0123456789eE+";

@@ -208,17 +208,24 @@ class BadInput(PageTest):
         tab.until_prompt()
         tab.press("echo kept-$((6 * 7)) > notes; echo done-$((6 * 7))\n")
         tab.until_shown("done-42")
-        tab.press("rm notes; sleep 1; f() { eval f; }; f\n")  # this overflows the stack of the browser's engine
-        tab.until_text("#message", "the recursion is too deep. Your work is saved.")
+        tab.press("rm notes; echo gone-$((6 * 7))\n")
+        tab.until_shown("gone-42")
+        tab.run("Worker.prototype.postMessage = function () { this.onmessage({data: {crash: 'Aborted(OOM)'}}); }")
+        tab.until_text("#message", "has run out of memory. Your work is saved.")
         self.assertIn("rm notes", tab.downloaded("typed"))
         tab.do("go-back")
         tab.until("!document.querySelector('#message span')")
-        tab.until_prompt("}; f")
+        tab.until_prompt("* 7))")
         tab.control("u")
         tab.press("cat notes\n")
         tab.until_shown("\nkept-42")
-        tab.run("Worker.prototype.postMessage = function () { this.onmessage({data: {crash: 'Aborted(OOM)'}}); }")
-        tab.until_text("#message", "has run out of memory. Your work is saved.")
+
+    def test_deep_recursion_gives_a_message(self):
+        """From the shell or from the page, depending on which limit the browser reaches first."""
+        self.tab.visit("#cluster")
+        self.tab.until_prompt()
+        self.tab.press("f() { eval f; }; f\n")
+        self.tab.until("document.body.innerText.replaceAll('\\xa0', ' ').includes('the recursion is too deep')")
 
     def test_full_storage_gives_a_message_and_the_work_is_saved_later(self):
         tab = self.tab
