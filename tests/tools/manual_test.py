@@ -44,7 +44,8 @@ def broken_links(page, text):
 
 def all_pages():
     directories = [path for path in suite.ROOT.iterdir() if path.is_dir() and not re.match(r"build|dist|\.", path.name)]
-    return [*suite.ROOT.glob("*.md"), *(page for directory in directories for page in directory.rglob("*.md"))]
+    pages = [*suite.ROOT.glob("*.md"), *(page for directory in directories for page in directory.rglob("*.md"))]
+    return [page for page in pages if "node_modules" not in page.parts]  # npm has put those there
 
 
 class ManualTest(unittest.TestCase):
