@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "clusters/launcher/cluster_up.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "lab-runner/lab_panel.hpp"
 #include "scenario-runner/views/report/formats.hpp"
