@@ -164,12 +164,14 @@ json valid_field(const char* part, const char* field, json value) {
   return decoded ? take(decoded->object[part], field) : json();
 }
 
-// The metrics in an annotation, then the one for CPU time, which has a field of its own in v1.
+// The metrics in an annotation, then the one for CPU time, which has a field of its own in v1. The annotation of the
+// status has all metrics, so there the field counts only without it.
 json restore_metrics(const json& annotation, const json& percent, const char* list, std::string_view part) {
   json metrics = json::array();
   if (annotation.is_array()) {
     for (const auto& metric : annotation) metrics.push_back(metric_from_v1(metric, part));
     metrics = valid_field(part == "target" ? "spec" : "status", list, std::move(metrics));
+    if (metrics.is_array() && part == "current") return metrics;
     if (!metrics.is_array()) metrics = json::array();
   }
   const bool has_cpu =

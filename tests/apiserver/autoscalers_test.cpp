@@ -54,6 +54,15 @@ TEST_CASE("a metric without a type is not the CPU target of autoscaling/v1") {
   CHECK_FALSE(hub.get(kOldAutoscalers + "/web").json()["status"].contains("currentCPUUtilizationPercentage"));
 }
 
+TEST_CASE("the annotation with the current metrics overrides the CPU field of autoscaling/v1") {
+  HubFixture hub;
+  auto object = hub.post(kOldAutoscalers, autoscaler("{}")).json();
+  object["metadata"]["annotations"]["autoscaling.alpha.kubernetes.io/current-metrics"] = R"([{"type":"Resource"}])";
+  object["status"]["currentCPUUtilizationPercentage"] = 1;
+  REQUIRE(hub.put(kOldAutoscalers + "/web/status", object).code == 200);
+  CHECK(hub.get(kNewAutoscalers + "/web").json()["status"]["currentMetrics"] == R"([{"type":"Resource"}])"_json);
+}
+
 TEST_CASE("an annotation of autoscaling/v1 that is not JSON is dropped") {
   HubFixture hub;
   auto object = autoscaler("{}");
