@@ -35,29 +35,30 @@ struct VerbRow {
 constexpr VerbRow kLabVerbs[] = {
     {"lab", "list", "--track --domain --coverage --labs --output", "list the labs, with your best results", lab_list,
      "--track ckad"},
-    {"lab", "next", "--track --labs --output", "propose a lab from your weakest objective", lab_next, "--track cka"},
+    {"lab", "next", "--track --labs --output", "suggest a lab for your weakest objective", lab_next, "--track cka"},
     {"lab", "start", "ID --seed --shell --labs --kubernetes-version",
      "start a lab on a cluster of its own, and print the task", lab_start, "services-do-not-answer --seed 1"},
     {"lab", "task", "[ID] --shell", "print the task again", on_attempt<lab_task, true>},
-    {"lab", "hint", "[ID]", "take the next hint; it costs points", on_attempt<lab_hint>},
+    {"lab", "hint", "[ID]", "show the next hint (costs points)", on_attempt<lab_hint>},
     {"lab", "answer", "N CHOICE [ID]", "answer a question of the task", on_attempt<lab_answer, true>, "1 b"},
-    {"lab", "play", "[ID]", "see what really happens, after you have predicted it", on_attempt<lab_play>},
-    {"lab", "check", "[ID] --watch --report --output", "grade your work (exit code 4 unless all is right)",
+    {"lab", "play", "[ID]", "run a prediction lab, and grade your answers", on_attempt<lab_play>},
+    {"lab", "check", "[ID] --watch --report --output", "grade your work (exit code 4 if a check fails)",
      on_attempt<lab_check>, "--learner ada --report json=ada.json"},
-    {"lab", "skip", "[ID]", "go on to the next step of a lab, without the points of this one", on_attempt<lab_skip>},
-    {"lab", "reset", "[ID]", "bring the cluster and the work folder back to the start; hints stay taken",
+    {"lab", "skip", "[ID]", "skip the current step, and forfeit its points", on_attempt<lab_skip>},
+    {"lab", "reset", "[ID]", "reset the cluster and the working directory; hint penalties remain",
      on_attempt<lab_reset, true>},
-    {"lab", "solution", "[ID]", "show the solution; then this attempt sets no record", on_attempt<lab_solution>},
-    {"lab", "stop", "[ID] --all", "end the lab, and remove its cluster and its work folder", lab_stop},
-    {"lab", "new", "FOLDER", "make the folder of a new lab", lab_new, "my-lab"},
+    {"lab", "solution", "[ID]", "show the solution; this attempt will not count toward your best score",
+     on_attempt<lab_solution>},
+    {"lab", "stop", "[ID] --all", "end the lab, and delete its cluster and working directory", lab_stop},
+    {"lab", "new", "FOLDER", "create a lab from a template", lab_new, "my-lab"},
     {"lab", "lint", "FOLDER --seed --static --only --labs --kubernetes-version --output",
-     "find what is wrong with a lab, or with each in a folder", lab_lint, "my-lab"},
-    {"lab", "pack", "FOLDER ARCHIVE", "pack a lab, or all in a folder, into one archive for --labs", lab_pack,
+     "validate labs, and run their solutions on this machine", lab_lint, "my-lab"},
+    {"lab", "pack", "FOLDER ARCHIVE", "package a lab or a directory of labs as an archive for --labs", lab_pack,
      "my-labs week-1.zip"},
-    {"lab", "results", "FOLDER --table --labs", "make a table of the JSON results in a folder", lab_results,
+    {"lab", "results", "FOLDER --table --labs", "summarize the JSON results in a directory", lab_results,
      "handed-in -o csv"},
     {"exam", "start", "[IDS] --track! --full --minutes --seed --labs --kubernetes-version",
-     "draw tasks, and start the clock", exam_start, "--track ckad --full"},
+     "pick random tasks, and start the timer", exam_start, "--track ckad --full"},
     {"exam", "task", "N --shell", "open a task, on a cluster of its own", exam_task, "1"},
     {"exam", "answer", "N CHOICE", "answer question N of the open task", on_attempt<lab_answer, true>, "1 b"},
     {"exam", "flag", "N", "mark a task for later, or remove the mark", exam_flag, "1"},
@@ -76,43 +77,43 @@ std::string check_is_number(const std::string& text) {
 }
 
 void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
-  if (name == "ID") verb.add("ID", to.id, "as `kubeloop lab list` shows it, or a directory").required();
-  if (name == "[ID]") verb.add("ID", to.id, "which lab (default: that of $KUBECONFIG, or the only one that runs)");
-  if (name == "FOLDER") verb.add("FOLDER", to.folder, "its path").required();
+  if (name == "ID") verb.add("ID", to.id, "a lab ID from `kubeloop lab list`, or a lab directory").required();
+  if (name == "[ID]") verb.add("ID", to.id, "lab ID (default: the lab in $KUBECONFIG, or the only running lab)");
+  if (name == "FOLDER") verb.add("FOLDER", to.folder, "path of the directory").required();
   if (name == "ARCHIVE")
     verb.add("ARCHIVE", to.archive, "the file to write: NAME.zip or NAME.tar.gz").named("FILE").required();
-  if (name == "[IDS]") verb.add("ID", to.ids, "use these labs in this order, instead of drawing tasks").named("ID...");
+  if (name == "[IDS]") verb.add("ID", to.ids, "use these labs in this order, instead of random tasks").named("ID...");
   if (name == "--full")
     verb.add("--full", to.is_full, "about 17 tasks in 120 minutes, scored by the weights of the domains");
-  if (name == "N") verb.add("N", to.number, "its number").checked(check_is_number).required();
+  if (name == "N") verb.add("N", to.number, "number of the question or task").checked(check_is_number).required();
   if (name == "CHOICE") verb.add("CHOICE", to.choice, "a letter, or a part of the choice's text").required();
   if (name == "--track") verb.add("--track", to.track, "only labs for this exam: cka, ckad, cks or kcna").named("EXAM");
   if (name == "--track!") verb.add("--track", to.track, "cka, ckad, cks or kcna").named("EXAM").required();
   if (name == "--domain")
     verb.add("--domain", to.domain, "only labs of this domain, such as troubleshooting").named("NAME");
-  if (name == "--labs") verb.add("--labs", to.labs, "a further folder or archive of labs").named("FOLDER").repeatable();
+  if (name == "--labs") verb.add("--labs", to.labs, "extra directory or archive of labs").named("FOLDER").repeatable();
   if (name == "--seed")
-    verb.add("--seed", to.seed, "the same seed draws the same names, numbers and tasks").named("SEED");
-  if (name == "--kubernetes-version") add_version_option(verb, to.release, "for the labs that name no version");
-  if (name == "--shell") verb.add("--shell", to.opens_shell, "open a shell in the work folder, with KUBECONFIG set");
-  if (name == "--watch") verb.add("--watch", to.is_watching, "grade again at each change, until all is right");
-  if (name == "--all") verb.add("--all", to.is_for_all, "all labs that run");
+    verb.add("--seed", to.seed, "random seed; the same seed gives the same tasks, names and numbers").named("SEED");
+  if (name == "--kubernetes-version") add_version_option(verb, to.release, "version for labs that do not specify one");
+  if (name == "--shell") verb.add("--shell", to.opens_shell, "open a shell in the work directory, with KUBECONFIG set");
+  if (name == "--watch") verb.add("--watch", to.is_watching, "regrade on every change until all checks pass");
+  if (name == "--all") verb.add("--all", to.is_for_all, "delete all running labs");
   if (name == "--coverage")
     verb.add("--coverage", to.shows_coverage, "list the objectives of the exams, each with its labs");
   if (name == "--only") {
-    verb.add("--only", to.only, "try only this: solution, right-NAME, wrong-NAME, or the id of a mutant").named("NAME");
-    verb.add("--jobs", to.jobs, "how many scripts of a lab are tried at a time").in_range(1, 16).shows_default();
+    verb.add("--only", to.only, "run only this: solution, right-NAME, wrong-NAME, or the ID of a mutant").named("NAME");
+    verb.add("--jobs", to.jobs, "number of solutions to run in parallel").in_range(1, 16).shows_default();
   }
   if (name == "--output") add_output_option(verb, to.output);
   if (name == "--table") {
-    verb.add("-o,--output", to.output, "the form of the result")
+    verb.add("-o,--output", to.output, "output format")
         .one_of({"text", "csv", "excel", "excel-semicolon", "json"})
         .shows_default();
   }
   if (name == "--static") {
-    verb.add("--static", to.is_static, "only read the files; do not try the solutions");
-    verb.add("--virtual", to.is_virtual, "try them in virtual time, in a simulated shell, without daemons");
-    verb.add("--mutate", to.tries_mutants, "also try mutants of the solutions, in virtual time if the lab runs there");
+    verb.add("--static", to.is_static, "only read the files; do not run the solutions");
+    verb.add("--virtual", to.is_virtual, "run the solutions in a simulated shell, in virtual time");
+    verb.add("--mutate", to.tries_mutants, "also run mutation tests, in virtual time where possible");
     verb.add("-v,--verbose", to.is_verbose, "print what each check says when it fails");
   }
   if (name == "--minutes") {
@@ -135,10 +136,10 @@ awaitable<int> run_verb(LabVerb* verb, LabCall call) {
 }  // namespace
 
 void define_lab_commands(CommandLine& line, LabCommand& command) {
-  auto labs = line.add_command("lab", "learn by doing: tasks on a cluster, graded at once");
+  auto labs = line.add_command("lab", "start and grade practice labs");
   labs.set_examples(
       "kubeloop lab list --track ckad\nkubeloop lab start services-do-not-answer --shell\nkubeloop lab check");
-  auto exam = line.add_command("exam", "take several labs against the clock");
+  auto exam = line.add_command("exam", "take a timed practice exam");
   exam.set_examples("kubeloop exam start --track ckad\nkubeloop exam task 1\nkubeloop exam finish");
   for (const auto& row : kLabVerbs) {
     auto verb = (std::string_view(row.command) == "lab" ? labs : exam).add_command(row.name, row.help);

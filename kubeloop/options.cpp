@@ -50,7 +50,8 @@ void take_shuffle(RunCommand& run, const std::string& text) {
 }
 
 constexpr const char* kScenarioArgument =
-    "a file, a directory, or the name of a built-in scenario (`scenarios` for all of them, `lessons` for the lessons)";
+    "a file, a directory, or the name of a built-in scenario (`scenarios`: all built-in ones; `lessons`: those about "
+    "common misunderstandings)";
 
 CommandOption add_changed_cluster(CommandLine& command, std::string& name) {
   return command.add("--name", name, "name of the cluster (default: kubeloop)").named("NAME");
@@ -80,7 +81,7 @@ void add_etcd_options(CommandLine& command, simulator::StoreOptions& store) {
 }
 
 void define_up(CommandLine& line, UpCommand& up) {
-  auto command = line.add_command("up", "create a cluster, resume a stopped one, or restart daemons that have exited");
+  auto command = line.add_command("up", "create a cluster, resume a stopped one, or restart exited components");
   command.set_examples(
       "kubeloop up\n"
       "kubeloop up --name two --nodes 5\n"
@@ -90,9 +91,9 @@ void define_up(CommandLine& line, UpCommand& up) {
                    .in_range(0, 5000);
   command.add("--config", up.cluster_file, "a cluster file, with the same fields as `cluster:` in a scenario")
       .excludes(nodes);
-  add_version_option(command, up.release, "the version of a new cluster, or to which one is upgraded or downgraded");
+  add_version_option(command, up.release, "Kubernetes version; upgrades or downgrades an existing cluster");
   command.add("--kubeadm", up.is_kubeadm,
-              "a kubeadm cluster: a control-plane node with static pods, and --nodes workers (default: 2)");
+              "create a kubeadm-style cluster with static pods; --nodes sets the number of workers (default: 2)");
   command.add("--without", up.without, "do not start this component, so that you can run your own")
       .one_of({"scheduler", "controller-manager", "kubelet-sim"})
       .repeatable();
@@ -106,7 +107,7 @@ void define_up(CommandLine& line, UpCommand& up) {
       .in_range(1, 65535)
       .named("PORT");
   command.add("--kubeconfig", up.kubeconfig,
-              "file for the context kubeloop-NAME (default: $KUBECONFIG, else ~/.kube/config)");
+              "kubeconfig file to add the context to (default: $KUBECONFIG, else ~/.kube/config)");
   command.add("--no-switch-context", up.keeps_context, "do not make the new context the current one");
   command
       .add("--scheduler-config", up.scheduler_config,
@@ -163,7 +164,7 @@ void define_virtual_time(CommandLine& command, RunCommand& run) {
       .add("--break", run.break_at, "virtual time: show the run live, and stop at events whose line contains this text")
       .named("WORDS");
   command.add("--twice", run.is_twice,
-              "virtual time: run it twice and compare the histories (exit code 6 if they differ)");
+              "virtual time: run twice, and check that both runs are identical (exit code 6 if not)");
 }
 
 void define_manifest_options(CommandLine& command, ManifestOptions& options) {
@@ -176,7 +177,7 @@ void define_manifest_options(CommandLine& command, ManifestOptions& options) {
       .named("NAME");
   auto nodes = command.add("--nodes", options.nodes, "manifests: number of nodes (default: 3)").in_range(0, 5000);
   command.add("--config", options.cluster_file, "manifests: a cluster file, as for `up`").named("FILE").excludes(nodes);
-  command.add("--image", options.images, "manifests: treat this image as one that can be pulled; may be repeated")
+  command.add("--image", options.images, "manifests: assume that this image exists; may be repeated")
       .named("IMAGE")
       .repeatable();
   command.add("--save", options.save_to, "manifests: save the run as a scenario, to edit it").named("FILE");
@@ -237,7 +238,7 @@ void define_lint(CommandLine& line, LintCommand& lint) {
 
 void define_check(CommandLine& line, CheckCommand& check) {
   auto command =
-      line.add_command("check", "evaluate the checks of a file on a running cluster (exit code 4 if one fails)");
+      line.add_command("check", "run the checks in a file against a running cluster (exit code 4 if one fails)");
   command.set_examples("kubeloop check pod-creation.yaml");
   command.add("FILE", check.file, "a Scenario with spec.checks, or a file of kind Checks").required();
   add_asked_cluster(command, check.name, "--name,--on");
@@ -259,7 +260,7 @@ void define_flow(CommandLine& line, FlowCommand& flow) {
 }
 
 void define_image(CommandLine& line, ImageCommand& image) {
-  auto command = line.add_command("image", "declare images that kubeloop does not know");
+  auto command = line.add_command("image", "mark images as available on the nodes");
   command.set_examples("kubeloop image load controller:latest");
   auto load = command.add_command("load", "declare that images exist on the nodes, so that pods can use them");
   load.set_examples("kubeloop image load controller:latest\nkubeloop image load shop:v2 --node node-1");
@@ -308,7 +309,7 @@ void define_explain(CommandLine& line, ExplainCommand& command) {
   explain.add("--node", question.node, "compare only this node with the selected one").named("NAME");
   explain.add("--all-filters", question.wants_all_filters, "show every filter that rejects a node, not only the first");
   explain.add("--would-fit", question.wants_changes, "list single changes that would make a Pending pod schedulable");
-  auto capacity = line.add_command("capacity", "count how many more copies of a pod fit, and show what the limit is");
+  auto capacity = line.add_command("capacity", "count how many more replicas fit, and show what stops the next one");
   capacity.set_examples("kubeloop capacity web.yaml");
   capacity.add("FILE", command.file, "the manifest of a pod, or of a workload such as a Deployment").required();
   capacity.add("--max", question.max_pods, "stop counting at this number")
@@ -340,11 +341,11 @@ std::string check_daemon(const std::string& text) {
 }
 
 void define_logs(CommandLine& line, LogsCommand& logs) {
-  auto command = line.add_command("logs", "show the log of one of a cluster's daemons");
+  auto command = line.add_command("logs", "show the log of a cluster component");
   command.set_examples("kubeloop logs kube-scheduler --tail 20");
   command
       .add("COMPONENT", logs.component,
-           "a daemon that `kubeloop status` lists, or its name in Kubernetes: scheduler, kube-apiserver, kubelet, "
+           "a component that `kubeloop status` lists, or its name in Kubernetes: scheduler, kube-apiserver, kubelet, "
            "etcd-2")
       .required()
       .checked(check_daemon, "COMPONENT");
@@ -372,7 +373,7 @@ void define_cluster_commands(CommandLine& line, Commands& commands) {
   stop.set_examples("kubeloop stop --name two");
   add_changed_cluster(stop, commands.stop.name);
   stop.add("--force", commands.stop.is_forced, "stop even if the files of nodes and volumes cannot be saved");
-  auto down = line.add_command("down", "stop a cluster and remove what `up` created");
+  auto down = line.add_command("down", "delete a cluster, its data and its kubeconfig context");
   down.set_examples("kubeloop down --name two");
   const auto name = add_changed_cluster(down, commands.down.name);
   down.add("--all", commands.down.is_for_all, "all clusters, except those of labs and exams").excludes(name);
@@ -382,7 +383,7 @@ void define_cluster_commands(CommandLine& line, Commands& commands) {
   auto list = line.add_command("list", "list the clusters, and mark the one in kubectl's current context");
   list.set_examples("kubeloop list -o json");
   add_output_option(list, commands.list.output);
-  auto status = line.add_command("status", "show which daemons are running and ready (exit code 1 unless all are)");
+  auto status = line.add_command("status", "show which components are running and ready (exit code 1 unless all are)");
   status.set_examples("kubeloop status");
   add_asked_cluster(status, commands.status.name);
   add_output_option(status, commands.status.output);
@@ -435,7 +436,7 @@ CommandLine define_commands(Commands& commands) {
       "kubeloop up                    # start a cluster for kubectl\n"
       "kubeloop lab list              # choose a practice task\n"
       "kubeloop help topics           # list the pages of the manual");
-  line.set_version(kKubernetesVersion, "print the version of Kubernetes");
+  line.set_version(kKubernetesVersion, "print the default Kubernetes version; `version` also prints kubeloop's");
   line.set_guess([](const auto& word, const auto& known) { return simulator::did_you_mean(word, known); });
   line.begin_group("See what happens");
   define_run(line, commands.run);

@@ -31,7 +31,7 @@ void define_import(CommandLine& line, ImportCommand& import) {
       .named("DIR")
       .shows_default();
   command.add("--output", import.output, "output format").one_of({"text", "json"}).shows_default();
-  add_version_option(command, import.release, "the version, instead of that of the newest node");
+  add_version_option(command, import.release, "override the Kubernetes version of the newest node");
   command.add("--redact", import.redacts, "anonymize names, labels, taints and images; selectors still match");
   command
       .add("--config", import.configs,
@@ -42,7 +42,7 @@ void define_import(CommandLine& line, ImportCommand& import) {
       .named("KEY")
       .repeatable();
   command.add("--watch", import.follows_watch,
-              "also read `kubectl get -w --output-watch-events -o json`; the replay then has arrivals and deletions");
+              "also read `kubectl get -w --output-watch-events -o json`, to replay pod creations and deletions");
 }
 
 std::string check_diff_report(const std::string& text) {
@@ -62,7 +62,7 @@ void add_program_options(CommandLine& command, SchedCommand& sched, const std::s
               "how long the program may take to start or to respond (default: 30s)");
   command
       .add("--own-queue", sched.own_queue,
-           "test the program's own scheduling queue for this many points in time; 0 turns it off")
+           "test an external scheduler's queue on the first N batches of changes; 0 turns it off")
       .in_range(0, 100'000)
       .shows_default();
 }
@@ -75,16 +75,17 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
       "kubeloop sched diff prod/replay.yaml --lockstep --kubernetes-version 1.36\n"
       "kubeloop sched diff prod/replay.yaml --lockstep --scheduler \"./my-scheduler --config c.yaml\"");
   define_selection(diff, sched.selection).required();
-  diff.add("--config", sched.configs, "a KubeSchedulerConfiguration: twice for A and B, once for B").repeatable();
-  diff.add("--build", sched.builds, "another build of kubeloop: twice for A and B, once for B")
+  diff.add("--config", sched.configs, "KubeSchedulerConfiguration for B; give two to set A and B").repeatable();
+  diff.add("--build", sched.builds, "another build of kubeloop for B; give two to set A and B")
       .named("PATH")
       .repeatable();
   diff.add("--kubernetes-version", sched.kubernetes_versions,
-           "twice for A and B; once for B, or for both if other options make the sides")
+           "Kubernetes version for B; give two to set A and B. With --config, --build or --scheduler and no "
+           "recording, a single version applies to both")
       .checked(release_problem, "VERSION")
       .repeatable();
   add_program_options(diff, sched,
-                      "a scheduler's command, or `kubeloop` for the built-in one: twice for A and B, once for B");
+                      "scheduler command for B (`kubeloop` is the built-in one); give two to set A and B");
   const auto lockstep = diff.add("--lockstep", sched.is_lockstep,
                                  "let B schedule each pod on A's cluster state; ties do not count as changes");
   diff.add("--fail-if", sched.limits,
@@ -99,7 +100,7 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
   diff.add("--shrink", sched.shrunk,
            "reduce a replay to a few nodes and pods that still differ, and write it to this directory")
       .named("DIR");
-  diff.add("--all", sched.lists_all, "list all pods that changed, not only the first of each scenario");
+  diff.add("--all", sched.lists_all, "list all pods that changed, not only the first 20 of each scenario");
 }
 
 void define_sched(CommandLine& line, SchedCommand& sched) {
@@ -111,8 +112,8 @@ void define_sched(CommandLine& line, SchedCommand& sched) {
   define_selection(record, sched.selection).required();
   record.add("-o,--out", sched.file, "file for the recording (default: stdout)").named("FILE");
   record.add("--config", sched.config, "a KubeSchedulerConfiguration");
-  add_version_option(record, sched.release, "the version, instead of the scenario's own");
-  record.add("--against", sched.against, "also score the nodes that this recording selected, for an exact diff")
+  add_version_option(record, sched.release, "override the Kubernetes version of the scenario");
+  record.add("--against", sched.against, "also score the nodes chosen in FILE, so that a diff against it is exact")
       .named("FILE");
   add_program_options(record, sched, "use this scheduler program: \"./my-scheduler --config c.yaml\"");
   define_sched_diff(command, sched);
@@ -133,7 +134,7 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
       line.add_command("whatif", "simulate a change on a copy of a cluster (exit code 4 if a workload loses pods)");
   command.set_examples(
       "kubeloop whatif dump.yaml --remove-zone east\nkubeloop whatif prod --apply web.yaml --add-nodes 2");
-  command.add("DUMP", what_if.dumps, "a dump, as for `kubeloop import`, or a directory that it has written")
+  command.add("DUMP", what_if.dumps, "`kubectl get -o yaml` output, or a directory created by `kubeloop import`")
       .required()
       .named("DUMP...");
   command.add("--remove-node", what_if.removed_nodes, "drain and delete this node").named("NAME").repeatable();
@@ -152,13 +153,13 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
       .repeatable();
   command.add("-n,--namespace", what_if.namespace_, "the namespace of those manifests").named("NAME");
   const auto fewest =
-      command.add("--fewest-nodes", what_if.wants_fewest_nodes, "then drain every node that is not needed");
+      command.add("--fewest-nodes", what_if.wants_fewest_nodes, "after other changes, drain as many nodes as possible");
   const auto page = command.add("--ui", what_if.shows_page, "show the simulation in the web UI");
   add_page_options(command, what_if.page);
-  command.add("--each-node", what_if.tries_each_node, "then simulate an outage of each node, one at a time")
+  command.add("--each-node", what_if.tries_each_node, "after other changes, simulate an outage of each node in turn")
       .excludes(fewest)
       .excludes(page);
-  command.add("--each-zone", what_if.tries_each_zone, "then simulate an outage of each zone, one at a time")
+  command.add("--each-zone", what_if.tries_each_zone, "after other changes, simulate an outage of each zone in turn")
       .excludes(fewest)
       .excludes(page);
   command
@@ -166,9 +167,9 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
            "number of runs with different tie-breaks and timing (default: 16, fewer for large clusters)")
       .in_range(1, 1000);
   command.add("--config", what_if.config, "a KubeSchedulerConfiguration").named("FILE");
-  add_version_option(command, what_if.release, "the version, instead of the dump's own");
+  add_version_option(command, what_if.release, "override the Kubernetes version of the dump");
   add_output_option(command, what_if.output);
-  command.add("--all", what_if.lists_all, "list all pods, not only the first");
+  command.add("--all", what_if.lists_all, "do not truncate the lists of pods");
 }
 
 }  // namespace
