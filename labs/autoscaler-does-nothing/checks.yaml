@@ -18,9 +18,10 @@ checks:
   namespace: {{ns}}
   selector: app={{app}}
   condition: Ready
-  # The HPA uses the request of the pod, or else the sum of those of its containers.
+  # The HPA uses the request of the pod, or else the sum of those of its containers and sidecars.
   expr: >-
-    (self.spec.?resources.?requests.?cpu.hasValue() ? [self.spec] : self.spec.containers)
+    (self.spec.?resources.?requests.?cpu.hasValue() ? [self.spec] :
+      self.spec.containers + self.spec.?initContainers.orValue([]).filter(c, c.?restartPolicy.orValue('') == 'Always'))
       .map(part, quantity(part.resources.requests.cpu).asApproximateFloat()).sum() ==
       quantity('{{request}}').asApproximateFloat()
   count: {$gte: 3}
@@ -33,7 +34,8 @@ checks:
     # A missing request is taken from the limit, or else from a LimitRange.
     expr: >-
       [deployment.spec.template.spec].all(pod,
-        (pod.?resources.?requests.?cpu.hasValue() ? [pod] : pod.containers)
+        (pod.?resources.?requests.?cpu.hasValue() ? [pod] :
+          pod.containers + pod.?initContainers.orValue([]).filter(c, c.?restartPolicy.orValue('') == 'Always'))
           .map(part, part.?resources.?requests.?cpu.or(part.?resources.?limits.?cpu)
             .or(ranges.map(r, r.spec.limits).flatten().map(l, l.?defaultRequest.?cpu).unwrapOpt().first()).value())
           .map(cpu, quantity(cpu).asApproximateFloat()).sum() == quantity('{{request}}').asApproximateFloat())
