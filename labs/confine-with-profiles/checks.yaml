@@ -25,7 +25,7 @@ checks:
       crictl exec "$id" sh -c 'grep -q "^Seccomp:.2" /proc/1/status && chroot / true 2>&1 | grep -q "not permitted"' &&
         crictl inspect "$id" | jq -e --rawfile file "/var/lib/kubelet/seccomp/$file" '
           .info.runtimeSpec.linux.seccomp | . == ($file | fromjson) and .defaultAction == "SCMP_ACT_ALLOW" and
-          all(.syscalls[]; .action == "SCMP_ACT_ERRNO") and
+          all(.syscalls[]; .action == "SCMP_ACT_ERRNO" and (.args | length) == 0) and
           ([.syscalls[].names[]] | sort) == ["chroot", "mount", "ptrace", "setns", "umount2", "unshare"]'
 - name: seccomp confines the agent on node-2
   say: On node-2, no agent runs with the team's seccomp profile, or its file is gone or has changed.
@@ -46,7 +46,7 @@ checks:
         case $file in *~ | *.orig) continue ;; esac
         [ -e "/etc/apparmor.d/disable/${file##*/}" ] && continue
         apparmor_parser -N "$file" | grep -qx {{profile}} || continue
-        [ "$(rules "$file")" = "$loaded" ] || exit 1
+        [ "$(rules "$file")" = "$loaded" ] && [ ! -e "/etc/apparmor.d/force-complain/${file##*/}" ] || exit 1
         found=true
       done
       $found
