@@ -67,6 +67,9 @@ checks:
       fields.?delivery.?enum.orValue([]).all(value, value in ['AtLeastOnce', 'AtMostOnce'] || value == null) &&
       (!fields.?partitions.?enum.hasValue() ||
         sets.equivalent(fields.partitions.enum, lists.range({{tens}}0).map(n, n + 1))))
+- name: The limit also holds in other namespaces
+  say: The API server does not refuse a queue with more than {{tens}}0 partitions in the namespace default.
+  refuses: {object: {<<: *queue, metadata: {name: trial, namespace: default}, spec: {partitions: {{tens}}1}}}
 - name: The rules also apply to updates
   say: An admission policy checks new queues, but not changed ones.
   objects: validatingadmissionpolicies
@@ -131,3 +134,7 @@ checks:
   say: One of the default ClusterRoleBindings was changed or deleted.
   untouched: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping=rbac-defaults}
   brokenBy: kubectl set subject clusterrolebinding cluster-admin --user=other
+- name: Kubernetes' own RoleBindings are unchanged
+  say: One of the default RoleBindings was changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*", selector: kubernetes.io/bootstrapping=rbac-defaults}
+  brokenBy: kubectl -n kube-system set subject rolebinding system::extension-apiserver-authentication-reader --user=other
