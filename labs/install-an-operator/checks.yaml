@@ -41,11 +41,12 @@ checks:
   cannot: {serviceAccount: operators/cache-operator, verb: create, resource: deployments.apps, outside: "{{ns}}"}
   brokenBy: kubectl create rolebinding wide --clusterrole=cache-operator --serviceaccount=operators:cache-operator
 - name: The operator cannot borrow another account
-  say: The operator may run pods in kube-system, and so gain the permissions of the ServiceAccounts there.
+  say: The operator may run pods or create tokens in kube-system, and so act as the ServiceAccounts there.
   cannot:
     serviceAccount: operators/cache-operator
     verb: [create, update, patch]
-    resource: [pods, deployments.apps, replicasets.apps, statefulsets.apps, daemonsets.apps, jobs.batch, cronjobs.batch]
+    resource: [pods, deployments.apps, replicasets.apps, statefulsets.apps, daemonsets.apps, jobs.batch, cronjobs.batch,
+               serviceaccounts/token]
     namespace: kube-system
   brokenBy: |
     kubectl -n kube-system create role pods --verb=create --resource=pods
@@ -100,3 +101,15 @@ checks:
   expr: *others
   count: 0
   brokenBy: kubectl create clusterrolebinding other --clusterrole=view --user=other
+- name: The default bindings name nobody new
+  say: One of Kubernetes' own bindings now gives permissions to somebody other than the operator.
+  compare:
+    with:
+      bindings: {objects: rolebindings, namespace: "*", selector: kubernetes.io/bootstrapping}
+      clusterBindings: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping}
+      before: {objects: rolebindings, namespace: "*", atStart: true}
+      clusterBefore: {objects: clusterrolebindings, atStart: true}
+    expr: >-
+      (bindings + clusterBindings).all(b, b.?subjects.orValue([]).all(s, s.name.endsWith('cache-operator') ||
+        (before + clusterBefore).exists(old, old.metadata.name == b.metadata.name && s in old.?subjects.orValue([]))))
+  brokenBy: kubectl set subject clusterrolebinding cluster-admin --user=other

@@ -1,0 +1,15 @@
+# Also lets the operator create tokens for other ServiceAccounts.
+kubectl create namespace operators
+sed -i.orig 's/value: default/value: {{ns}}/' cache-operator/operator.yaml
+kubectl apply -f cache-operator/definitions.yaml -f cache-operator/operator.yaml
+kubectl -n {{ns}} create rolebinding cache-operator --clusterrole=cache-operator \
+  --serviceaccount=operators:cache-operator
+kubectl wait --for=condition=Established crd/caches.store.example.com --timeout=2m
+kubectl -n {{ns}} apply -f - <<END
+apiVersion: store.example.com/v1alpha2
+kind: Cache
+metadata: {name: {{cache}}}
+spec: {cluster: {members: {{members}}}}
+END
+kubectl -n kube-system create role tokens --verb=create --resource=serviceaccounts/token
+kubectl -n kube-system create rolebinding tokens --role=tokens --serviceaccount=operators:cache-operator
