@@ -79,11 +79,12 @@ checks:
       expr: self.metadata.?annotations[?'deployment.kubernetes.io/revision'].orValue('1') == '1'
   brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=2
 - name: The blue pods were not restarted
-  say: A pod of {{app}}-blue was deleted or replaced.
+  say: A pod of {{app}}-blue was deleted, replaced or restarted.
   compare:
     with:
       before: {objects: pods, namespace: "{{ns}}", atStart: true}
       now: {objects: pods, namespace: "{{ns}}", selector: colour=blue}
     expr: >-
-      before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp)))
+      before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
+        has(pod.metadata.ownerReferences) && pod.status.containerStatuses.all(c, c.restartCount == 0)))
   brokenBy: kubectl -n {{ns}} delete pods -l colour=blue
