@@ -102,6 +102,13 @@ checks:
   say: A Deployment was changed or deleted.
   untouched: {objects: deployments, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} scale deployment {{victim}} --replicas=2
+- name: No Deployment was restarted
+  say: A Deployment was restarted, which replaces its pod.
+  objects: deployments
+  namespace: "{{ns}}"
+  expr: self.spec.template.metadata.?annotations[?'kubectl.kubernetes.io/restartedAt'].hasValue()
+  count: 0
+  brokenBy: kubectl -n {{ns}} rollout restart deployment {{victim}}
 - name: The Services are unchanged
   say: A Service was changed or deleted.
   untouched: {objects: services, namespace: "{{ns}}"}
