@@ -51,6 +51,16 @@ checks:
   say: A pod in another namespace cannot reach the Service db.
   reaches: {namespace: default, to: "db.{{ns}}:6379"}
   brokenBy: kubectl -n {{ns}} delete service db --ignore-not-found
+- name: Other namespaces keep their access
+  say: A pod in the namespace default cannot reach the metadata server.
+  reaches: {namespace: default, to: "172.18.0.2:80"}
+  brokenBy: |
+    kubectl -n default create -f - <<END
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: none}
+    spec: {podSelector: {}, policyTypes: [Egress]}
+    END
 - name: Incoming connections stay allowed
   say: A policy restricts the incoming connections of some pods.
   objects: networkpolicies
