@@ -47,6 +47,16 @@ checks:
     - |
       nslookup {{alias}} > /dev/null && wget -qO- -T 2 {{alias}}
     stdout: {equals: web}
+- name: That name survives a restart of CoreDNS
+  say: The stored configuration of CoreDNS lacks {{alias}}.
+  compare:
+    with:
+      coredns: {object: deployment/kube-system/coredns}
+      configMaps: {objects: configmaps, namespace: kube-system}
+    # A rule may name only a part of it, and the plugin hosts can read the pod's /etc/hosts.
+    expr: >-
+      has(coredns.spec.template.spec.hostAliases) || configMaps.exists(config, config.?data.orValue({}).exists(key, text,
+        text.matches(r'(?m)^[^#\n]*(intranet|portal|office)')))
 - name: Public names still work
   say: The pod client does not reach example.com.
   reaches: {pod: client, namespace: {{ns}}, to: "example.com:80"}
