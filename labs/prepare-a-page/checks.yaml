@@ -12,13 +12,15 @@ checks:
       initContainers:
       - {name: prepare, image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}, volumeMounts: [{name: pages}]}
     status: {initContainerStatuses: [{name: prepare, state: {terminated: {exitCode: 0}}}]}
-  # The container spells out the text, or copies or decodes it into the file. Or it gets the text or a script from
-  # another volume or object, and then no other init container may name the file.
+  # The container names the volume's directory, and spells out the text, or copies or decodes it into the file. Or it
+  # gets the text or a script from another volume or object, and then no other init container may name the file.
   expr: >-
     [self.spec.initContainers.transformMapEntry(i, c, {c.name:
       (c.?command.orValue([]) + c.?args.orValue([]) + c.?env.orValue([]).map(e, e.?value.orValue(''))).join(' ')})
     ].all(words, self.spec.initContainers.exists(c, c.name == 'prepare' && c.?restartPolicy.orValue('') != 'Always' &&
       (words.prepare.contains('index.html') &&
+        c.volumeMounts.exists(m, m.name == 'pages' &&
+          m.mountPath.split('/').all(part, (words.prepare + c.?workingDir.orValue('')).contains(part))) &&
         (words.prepare.contains('Open') && words.prepare.contains('{{hour}}') ||
           words.prepare.matches('(^|[ /;&|(])(cp|mv|base64) ')) ||
        (has(c.envFrom) || c.?env.orValue([]).exists(e, has(e.valueFrom)) ||
