@@ -47,6 +47,10 @@ checks:
         yq -o json . $file
       done | jq -s 'reduce .[] as $file ({}; . * $file)')
       setting() { flag $1 | grep . || echo "$config" | jq -r "$2"; }
+      others() { jq -S 'del(.maxPods, .systemReserved.memory) | del(.[] | select(IN(null, 0, "", "0s", {}, [])))'; }
+      other_flags() { grep -oE -e '--[^ "]+' | grep -vE '^--(max-pods|system-reserved|config|config-dir)(=|$)' | sort -u; }
+      [ "$(echo "$config" | others)" = "$(others < /var/lib/misc/kubelet.json)" ] || exit 1
+      [ "$(echo "$flags" | other_flags)" = "$(other_flags < /var/lib/misc/kubelet.flags)" ] || exit 1
       # A flag does not hide a value of the wrong type in the file.
       echo "$config" | jq -e '(.maxPods | type) != "string"' && flag node-ip | grep . &&
         [ "$(setting max-pods .maxPods)" = {{pods}} ] &&
@@ -71,6 +75,20 @@ checks:
       done
   brokenBy: |
     kubeloop ssh node-1 -- 'sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+- name: The kubelet of node-2 is unchanged
+  say: The configuration file or the flags of the kubelet of node-2 were changed.
+  onNode:
+    node: node-2
+    run: &unchanged |
+      { yq -o json . /var/lib/kubelet/config.yaml | jq -S .
+        { systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } |
+          grep -v '^ *#' | grep -oE -e '--[^ "]+' | sort -u
+      } | cmp - /var/lib/misc/kubelet.settings
+  brokenBy: kubeloop ssh node-2 -- 'echo KUBELET_EXTRA_ARGS=--max-pods={{pods}} > /etc/default/kubelet'
+- name: The kubelet of controlplane is unchanged
+  say: The configuration file or the flags of the kubelet of controlplane were changed.
+  onNode: {node: controlplane, run: *unchanged}
+  brokenBy: kubeloop ssh controlplane -- sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml
 - name: The Node was kept
   say: The Node node-1 was deleted.
   history: {kept: node/node-1}
