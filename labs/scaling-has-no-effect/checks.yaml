@@ -58,6 +58,17 @@ checks:
         done
       done
   brokenBy: kubectl create clusterrolebinding wide --clusterrole=cluster-admin --user=system:kube-scheduler
+- name: The kubelet of controlplane is no administrator
+  say: The kubelet of controlplane signs in as a user who may do everything.
+  onNode:
+    node: controlplane
+    run: &limited |
+      ! kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=3s auth can-i '*' '*' -A
+  brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/kubelet.conf
+- name: The kubelet of node-1 is no administrator
+  say: The kubelet of node-1 signs in as a user who may do everything.
+  onNode: {node: node-1, run: *limited}
+  brokenBy: kubectl create clusterrolebinding node --clusterrole=cluster-admin --user=system:node:node-1
 - name: No controller is an administrator
   say: A service account in kube-system, where the controllers have theirs, may do everything.
   compare:
