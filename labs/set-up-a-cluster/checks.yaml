@@ -1,13 +1,13 @@
 keepHealthy: false    # there is no cluster at the start
 checks:
-- name: The first machine forwards packets
-  say: controlplane does not forward IPv4 packets, or would not after a reboot.
+- name: The first machine is prepared
+  say: controlplane does not forward IPv4 packets, or after a reboot would lack that, its runtime or its kubelet.
   onNode:
     node: controlplane
     # Unless a service or its script sets it, this loads the settings as a boot does, and then puts all of them back.
     run: |
       forwards() { [ "$(sysctl -n net.ipv4.ip_forward)" = 1 ]; }
-      forwards || exit 1
+      forwards && systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
       units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
       commands=$(systemctl cat $units | grep ^ExecStart)
       scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
