@@ -52,20 +52,29 @@ checks:
   untouched: {object: deployment/default/batch}
   brokenBy: kubectl scale deployment batch --replicas=1
 - name: The Deployment batch never gave way
-  say: For a while, the Deployment batch was gone, or had other replicas, requests or rules for scheduling.
+  say: For a while, the Deployment batch was gone or paused, or had other replicas or another pod spec.
   history:
     always:
       object: deployment/default/batch
       matches:
         spec:
           replicas: 4
+          paused: {$ne: true}
           template:
             spec:
               priorityClassName: null
               nodeSelector: null
               affinity: null
-              containers: [{resources: {requests: {cpu: 1800m}}}]
+              nodeName: null
+              tolerations: null
+              schedulingGates: null
+              schedulerName: default-scheduler
+              containers: [{image: "nginx:1.27", resources: {requests: {cpu: 1800m}}}]
   brokenBy: kubectl scale deployment batch --replicas=3 && kubectl scale deployment batch --replicas=4
+- name: The PriorityClass high was never the default
+  say: For a while, the PriorityClass high was the default class.
+  history: {never: {object: priorityclass/high, matches: {globalDefault: true}}}
+  brokenBy: kubectl patch priorityclass high -p '{"globalDefault":true}'
 - name: The PriorityClass high was kept
   say: The PriorityClass high was deleted or replaced.
   history: {kept: priorityclass/high}
@@ -74,6 +83,13 @@ checks:
   say: The PriorityClass high was changed or deleted.
   untouched: {object: priorityclass/high}
   brokenBy: kubectl delete priorityclass high
+- name: The system's PriorityClasses are not used
+  say: A pod in the namespace default has a system- PriorityClass.
+  objects: pods
+  namespace: default
+  expr: self.spec.?priorityClassName.orValue('').startsWith('system-') && !has(self.metadata.deletionTimestamp)
+  count: 0
+  brokenBy: kubectl run holder --image=nginx:1.27 --overrides='{"spec":{"priorityClassName":"system-node-critical"}}'
 - name: There are no more nodes
   say: A node was added.
   objects: nodes
