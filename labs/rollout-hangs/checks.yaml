@@ -8,11 +8,14 @@ checks:
     spec: {replicas: 2}
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
 - name: No old pod is left
-  say: A pod of version {{major}}.0 still runs.
+  say: A pod of version {{major}}.0 still runs, or a pod behind the Service is not of version {{major}}.1.
   objects: pods
   namespace: {{ns}}
   expr: >-
-    !has(self.metadata.deletionTimestamp) && self.spec.containers.exists(c, c.image.endsWith('/{{app}}:{{major}}.0'))
+    !has(self.metadata.deletionTimestamp) &&
+    (self.spec.containers.exists(c, c.image.endsWith('/{{app}}:{{major}}.0')) ||
+      self.metadata.?labels.?app.orValue('') == '{{app}}' &&
+        !self.spec.containers.exists(c, c.image.endsWith('/{{app}}:{{major}}.1')))
   count: 0
 - name: The next rollout can finish
   say: The next rollout would hang again, or would stop both pods at once.
