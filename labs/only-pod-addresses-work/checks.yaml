@@ -30,10 +30,13 @@ checks:
   say: A substitute runs beside the component that is broken.
   objects: pods
   namespace: "*"
-  condition: Ready
+  # A pod without an owner that is not ready is only a leftover from debugging.
   expr: >-
     self.spec.containers.exists(c, c.?command.orValue([]).exists(word, word.endsWith('kube-proxy'))) &&
-    !self.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'DaemonSet' && o.name == 'kube-proxy')
+    (self.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True') ||
+      has(self.metadata.ownerReferences) && !has(self.metadata.deletionTimestamp)) &&
+    !(self.metadata['namespace'] == 'kube-system' &&
+      self.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'DaemonSet' && o.name == 'kube-proxy'))
   count: 0
   brokenBy: |
     kubectl -n kube-system get daemonset kube-proxy -o yaml |
