@@ -14,11 +14,12 @@ checks:
       echo $(for i in $(seq 75); do curl -s -m 2 $site; curl -s -m 2 -X POST $site/news; done | sort -u)
     stdout: {equals: current next}
 - name: The next version has {{percent}} % of the weight
-  say: The route does not give pages-next {{percent}} % of the weight, and pages the rest.
+  say: The route does not give pages-next {{percent}} % of the weight and pages the rest, or it mirrors requests.
   points: 2
   object: httproute/{{ns}}/site
   expr: >-
     size(self.spec.rules) > 0 && self.spec.rules.all(r,
+      ([r] + r.backendRefs).all(part, part.?filters.orValue([]).all(f, f.type != 'RequestMirror')) &&
       r.backendRefs.all(b, b.name in ['pages', 'pages-next'] || b.weight == 0) &&
       r.backendRefs.exists(b, b.name == 'pages-next' && b.weight > 0 && b['namespace'] == '{{other}}') &&
       r.backendRefs.map(b, b.name == 'pages-next' ? b.weight * 100 : 0).sum() ==
