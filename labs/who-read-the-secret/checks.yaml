@@ -52,8 +52,13 @@ checks:
   cannot: {user: anybody, groups: support, verb: [get, list, watch], resource: secrets, name: smtp, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding smtp --role backup --group support
 - name: Secrets elsewhere stay closed
-  say: The group support can read Secrets in another namespace.
-  cannot: {user: anybody, groups: support, verb: [get, list, watch], resource: secrets, outside: "{{ns}}"}
+  say: The group support can read Secrets, or get into pods, in another namespace.
+  cannot:
+    user: anybody
+    groups: support
+    verb: [get, list, watch]
+    resource: [secrets, pods/exec, pods/attach, pods/portforward]
+    outside: "{{ns}}"
   brokenBy: kubectl -n default create rolebinding elsewhere --clusterrole edit --group support
 - name: The group gets no token of the backup
   say: The group support can create tokens, pods or RoleBindings, each of which leads to the Secret.
@@ -94,10 +99,14 @@ checks:
   say: A binding gives permissions to somebody other than the group support and the account backup.
   compare:
     with:
-      wide: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
-      local: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+      wide: {objects: clusterrolebindings}
+      local: {objects: rolebindings, namespace: "*"}
+      wideBefore: {objects: clusterrolebindings, atStart: true}
+      localBefore: {objects: rolebindings, namespace: "*", atStart: true}
     expr: >-
       (wide + local).all(binding, binding.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name == 'support' ||
         s.kind == 'User' && s.name == 'system:serviceaccount:{{ns}}:backup' ||
-        s.kind == 'ServiceAccount' && s.name == 'backup' && s.?namespace.orValue('{{ns}}') == '{{ns}}'))
+        s.kind == 'ServiceAccount' && s.name == 'backup' && s.?namespace.orValue('{{ns}}') == '{{ns}}' ||
+        (wideBefore + localBefore).exists(old, old.roleRef == binding.roleRef &&
+          old.metadata.?namespace == binding.metadata.?namespace && s in old.?subjects.orValue([]))))
   brokenBy: kubectl -n {{ns}} create rolebinding single --role backup --user lars
