@@ -21,7 +21,8 @@ checks:
       if [ -z "$socket" ]; then
         socket=$(cat "$(flag config)" "$(flag config-dir)"/*.conf | grep '^[^#]*containerRuntimeEndpoint' | tail -n 1)
       fi
-      ! echo "${socket%%#*}" | grep cri-dockerd
+      # Without a value, the kubelet takes containerd's socket.
+      echo "${socket%%#*}" | tr -d "\"', " | grep -E '/run/containerd/containerd.sock$|^$|Endpoint:$'
 - name: You found the container ID
   say: /root/container.txt on node-2 does not hold the ID of the container worker.
   onNode:
