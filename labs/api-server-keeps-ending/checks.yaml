@@ -26,12 +26,13 @@ checks:
       yq -o json . "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
         jq -S '.spec | del(.containers[0].command, .containers[0].args)' | cmp -s - /var/lib/misc/apiserver.json
 - name: The faulty setting is gone
-  say: The API server does not respond, or still has the faulty value beside a working one.
+  say: The API server does not respond, or still has a faulty value beside a working one.
   onNode:
     node: controlplane
     run: |
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez || exit 1
-      ! tr '\0' ' ' < /proc/$(pidof -s kube-apiserver)/cmdline | grep -q ':{{port}}'
+      ! tr '\0' ' ' < /proc/$(pidof -s kube-apiserver)/cmdline | grep -oE -e '--etcd-servers[= ][^ ]+' |
+        cut -c 16- | tr , '\n' | grep -vE '^(https://)?(127.0.0.1|localhost|172.18.0.1|controlplane):2379/?$'
 - name: The fix is permanent
   say: The API server does not respond, or the kubelet finds a second manifest for a component.
   onNode:
