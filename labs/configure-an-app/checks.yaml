@@ -9,7 +9,7 @@ checks:
   object: secret/{{ns}}/login
   matches: {data: {password: {$exists: true}}}
 - name: The Deployment refers to the ConfigMap and the Secret
-  say: The Deployment is not rolled out, or does not take LOG_LEVEL from the ConfigMap and the file from the Secret.
+  say: The Deployment is not rolled out, or does not take LOG_LEVEL from the ConfigMap and the file from the Secret's key.
   points: 2
   object: deployment/{{ns}}/{{app}}
   rolledOut: true
@@ -20,8 +20,10 @@ checks:
       c.?env.orValue([]).all(e, e.name != 'LOG_LEVEL' || e.?value.orValue('').startsWith('$(') ||
         e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'settings') &&
       c.volumeMounts.exists(m, m.mountPath.matches('^/etc/login(/|/password)?$') &&
-        pod.volumes.exists(v, v.name == m.name && (v.?secret.?secretName.orValue('') == 'login' ||
-          v.?projected.?sources.orValue([]).exists(s, s.?secret.?name.orValue('') == 'login'))))))
+        pod.volumes.exists(v, v.name == m.name && ([v] + v.?projected.?sources.orValue([])).exists(s,
+          s.?secret.?secretName.or(s.?secret.?name).orValue('') == 'login' &&
+          s.secret.?items.orValue([{'key': 'password', 'path': 'password'}]).exists(item,
+            item.key == 'password' && item.path == m.?subPath.orValue('password')))))))
 - name: The container has its log level
   say: In the running container, LOG_LEVEL is not {{level}}.
   exec-in: {namespace: {{ns}}, selector: app={{app}}, container: app, command: [printenv, LOG_LEVEL],
@@ -50,10 +52,9 @@ checks:
   say: The pod template has a copy of the password or the log level.
   object: deployment/{{ns}}/{{app}}
   expr: >-
-    [self.spec.template].all(pod, (pod.spec.containers + pod.spec.?initContainers.orValue([])).all(c,
-        (c.?env.orValue([]).map(e, e.?value.orValue('')) + c.?command.orValue([]) + c.?args.orValue([])).all(text,
-          !text.contains('tulip-{{pin}}') && text != '{{level}}')) &&
-      pod.metadata.?annotations.orValue({}).all(key, text, !text.contains('tulip-{{pin}}')))
+    !'%s'.format([self.spec.template]).contains('tulip-{{pin}}') &&
+    [self.spec.template.spec].all(pod, (pod.containers + pod.?initContainers.orValue([])).all(c,
+      !('{{level}}' in c.?env.orValue([]).map(e, e.?value.orValue('')) + c.?command.orValue([]) + c.?args.orValue([]))))
   brokenBy: kubectl -n {{ns}} set env deployment/{{app}} PASSWORD=tulip-{{pin}}
 - name: The Deployment was kept
   say: The Deployment {{app}} was deleted.
