@@ -28,6 +28,11 @@ checks:
   say: The PersistentVolumeClaim was changed or deleted.
   untouched: {object: pvc/{{ns}}/data}
   brokenBy: kubectl -n {{ns}} delete pvc data --wait=false
+- name: The other node takes new pods
+  say: node-2 has a taint that keeps the pod of the next rollout away.
+  object: node/node-2
+  expr: self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
+  brokenBy: kubectl taint node node-2 reserved=yes:NoSchedule
 - name: The node stayed cordoned
   say: node-1 was uncordoned.
   history: {always: {object: node/node-1, matches: {spec: {unschedulable: true}}}}
