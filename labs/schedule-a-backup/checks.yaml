@@ -12,7 +12,7 @@ checks:
   # With a starting deadline below ten seconds, the controller may miss a run.
   expr: >-
     self.spec.?startingDeadlineSeconds.orValue(10) >= 10 &&
-    self.spec.jobTemplate.spec.template.spec.containers.exists(c,
+    self.spec.jobTemplate.spec.template.spec.containers.all(c,
       c.image.matches('^(docker.io/)?(library/)?busybox:1.36$') &&
       (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('echo +.?saved'))
 - name: Backups do not overlap, and enough are kept
@@ -24,13 +24,14 @@ checks:
     [self.spec.jobTemplate.spec].all(job, job.?ttlSecondsAfterFinished.orValue({{kept}} * 86400) >= {{kept}} * 86400 &&
       job.?completions.orValue(job.?parallelism.orValue(1)) == 1)
 - name: The trial has completed
-  say: No Job trial that was created from the CronJob has completed with its present image and command.
+  say: No Job trial that was created from the CronJob has completed with its present image and command, and stays.
   compare:
     with:
       cron: {object: cronjob/{{ns}}/backup}
       trial: {object: job/{{ns}}/trial}
     expr: >-
       trial.status.conditions.exists(c, c.type == 'Complete' && c.status == 'True') &&
+      trial.spec.?ttlSecondsAfterFinished.orValue(86400) >= 86400 &&
       trial.metadata.annotations['cronjob.kubernetes.io/instantiate'] == 'manual' &&
       trial.metadata.?ownerReferences.orValue([]).all(owner, owner.name == 'backup') &&
       size([trial, cron.spec.jobTemplate].map(job, job.spec.template.spec.containers.map(c,
