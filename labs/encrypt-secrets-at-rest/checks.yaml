@@ -21,7 +21,7 @@ checks:
       all=$(secrets --keys-only | grep -c ^/registry) && [ "$(secrets | grep -ac ^k8s:enc:aes)" -ge "$all" ]
 - name: Later Secrets are encrypted too
   say: >-
-    The API server's configuration would not encrypt a new Secret, has a phrase or a published example as its key,
+    The API server's configuration would not encrypt a new Secret, uses a phrase or a published example as a key,
     or was edited after the API server started.
   onNode:
     node: controlplane
@@ -30,16 +30,24 @@ checks:
       pid=$(pidof -s kube-apiserver)
       file=$(tr '\0' '\n' < /proc/$pid/cmdline | grep -A 1 -E -e '^--encryption-provider-config(=|$)' |
         sed 's/^--encryption-provider-config=//' | grep ^/ | tail -n 1)
-      key=$(yq -o json . "/proc/$pid/root$file" | jq -er '
-        [.resources[] | select(any(.resources[]; . == "secrets" or . == "*." or . == "*.*"))][0].providers[0] |
-        (.aescbc // .aesgcm).keys[0].secret |
-        select(. != null and . != "c2VjcmV0IGlzIHNlY3VyZQ==" and . != "dGhpcyBpcyBwYXNzd29yZA==")') || exit 1
-      [ -n "$key" ] || exit 1
-      # A random key may be printable, such as hexadecimal digits, but does not consist of separate words.
-      ! echo "$key" | base64 -d | tr '\n_.!-' '     ' | tr -c 'A-Za-z0-9 ' '#' |
-        grep -qE '^[A-Za-z][a-z]*( +[A-Za-z][a-z]*)+[0-9 ]*$' || exit 1
-      # Nor does it count up, like the example for secretbox, or repeat a character.
-      ! echo "$key" | base64 -d | tr -c 'A-Za-z0-9' '#' | grep -qiE 'abcdefgh|12345678|a{8}|x{8}|0{8}|1{8}' || exit 1
+      cd /etc/kubernetes/pki/etcd
+      used=$(etcdctl --cacert ca.crt --cert server.crt --key server.key get --prefix /registry/secrets/ |
+        grep -a ^k8s:enc:aes | cut -d : -f 3,5 | sort -u)
+      # The key for new Secrets, and those of the stored ones.
+      keys=$(yq -o json . "/proc/$pid/root$file" | jq -er --arg used "$used" '
+        [.resources[] | select(any(.resources[]; . == "secrets" or . == "*." or . == "*.*"))][0].providers |
+        (.[0] | (.aescbc // .aesgcm).keys[0].secret // error("no key")),
+        (.[] | to_entries[] | .key as $type | .value.keys[]? |
+          select($type + ":" + .name | IN($used | split("\n")[])) | .secret)') || exit 1
+      [ -n "$keys" ] || exit 1
+      for key in $keys; do
+        case $key in c2VjcmV0IGlzIHNlY3VyZQ== | dGhpcyBpcyBwYXNzd29yZA==) exit 1 ;; esac
+        # A random key may be printable, such as hexadecimal digits, but does not consist of separate words.
+        ! echo "$key" | base64 -d | tr '\n_.!-' '     ' | tr -c 'A-Za-z0-9 ' '#' |
+          grep -qE '^[A-Za-z][a-z]*( +[A-Za-z][a-z]*)+[0-9 ]*$' || exit 1
+        # Nor does it count up, like the example for secretbox, or repeat a character.
+        ! echo "$key" | base64 -d | tr -c 'A-Za-z0-9' '#' | grep -qiE 'abcdefgh|12345678|a{8}|x{8}|0{8}|1{8}' || exit 1
+      done
       started=$(crictl inspect "$(crictl ps -q --name kube-apiserver | head -n 1)" | jq -r .status.startedAt)
       [ "$(stat -L -c %Y "/proc/$pid/root$file")" -le "$(date -d "${started%.*}Z" +%s)" ]
 - name: Only root has the key
@@ -57,6 +65,7 @@ checks:
           path=$path/$part
           sudo -u nobody test ! -w $path || exit 1
           [ "$(stat -L -c %u $path)" = 0 ] || exit 1
+          stat -L -c '%g %a' $path | grep -qE '^0 |[0145].$' || exit 1
           if [ -f $path ]; then
             sudo -u nobody test ! -r $path || exit 1
             stat -L -c '%g %a' $path | grep -qE '^0 |0.$' || exit 1
@@ -70,7 +79,7 @@ checks:
           path=$path/$part
           sudo -u nobody test -x $path || return 1
         done
-        sudo -u nobody test -r $1
+        sudo -u nobody test -r $1 || [ "$(stat -L -c %u $1)" != 0 ]
       }
       places=$(ls -d /* | grep -vxE '/(dev|proc|sys)')
       for file in $files; do
