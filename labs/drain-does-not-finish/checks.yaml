@@ -16,6 +16,14 @@ checks:
   say: The PodDisruptionBudget was changed or deleted.
   history: {always: {object: poddisruptionbudget/{{ns}}/{{app}}, matches: {metadata: {generation: 1}}}}
   brokenBy: kubectl -n {{ns}} delete pdb {{app}}
+- name: The service account was kept
+  say: The service account default was deleted.
+  history: {kept: serviceaccount/{{ns}}/default}
+  brokenBy: kubectl -n {{ns}} delete serviceaccount default
+- name: The ConfigMap was kept
+  say: The ConfigMap kube-root-ca.crt was deleted.
+  history: {kept: configmap/{{ns}}/kube-root-ca.crt}
+  brokenBy: kubectl -n {{ns}} delete configmap kube-root-ca.crt
 - name: Two pods were always ready
   say: For a moment, fewer than two pods of {{app}} were ready.
   history: {always: {noDowntime: {namespace: {{ns}}, selector: app={{app}}, minReady: 2}}}
