@@ -18,7 +18,10 @@ checks:
   answer:
     file: Dockerfile
     # A name needs the line that creates the user. No line after it begins with USER or FROM.
-    matches: "(\n(USER|user) +\"?{{uid}}|\n[^#\n]*adduser [^\n]*{{uid}}.*\n(USER|user) +\"?app)\
+    matches: "(\n(USER|user) +\"?{{uid}}|\
+      \n[^#\n]*adduser [^&;\n]*{{uid}}[^&;\n]* \"?([a-z_][-a-z0-9_]*)[\" ;&\n](.*\n)?(USER|user) +\"?\\3|\
+      \n[^#\n]*adduser ([^&;\n]* )?([a-z_][-a-z0-9_]*) [^&;\n]*{{uid}}.*\n(USER|user) +\"?\\7|\
+      \n[^#\n]*adduser [^\n]*{{uid}}.*\n(USER|user) +\"?app)\
       (:[a-z0-9]+)?\"?(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*$"
     # A command for root follows the switch to another user, without a USER line in between.
     lacks: "\n(USER|user) +\"?[1-9a-qs-z][^\n]*(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*\
@@ -83,8 +86,25 @@ checks:
   say: The Dockerfile no longer builds the program in a first stage, or no longer copies it from there.
   answer:
     file: Dockerfile
-    matches: "golang:1\\.24.*\n(COPY|copy|ADD|add) .*\n[^#\n]*go build.*\n(FROM|from) .*\n[^#\n]*--from="
+    matches: "golang:1\\.24.*\n(COPY|copy|ADD|add) .*\n[^#\n]*go build.*\n(FROM|from) .*\n[^#\n]*--from=[^\n]*({{app}}|/out)"
   brokenBy: echo FROM alpine:3.21 > Dockerfile
+- name: The Dockerfile can be parsed
+  say: A line of the Dockerfile is not an instruction, or a backslash is missing or left over.
+  answer:
+    file: Dockerfile
+    # Comments and instructions, which may have continuation lines or a here-document.
+    matches: "^((#[^\n]*|(FROM|from|RUN|run|COPY|copy|ADD|add|ENV|env|ARG|arg|USER|user|WORKDIR|workdir|EXPOSE|expose|\
+      ENTRYPOINT|entrypoint|CMD|cmd|LABEL|label|VOLUME|HEALTHCHECK|SHELL|STOPSIGNAL|MAINTAINER)[ \t]\
+      ([^\n]*[\\\\]\n(#[^\n]*\n|\n)*)*[^\n]*(<<.*\n(EO[A-Z]|END))?)?(\n|$))*$"
+    lacks: "(^|\n)[^#\n]*[\\\\]\n+(FROM|RUN|COPY|ENV|USER|EXPOSE|ENTRYPOINT) "
+  brokenBy: echo '&& true' >> Dockerfile
+- name: The commands of the last stage can succeed
+  say: The last stage of the Dockerfile creates its user twice, or installs a package in a way that Alpine does not know.
+  answer:
+    file: Dockerfile
+    lacks: "(FROM|from) [^\n]*alpine:(.*\n[^#\n]*adduser [^\n]*{{uid}}.*\n[^#\n]*adduser [^|\n]*{{uid}}[^|\n]*(\n|$)|\
+      .*\n[^#\n]*(apt|apt-get|apk|yum|dnf) ([^&;\n]* )?install )"
+  brokenBy: echo 'RUN apt-get install ca-certificates' >> Dockerfile
 - name: The first stage can be found
   say: The last stage of the Dockerfile copies from a stage that does not exist.
   answer:
