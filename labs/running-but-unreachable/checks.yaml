@@ -21,6 +21,18 @@ checks:
           !probe.exec.command.exists(word, word.matches('([|][|]|;) *(true|:|exit 0|echo[^;&]*$)') ||
             !probe.exec.command.join(' ').contains('pipefail') &&
               word.matches('[^|][|] *(head|tail|cat|tee|wc|tr|cut|sort)( [^|;&)`]*)?([|][|] *exit 1)?$')))))
+- name: The readiness probe can fail
+  say: The command of a readiness probe succeeds even if the server does not answer.
+  object: deployment/{{ns}}/{{app}}
+  # If other commands follow the request, the script must end with a test, or have another way to fail.
+  expr: >-
+    self.spec.template.spec.containers.map(c, c.?readinessProbe.?exec.?command.orValue([]).join(' ').trim()).all(script,
+      !script.matches(r'(?s)(curl|wget) .*(;|[^\\&|]\n|[|][|]).') ||
+      script.matches(r'(curl|wget|grep|test|\[) [^;|\n]*;?$|exit( +"?[1-9$]|$)|false|(set|sh) -[a-z]*e'))
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment {{app}} -p '
+    spec: {template: {spec: {containers: [{name: web,
+      readinessProbe: {httpGet: null, exec: {command: [sh, -c, "curl localhost; date"]}}}]}}}'
 - name: No healthy pod is restarted
   say: A liveness probe asks for a page that the server does not have.
   object: deployment/{{ns}}/{{app}}
