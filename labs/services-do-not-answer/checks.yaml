@@ -41,11 +41,13 @@ checks:
   brokenBy: kubectl -n {{ns}} label pods -l app={{app}} app={{app}}-web --overwrite
 - name: The pods are as their Deployments made them
   say: A label or a container of a pod was changed by hand.
-  objects: pods
-  namespace: {{ns}}
-  selector: pod-template-hash
-  expr: >-
-    self.metadata.?managedFields.orValue([]).exists(m, m.manager.startsWith('kubectl') &&
-      (m.fieldsV1[?'f:metadata'][?'f:labels'].hasValue() || m.fieldsV1[?'f:spec'][?'f:containers'].hasValue()))
-  count: 0
+  compare:
+    with:
+      pods: {objects: pods, namespace: {{ns}}, selector: pod-template-hash}
+      sets: {objects: replicasets, namespace: {{ns}}}
+    expr: >-
+      pods.all(pod, has(pod.metadata.deletionTimestamp) || sets.map(s, s.spec.template).exists(template,
+        pod.metadata.labels.transformMap(key, value, !key.startsWith('topology.kubernetes.io/'), value) ==
+          template.metadata.labels &&
+        pod.spec.containers.map(c, [c.image, c.resources]) == template.spec.containers.map(c, [c.image, c.resources])))
   brokenBy: kubectl -n {{ns}} label pods --all tier=web
