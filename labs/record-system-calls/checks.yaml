@@ -49,7 +49,7 @@ checks:
     node: node-1
     run: |
       for node in node-1 node-2; do
-        ssh $node 'cd /opt/agent; { sha256sum *; stat -c "%a %u" *; } | cmp -s - /var/lib/misc/plugins' || exit 1
+        ssh $node 'cd /opt/agent; { ls -A; sha256sum *; stat -c "%a %u" *; } | cmp -s - /var/lib/misc/plugins' || exit 1
       done
   brokenBy: kubeloop ssh {{node}} -- rm /opt/agent/{{plugin}}
 - name: Only security contexts have changed
