@@ -54,6 +54,10 @@ checks:
   say: One of the default ClusterRoleBindings was changed or deleted.
   untouched: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping=rbac-defaults}
   brokenBy: kubectl delete clusterrolebinding system:discovery
+- name: Kubernetes' own RoleBindings are unchanged
+  say: One of the default RoleBindings was changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*", selector: kubernetes.io/bootstrapping=rbac-defaults}
+  brokenBy: kubectl -n kube-public delete rolebindings --all
 - name: You left no privileged pod behind
   say: A privileged pod or container that was created during the investigation still runs.
   objects: pods
