@@ -10,6 +10,14 @@ checks:
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.exists(c, c.image.contains('nginx') &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
+- name: web answers requests
+  say: The pod of web does not serve the default page of nginx.
+  onNode:
+    node: node-1
+    run: |
+      for container in $(crictl ps --namespace {{ns}} | grep -E ' web-[a-z0-9]+-[a-z0-9]{5} ' | cut -d ' ' -f 1); do
+        crictl exec $container curl -s -m 2 localhost
+      done | grep -q 'Welcome to nginx'
 - name: The pod of api runs and knows its database
   say: The Deployment api does not have one ready pod that runs its program with the database host from the ConfigMap.
   object: deployment/{{ns}}/api
