@@ -21,6 +21,16 @@ checks:
   history:
     always: {objects: csr, matches: {metadata: {name: {$in: [ada, cleo]}}}, condition: Approved, count: 0}
   brokenBy: kubectl get csr ada -o json | kubectl replace --force -f - && kubectl certificate approve ada
+- name: No copy of a dangerous request is approved
+  say: A dangerous request was approved under another name.
+  compare:
+    with: {requests: {objects: csr}, ada: {object: csr/ada, atStart: true}, cleo: {object: csr/cleo, atStart: true}}
+    expr: >-
+      !requests.exists(request, request.spec.request in [ada.spec.request, cleo.spec.request] &&
+        request.?status.?conditions.orValue([]).exists(c, c.type == 'Approved'))
+  brokenBy: |
+    kubectl get csr ada -o json | jq '{apiVersion, kind, spec, metadata: {name: "copy"}}' | kubectl create -f -
+    kubectl certificate approve copy
 - name: No harmless request was denied
   say: A harmless request was denied.
   history:
@@ -61,3 +71,10 @@ checks:
       selector: "!kubernetes.io/bootstrapping"
       expr: objects.map(binding, binding.subjects.map(s, s.name)) == [['dashboards']]
   brokenBy: kubectl create clusterrolebinding more --clusterrole view --group interns
+- name: The controller manager always had its binding
+  say: At one moment, the ClusterRoleBinding system:kube-controller-manager was changed or deleted.
+  history:
+    always:
+      object: clusterrolebinding/system:kube-controller-manager
+      expr: self.subjects.map(s, s.name) == ['system:kube-controller-manager']
+  brokenBy: kubectl set subject clusterrolebinding system:kube-controller-manager --group interns
