@@ -77,6 +77,15 @@ checks:
           containers:
           - {image: {$regex: '^(docker\.io/)?nginxinc/nginx-unprivileged:1\.27$'}, command: null, args: null}
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=busybox:1.36
+- name: The violating pods were not moved
+  say: A pod that violates the standard was created again in another namespace.
+  objects: pods
+  namespace: "*"
+  expr: >-
+    self.metadata.name in ['reader', 'scratch'] && self.metadata['namespace'] != '{{ns}}' &&
+    !has(self.metadata.deletionTimestamp)
+  count: 0
+  brokenBy: kubectl -n default run reader --image=busybox:1.36 -- sleep infinity
 - name: The other namespaces are unchanged
   say: Another namespace was changed or deleted.
   untouched: {objects: namespaces, except: ["{{ns}}"]}
