@@ -17,8 +17,9 @@ checks:
     - |
       echo $(curl -s -m 2 {{host}}.example.test/api) \
         $(curl -s -m 2 -H 'X-Channel: other' {{host}}.example.test/api/orders) \
-        $(curl -s -m 2 -X PUT -H 'X-Channel: {{channel}}2' {{host}}.example.test/api/orders/7)
-    stdout: {equals: api api api}
+        $(curl -s -m 2 -X PUT -H 'X-Channel: {{channel}}2' {{host}}.example.test/api/orders/7) \
+        $(curl -s -m 2 -H 'X-Channel: no-{{channel}}' {{host}}.example.test/api/)
+    stdout: {equals: api api api api}
 - name: The header leads to api-next
   say: A request below /api with the header is not answered by api-next.
   points: 2
@@ -78,6 +79,18 @@ checks:
     size(objects) > 0 && objects.all(route, route.spec.rules.all(rule,
       rule.?backendRefs.orValue([]).filter(b, b.weight > 0).map(b, b.name).distinct() in
         [['pages'], ['api'], ['api-next']]))
+- name: The rules make no exceptions
+  say: There is no route, or a rule copies requests, or sends a further path or header to the wrong Service.
+  objects: httproutes
+  namespace: {{ns}}
+  # Requests can try only a few paths and headers.
+  expr: >-
+    size(objects) > 0 && objects.map(route, route.spec.rules).flatten().all(rule,
+      !rule.?filters.orValue([]).exists(f, f.type == 'RequestMirror') &&
+      rule.?backendRefs.orValue([]).filter(b, b.weight > 0).all(b, rule.?matches.orValue([]).all(m,
+        (m.path.type == 'RegularExpression' || m.path.value.matches('^/api(/|$)') == (b.name != 'pages')) &&
+        (b.name != 'api-next' || m.headers.exists(h, h.name.lowerAscii() == 'x-channel' &&
+          (h.value == '{{channel}}' || h.type == 'RegularExpression'))))))
 - name: No Ingress is used
   say: There is an Ingress.
   objects: ingresses
