@@ -55,6 +55,7 @@ checks:
   expr: >-
     size(objects) > 0 && objects.all(i,
       i.spec.?ingressClassName.or(i.metadata.?annotations[?'kubernetes.io/ingress.class']).orValue('nginx') == 'nginx' &&
+      !i.metadata.?annotations[?'nginx.ingress.kubernetes.io/server-alias'].hasValue() &&
       i.spec.rules.all(rule, rule.host == '{{host}}.example.test' &&
         rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'api'
           ? p.path.matches('^/[(]?api($|[/()$[])')
