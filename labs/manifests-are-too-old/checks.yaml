@@ -11,8 +11,11 @@ checks:
         spec: {template: {spec: {restartPolicy: Never, containers: [{image: {$regex: '(^|/)busybox:1\.36$'}}]}}}
   expr: >-
     !self.spec.?suspend.orValue(false) && self.spec.?timeZone.orValue('UTC') in ['UTC', 'Etc/UTC'] &&
-    self.spec.jobTemplate.spec.template.spec.containers.exists(c,
-      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').endsWith('echo cleaned'))
+    !has(self.spec.startingDeadlineSeconds) &&
+    [self.spec.jobTemplate.spec].all(job, job.?parallelism.orValue(1) == 1 && job.?completions.orValue(1) == 1 &&
+      job.?backoffLimit.orValue(6) == 6 && !has(job.activeDeadlineSeconds) && !has(job.template.spec.initContainers) &&
+      job.template.spec.containers.all(c,
+        (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(r'^(\S*sh -\w*c )?\S*echo cleaned$')))
 - name: The PDB protects the pods
   say: No PodDisruptionBudget {{app}} keeps one of the application's pods available, and selects no others.
   object: "pdb/{{ns}}/{{app}}"
@@ -21,14 +24,17 @@ checks:
     self.spec.selector.?matchLabels.?app.orValue('') == '{{app}}' ||
     self.spec.selector.matchExpressions.exists(e, e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}'])
 - name: The HPA has its old limits
-  say: There is no HPA {{app}} for 2 to 5 replicas at {{cpu}} % of CPU, without other metrics.
+  say: There is no HPA {{app}} for 2 to 5 replicas at {{cpu}} % of CPU, without other metrics or another behavior.
   object: "hpa/{{ns}}/{{app}}"
   matches:
     spec:
       minReplicas: 2
       maxReplicas: 5
       metrics: [{resource: {name: cpu, target: {averageUtilization: {{cpu}}}}}]
-  expr: size(self.spec.metrics) == 1
+  expr: >-
+    size(self.spec.metrics) == 1 && {'scaleUp': 0, 'scaleDown': 300}.all(way, seconds,
+      self.spec.?behavior[?way].?selectPolicy.orValue('Max') == 'Max' &&
+      self.spec.?behavior[?way].?stabilizationWindowSeconds.orValue(seconds) == seconds)
 - name: The HPA finds its target
   say: The HPA does not name the Deployment in a version that the cluster serves.
   object: "hpa/{{ns}}/{{app}}"
@@ -38,10 +44,11 @@ checks:
   points: 2
   reaches: {namespace: "{{ns}}", to: "http://{{app}}.example.test/help/index.html"}
 - name: The Ingress keeps its host, path and Service
-  say: There is no Ingress {{app}}, or it has another host, path or Service than before, or rewrites paths.
+  say: There is no Ingress {{app}}, or it has another host, path or Service than before, uses TLS, or rewrites paths.
   object: "ingress/{{ns}}/{{app}}"
   expr: >-
-    !has(self.spec.defaultBackend) && self.spec.rules.all(rule, rule.host == '{{app}}.example.test' &&
+    !has(self.spec.defaultBackend) && !has(self.spec.tls) &&
+    self.spec.rules.all(rule, rule.host == '{{app}}.example.test' &&
       rule.http.paths.exists(p, p.?path.orValue('/') == '/' && p.pathType != 'Exact') &&
       rule.http.paths.all(p, p.backend.service.name == '{{app}}')) &&
     !self.metadata.?annotations.orValue({}).exists(key, key.endsWith('/rewrite-target'))
@@ -59,7 +66,8 @@ checks:
       [file.filter(d, d != null).map(d, d.?items.orValue([d])).flatten()].all(docs,
         docs.all(o, !o.apiVersion.contains('beta') && o.metadata.?namespace.orValue('{{ns}}') == '{{ns}}') &&
         docs.exists(o, o.apiVersion == 'batch/v1' && o.metadata.name == 'cleanup' &&
-          o.spec.schedule == cron.spec.schedule &&
+          o.spec.schedule == cron.spec.schedule && !o.spec.?suspend.orValue(false) &&
+          o.spec.?concurrencyPolicy.orValue('Allow') == 'Allow' &&
           o.spec.jobTemplate.spec.template.spec.restartPolicy == 'Never' &&
           o.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args]) ==
             cron.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args])) &&
@@ -70,7 +78,7 @@ checks:
           (o.apiVersion == 'autoscaling/v2' && o.spec.metrics == hpa.spec.metrics ||
             o.apiVersion == 'autoscaling/v1' && o.spec.targetCPUUtilizationPercentage == {{cpu}})) &&
         docs.exists(o, o.apiVersion == 'networking.k8s.io/v1' && o.metadata.name == '{{app}}' &&
-          o.spec.rules == ingress.spec.rules))
+          o.spec.rules == ingress.spec.rules && !has(o.spec.backend) && !has(o.spec.tls)))
 - name: The Service is unchanged
   say: The Service was changed or deleted.
   untouched: {object: "service/{{ns}}/{{app}}"}
