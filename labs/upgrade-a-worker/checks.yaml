@@ -32,9 +32,11 @@ checks:
     node: node-1
     # The old configuration has a lower maxPods, and kubeadm keeps a backup of it.
     run: |
+      config=/var/lib/kubelet/config.yaml
       backup=/etc/kubernetes/tmp/kubeadm-kubelet-config/config.yaml
       kubeadm version -o short | grep -qx v1.35.0 && kubelet --version | grep -q 'v1.35.0$' &&
         [ -f $backup ] && ! [ /usr/bin/kubeadm -nt $backup ] &&
+        systemctl -q is-active kubelet && [ -f $config ] && ! grep -q '^maxPods: 90' $config &&
         kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node node-1 -o 'jsonpath={.status.capacity.pods}'
     equals: "110"
 - name: The node is back with the new kubelet
