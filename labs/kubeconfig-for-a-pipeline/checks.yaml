@@ -15,6 +15,9 @@ checks:
     expr: >-
       [conf[0].users.map(u, u.?user.orValue({}))].all(users,
         users.all(u, u.all(key, key == 'token')) && users.filter(u, has(u.token)).map(u, u.token).distinct().size() == 1)
+- name: The kubeconfig has no private key
+  say: ci.conf does not exist, or still holds a private key, perhaps in a comment.
+  answer: {file: ci.conf, lacks: "client-key-data: *[A-Za-z0-9+/]{20}|PRIVATE KEY"}
 - name: The kubeconfig needs no other file
   say: ci.conf does not exist, or cannot connect to the server with only what is in the file.
   # kubectl refuses a certificate authority together with insecure-skip-tls-verify.
