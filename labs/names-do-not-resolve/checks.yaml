@@ -36,6 +36,8 @@ checks:
         d.spec.template.spec.?volumes.orValue([]).all(v, !has(v.configMap) || configMaps.exists(config,
           config.metadata.name == v.configMap.name &&
           !config.?data.?Corefile.orValue('').matches(r'(?m)^\s*{{typo}}\s') &&
+          (!config.?data.?Corefile.hasValue() || ['forward', 'kubernetes'].all(plugin,
+            config.data.Corefile.matches(r'(?m)^\s*(import|' + plugin + r')\b'))) &&
           (!config.?data.?Corefile.hasValue() || d.spec.template.spec.containers.all(c, ['health', 'ready'].all(plugin,
             config.data.Corefile.matches(r'(?m)^\s*' + plugin + r'\b') ||
             ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe,
