@@ -1,10 +1,11 @@
 keepHealthy: true
 checks:
 - name: The PVC is bound to the volume
-  say: The PVC data is not bound to the volume share, or asks for a wrong size or access mode.
+  say: The PVC data is being deleted, is not bound to the volume share, or asks for a wrong size or access mode.
   points: 3
   object: pvc/{{ns}}/data
   matches:
+    metadata: {deletionTimestamp: null}
     spec: {volumeName: share, resources: {requests: {storage: {$gte: 2Gi, $lte: "{{size}}Gi"}}}}
     status: {phase: Bound}
   expr: self.spec.accessModes == ['ReadWriteOnce']
