@@ -28,15 +28,15 @@ checks:
       may root || exit 1
       for user in $(cut -d: -f1 /etc/passwd | grep -vx root); do ! may $user || exit 1; done
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u {{operator}} test ! -w "$file" || exit 1; done
-      # A rule that forbids everything cancels those before it.
-      ! sudo -l -U {{operator}} | tac | sed '/^ *(ALL[ :AL]*).*!ALL$/q' | grep '^ *(' |
-        grep -vE ' !|[):] (/usr)?/bin/systemctl restart kubelet(\.service)?$'
+      # A rule that forbids everything cancels those before it. With SETENV, LD_PRELOAD runs any code.
+      rules() { sudo -l -U {{operator}} | tac | sed '/^ *(ALL[ :AL]*).*!ALL$/q' | grep '^ *(' | grep -v ' !'; }
+      ! rules | grep -w SETENV && ! rules | grep -vE '[):] (/usr)?/bin/systemctl restart kubelet(\.service)?$'
 - name: The admin keeps all permissions
-  say: The user admin can no longer run any command as any user, or has left the group adm.
+  say: The user admin can no longer log in or run any command as any user, or has left the group adm.
   onNode:
     node: node-1
     run: |
-      sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial &&
+      grep '^admin:.*sh$' /etc/passwd && sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial &&
         sudo -l -U admin -u nobody /usr/bin/id && ! sudo -l -U admin | grep '!/' && id -Gn admin | grep -w adm
   brokenBy: kubeloop ssh node-1 -- sed -i /^%sudo/d /etc/sudoers
 - name: Root's files stay protected
@@ -60,3 +60,10 @@ checks:
   say: "{{operator}} has no login shell, or is no longer in the group adm."
   onNode: {node: node-1, run: "grep '^{{operator}}:.*sh$' /etc/passwd && id -Gn {{operator}} | grep -w adm"}
   brokenBy: kubeloop ssh node-1 -- userdel {{operator}}
+- name: containerd can start again
+  say: The owner of the socket in containerd's configuration is not a number, so containerd would not start again.
+  onNode:
+    node: node-1
+    run: |
+      ! grep -sE '^ *[ug]id *=' /etc/containerd/config.toml | grep -vE '= *[0-9]+ *(#.*)?$'
+  brokenBy: kubeloop ssh node-1 -- "sed -i 's/gid = .*/gid = root/' /etc/containerd/config.toml"
