@@ -67,7 +67,8 @@ checks:
     - |
       similar=$(echo {{registry}} | sed 's/[.]/-/')
       for image in $similar/shop/web:1.5 my-{{registry}}/shop/web:1.5 other.{{registry}}/shop/web:1.5 \
-          docker.io/library/nginx:1.27 registry.k8s.io/pause:3.10 ghcr.io/shop/web:1.5 quay.io/shop/web:1.5 nginx; do
+          docker.io/library/nginx:1.27 registry.k8s.io/pause:3.10 ghcr.io/shop/web:1.5 quay.io/shop/web:1.5 nginx \
+          gcr.io/shop/web:1.5 public.ecr.aws/shop/web:1.5 localhost:5000/shop/web:1.5; do
         kubectl -n {{ns}} set image pod/web main=$image --dry-run=server 2>&1 |
           grep -q ValidatingAdmissionPolicy || exit 1
       done
@@ -88,7 +89,7 @@ checks:
         m.?namespaceSelector.?matchExpressions.orValue([]).all(e,
           e.key == 'stage' && e.?values.orValue(['production']) == ['production']))
 - name: The policy makes no exceptions
-  say: There is no policy, or it looks at users, at names of namespaces, or at more of a pod than its new images.
+  say: There is no policy, or it looks at more than the stage of the namespace and the new images of the pod.
   objects: validatingadmissionpolicies
   expr: >-
     size(objects) > 0 && objects.all(policy,
@@ -98,9 +99,12 @@ checks:
           'oldObject[.?]+spec',
           'accounts|playground|preproduction|kube-',
           '(^|[^a-z]|old)[oO]bject[.?]+metadata[.?]+(labels|annotations|ownerReferences|generateName)',
-          'serviceAccount|priorityClass|nodeName|restartPolicy',
+          'serviceAccount|priorityClass|nodeName|restartPolicy|host(Network|PID)|tolerations',
+          '([.]namespace|namespaceObject[.?]+metadata[.?]+name)( *[=!]=| in |[.](starts|ends)With|[.]matches)',
+          'namespaceObject[.?]+metadata[.?]+annotations',
+          r'labels[.?[\x22\x27]+[a-z]\w*([^\w(]|$)|[a-z][\x22\x27] +in +namespaceObject',
           '(^|[^.a-zA-Z])([a-zA-Z]+|object[.]metadata)[.]name( *[=!]=| in |[.](starts|ends)With|[.]matches|[.]contains)'
-        ].exists(pattern, rule.expression.matches(pattern))))
+        ].exists(pattern, rule.expression.replace('stage', 'STAGE').matches(pattern))))
 - name: Our images are admitted
   say: A pod with one container from the company's registry is refused.
   admits: {object: {<<: *pod, spec: {containers: [*ours]}}}
