@@ -32,12 +32,13 @@ checks:
         c.volumeMounts.all(other, other.name != m.name || other.?readOnly.orValue(false) ||
           has(m.subPath) && has(other.subPath) && other.subPath != m.subPath))))
 - name: No writable server is left
-  say: There is no pod with app={{app}}, or one of them has a privileged server or a writable root.
+  say: There is no pod with app={{app}}, or one of them has another image, a privileged server or a writable root.
   objects: pods
   namespace: "{{ns}}"
   selector: app={{app}}
   expr: >-
     size(objects) > 0 && objects.all(pod, has(pod.metadata.deletionTimestamp) ||
+      pod.spec.containers.exists(c, c.image.endsWith('nginx:1.27')) &&
       pod.spec.containers.filter(c, c.image.contains('nginx')).all(c,
         c.securityContext.readOnlyRootFilesystem && !c.securityContext.?privileged.orValue(false)))
 - name: Image and command are the same
