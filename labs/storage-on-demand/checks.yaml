@@ -41,3 +41,7 @@ checks:
   expr: >-
     self.spec.template.spec.containers.all(c,
       c.?volumeMounts.orValue([]).all(m, m.name == 'data' || !m.mountPath.matches('^/data(/|$)')))
+- name: The existing class is kept
+  say: The StorageClass standard was deleted or replaced by a different one.
+  untouched: {object: storageclass/standard, allow: [metadata.labels]}
+  brokenBy: kubectl delete storageclass standard
