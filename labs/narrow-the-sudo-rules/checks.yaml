@@ -12,6 +12,9 @@ checks:
           awk '$0 == "!ALL" {split("", may)} /^!/ {delete may[substr($0, 2)]; next} {may[$0] = 1}
             END {for (command in may) print command}'
       }
+      name='(kubelet|containerd)'
+      # The arguments may also be a regular expression such as ^restart (kubelet|containerd)$.
+      regex='\^restart ('$name'|\('$name'(\|'$name')?\))\$'
       for user in {{first}} {{second}}; do
         id -nG $user | grep -qw {{group}} || exit 1
         for unit in kubelet containerd; do
@@ -20,7 +23,7 @@ checks:
         for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do
           for unit in kubelet containerd; do sudo -l -U $user -u $other /usr/bin/systemctl restart $unit && exit 1; done
         done
-        granted $user | grep -vE '^(/usr)?/bin/systemctl restart (kubelet|containerd)(\.service)?$' && exit 1
+        granted $user | grep -vxE "(/usr)?/bin/systemctl (restart $name(\.service)?|$regex)" && exit 1
         for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u $user test ! -w "$file" || exit 1; done
       done
 - name: The rule is for the group
