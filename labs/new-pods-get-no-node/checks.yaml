@@ -37,6 +37,18 @@ checks:
   brokenBy: >-
     kubeloop ssh controlplane --
     sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-controller-manager.yaml
+- name: The other files of the control plane are unchanged
+  say: A component's kubeconfig, a certificate or a setting of the kubelet was changed on controlplane.
+  onNode: {node: controlplane, run: sh /var/lib/misc/settings.sh | sha256sum | cmp -s - /var/lib/misc/settings.sha256}
+  brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/scheduler.conf
+- name: The control plane node is unchanged
+  say: The labels or taints of the node controlplane were changed.
+  untouched: {object: node/controlplane}
+  brokenBy: kubectl taint node controlplane node-role.kubernetes.io/control-plane:NoSchedule-
+- name: The component has no new permissions
+  say: The component that failed was given new permissions.
+  canOnly: {user: "system:kube-scheduler", rules: []}
+  brokenBy: kubectl create clusterrolebinding more --clusterrole=cluster-admin --user=system:kube-scheduler
 - name: No backup copy can be loaded
   say: The kubelet of controlplane finds two manifests for one component.
   onNode:
