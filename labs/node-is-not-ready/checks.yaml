@@ -33,3 +33,15 @@ checks:
   say: Another node was changed or deleted.
   untouched: {objects: nodes, except: [{{node}}]}
   brokenBy: kubectl label nodes --all --overwrite kubernetes.io/hostname={{node}}
+- name: The other nodes keep their settings
+  say: A setting of the kubelet or of containerd was changed on another node.
+  onNode:
+    node: node-1
+    run: |
+      for node in node-1 node-2 node-3; do
+        [ $node = {{node}} ] && continue
+        ssh $node sh < /var/lib/misc/settings.sh | cmp -s - /var/lib/misc/$node.settings || exit 1
+      done
+  brokenBy: >-
+    for node in node-1 node-2; do
+    kubeloop ssh $node -- 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false > /etc/default/kubelet'; done
