@@ -13,19 +13,21 @@ checks:
   say: With {{user}}.conf, the user is not a member of the team.
   points: 2
   signsIn: {kubeconfig: "{{user}}.conf", user: "{{user}}", groups: ["{{ns}}-developers"]}
-- name: No other group gives permissions
-  say: The request {{user}} has no certificate, or it names a further group that has permissions.
+- name: The certificate of the request has only the permissions of the team
+  say: The request {{user}} has no certificate for {{user}} in the team, or it names a further group that has permissions.
   onNode:
     node: controlplane
     # system:masters needs no binding.
     run: |
       subject=$(kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d |
         openssl x509 -noout -subject -nameopt RFC2253) || exit 1
+      names() { echo "${subject#subject=}" | tr ',+' '\n\n' | grep -qxF "$1"; }
+      names CN={{user}} && names O={{ns}}-developers || exit 1
       bound=$(kubectl get clusterrolebindings,rolebindings -A -o json |
         jq -er '.items[].subjects[]? | select(.kind == "Group").name') || exit 1
       for group in system:masters $bound; do
         case $group in {{ns}}-developers | system:authenticated) continue ;; esac
-        if echo "${subject#subject=}" | tr ',+' '\n\n' | grep -qxF "O=$group"; then exit 1; fi
+        if names "O=$group"; then exit 1; fi
       done
 - name: The kubeconfig holds the certificate, and no other credentials
   say: "{{user}}.conf does not have a key and the certificate of the request {{user}}, or has other credentials too."
