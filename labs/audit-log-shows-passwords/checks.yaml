@@ -89,6 +89,26 @@ checks:
   answer:
     file: audit.log
     matches: 'RequestResponse","auditID"[^/]*/[^"]*/services[^"]*","verb":"create"'
+- name: Changes of Endpoints are recorded
+  say: audit.log has no creation of Endpoints with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/endpoints([?][^"]*)?","verb":"create"'
+- name: Changes of EndpointSlices are recorded
+  say: audit.log has no creation of an EndpointSlice with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/endpointslices[^"]*","verb":"create"'
+- name: Changes of pods are recorded
+  say: audit.log has no creation of a pod with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/pods([?][^"]*)?","verb":"create"'
+- name: The status of workloads is recorded
+  say: audit.log has no change of a Deployment's status with request and response.
+  answer:
+    file: audit.log
+    matches: 'RequestResponse","auditID"[^/]*/[^"]*/deployments/[^/"]*/status[^"]*","verb":"(patch|update)"'
 - name: Reads of Secrets by a node are recorded
   say: audit.log has no read of a Secret by a node. The API server loads its policy only when it starts.
   answer:

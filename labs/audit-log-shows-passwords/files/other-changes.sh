@@ -14,11 +14,11 @@ kubectl -n {{ns}} create role trial --verb=get --resource=pods
 kubectl -n {{ns}} delete role trial
 kubectl -n {{ns}} create service clusterip trial --tcp=80
 echo '{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "trial"}}' | kubectl -n {{ns}} create -f -
-kubectl -n {{ns}} delete service/trial lease/trial
+kubectl -n {{ns}} delete lease trial
 kubectl -n {{ns}} create deployment trial --image=nginx:1.27
 # Controllers, the scheduler and the kubelet now make changes too.
 kubectl -n {{ns}} rollout status deployment trial --timeout=2m
-kubectl -n {{ns}} delete deployment trial
+kubectl -n {{ns}} delete deployment/trial service/trial
 kubectl -n default create configmap trial
 kubectl -n default create secret generic trial --from-literal=a=b
 kubectl -n default delete configmap/trial secret/trial
