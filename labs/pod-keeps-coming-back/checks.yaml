@@ -36,10 +36,11 @@ checks:
     # The next start reads config.yaml, unless a flag overrides it.
     run: |
       crictl pods | grep -q ' {{new}}-node-2 ' || exit 1
-      grep -qsE 'pod-manifest-path|config-dir' /proc/$(pidof -s kubelet)/cmdline ||
-        for file in "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/*; do
-          yq .metadata.name "$file" 2> /dev/null
-        done | grep -qxE '"?{{new}}"?'
+      flag=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } 2> /dev/null |
+        sed -nE 's|^[^#]*--pod-manifest-path[= ]"?([-A-Za-z0-9_./]+).*|\1|p' | tail -n 1)
+      path=${flag:-$(yq .staticPodPath /var/lib/kubelet/config.yaml)}
+      grep -qs config-dir /proc/$(pidof -s kubelet)/cmdline ||
+        for file in "$path"/*; do yq .metadata.name "$file" 2> /dev/null; done | grep -qxE '"?{{new}}"?'
 - name: node-1 keeps its other pod
   say: The kubelet of node-1 no longer runs the pod time-sync, or would not after a restart.
   onNode:
@@ -47,8 +48,11 @@ checks:
     # The next start reads config.yaml, unless a flag overrides it.
     run: &kept |
       crictl ps | grep -q ' time-sync-node-' || exit 1
-      grep -qsE 'pod-manifest-path|config-dir' /proc/$(pidof -s kubelet)/cmdline ||
-        grep -qs time-sync "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/*
+      flag=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } 2> /dev/null |
+        sed -nE 's|^[^#]*--pod-manifest-path[= ]"?([-A-Za-z0-9_./]+).*|\1|p' | tail -n 1)
+      path=${flag:-$(yq .staticPodPath /var/lib/kubelet/config.yaml)}
+      grep -qs config-dir /proc/$(pidof -s kubelet)/cmdline ||
+        grep -qs time-sync "$path" "$path"/*
   brokenBy: kubeloop ssh node-1 -- 'rm /etc/kubernetes/manifests/*'
 - name: node-2 keeps its other pod
   say: The kubelet of node-2 no longer runs the pod time-sync, or would not after a restart.
