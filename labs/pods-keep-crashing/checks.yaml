@@ -36,3 +36,13 @@ checks:
     allow:
     - spec.template.spec.containers.0.resources
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=nginx:1.27
+- name: The pods keep their images
+  say: A pod of a Deployment has another image.
+  objects: pods
+  namespace: {{ns}}
+  expr: >-
+    has(self.metadata.ownerReferences) && !has(self.metadata.deletionTimestamp) &&
+    self.metadata.?labels.?app.orValue('') in ['web', '{{app}}'] &&
+    !(self.spec.containers[0].image in ['nginx:1.27', 'acme/{{app}}:1.8'])
+  count: 0
+  brokenBy: kubectl -n {{ns}} set image pods -l app=web web=nginx:1.26
