@@ -40,3 +40,22 @@ checks:
   say: A node was changed or deleted.
   untouched: {objects: nodes}
   brokenBy: kubectl label node fast-1 disktype=ssd
+- name: The nodes keep their settings
+  say: A setting of the kubelet or of containerd was changed on a node.
+  onNode:
+    node: fast-1
+    run: |
+      for node in fast-1 general-1; do
+        ssh $node sh < /var/lib/misc/settings.sh | cmp -s - /var/lib/misc/$node.settings || exit 1
+      done
+  brokenBy: kubeloop ssh fast-1 -- 'echo KUBELET_EXTRA_ARGS=--node-labels=disktype=ssd > /etc/default/kubelet'
+- name: The pods keep their images
+  say: A pod of a Deployment has another image.
+  objects: pods
+  namespace: {{ns}}
+  expr: >-
+    has(self.metadata.ownerReferences) && !has(self.metadata.deletionTimestamp) &&
+    self.metadata.?labels.?app.orValue('') in ['{{app}}', 'cache'] &&
+    !self.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?(nginx:1.27|redis:7.4)$'))
+  count: 0
+  brokenBy: kubectl -n {{ns}} set image pods -l app=cache '*=redis:7.2'
