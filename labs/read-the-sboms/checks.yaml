@@ -36,3 +36,21 @@ checks:
   say: The Deployment mailer was deleted, or changed in more than an affected image.
   untouched: {object: "deployment/{{ns}}/mailer"}
   brokenBy: kubectl -n {{ns}} set image deployment/mailer app=acme/mailer:5.3
+- name: The pods keep their other images
+  say: An image that is not affected was changed in a pod.
+  objects: pods
+  namespace: "{{ns}}"
+  expr: >-
+    has(self.metadata.ownerReferences) && !has(self.metadata.deletionTimestamp) &&
+    self.metadata.?labels.?app.orValue('') in ['shop', 'mailer'] &&
+    !(self.spec.containers[0].image in ['acme/shop:3.0', 'acme/mailer:5.2'])
+  count: 0
+  brokenBy: kubectl -n {{ns}} set image pods -l app=mailer app=acme/mailer:5.3
+- name: No Deployment was added
+  say: There is a new Deployment.
+  compare:
+    with:
+      before: {objects: deployments, namespace: "*", atStart: true}
+      now: {objects: deployments, namespace: "*"}
+    expr: size(now) <= size(before)
+  brokenBy: kubectl -n {{ns}} create deployment proxy --image=acme/proxy:1.6
