@@ -2,18 +2,25 @@ keepHealthy: true
 checks:
 - name: The last good release runs
   say: The Deployment {{app}} does not run two ready pods with the image and settings of the last good release.
-  object: deployment/{{ns}}/{{app}}
-  matches:
-    spec: {template: {spec: {containers: [{image: {$regex: '(^|/)acme/{{app}}:1\.1$'}, env: [{name: PRICE_RULES, value: classic}]}]}}}
-    status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
-  expr: >-
-    self.status.observedGeneration == self.metadata.generation &&
-    self.spec.template.spec.containers.exists(c, c.image.endsWith('acme/{{app}}:1.1') &&
-      c.env.all(e, e.name == 'PRICE_RULES') && !has(c.envFrom) && !has(c.command) && !has(c.args))
+  compare:
+    with:
+      deployment: {object: deployment/{{ns}}/{{app}}}
+      releases: {objects: replicasets, namespace: {{ns}}, atStart: true}
+    # The container may have another name, and the image its full name.
+    expr: >-
+      deployment.status.observedGeneration == deployment.metadata.generation &&
+      ['replicas', 'updatedReplicas', 'availableReplicas'].all(count, deployment.status[count] == 2) &&
+      [deployment.spec.template.spec].all(pod, releases.map(r, r.spec.template.spec).exists(good,
+        good.containers[0].image == 'acme/{{app}}:1.1' &&
+        pod.containers.map(c, c.image.replace('docker.io/', '')) == ['acme/{{app}}:1.1'] &&
+        pod.transformMap(key, value, key != 'containers', value) ==
+          good.transformMap(key, value, key != 'containers', value) &&
+        pod.containers[0].transformMap(key, value, !(key in ['name', 'image']), value) ==
+          good.containers[0].transformMap(key, value, !(key in ['name', 'image']), value)))
 - name: No other release runs
-  say: A pod in {{ns}} still runs {{app}} with the image or the settings of another release.
+  say: A pod still runs {{app}} with the image or the settings of another release.
   objects: pods
-  namespace: {{ns}}
+  namespace: "*"
   expr: >-
     objects.all(pod, has(pod.metadata.deletionTimestamp) ||
       pod.spec.containers.all(c, !c.image.matches('acme/{{app}}($|[:@])') || c.image.endsWith(':1.1') &&
