@@ -22,6 +22,15 @@ checks:
     self.endpoints.filter(e, e.conditions.ready).size() == 10 &&
     self.endpoints.filter(e, e.conditions.ready && e.targetRef.name.contains('-canary-')).size() * 10 == {{percent}}
   count: 1
+- name: Only the canary's share runs the new version
+  say: Of the pods behind the Service, not exactly {{percent}} % have nginx:1.27 and the others nginx:1.26.
+  objects: pods
+  namespace: "{{ns}}"
+  selector: app={{app}},tier=web
+  expr: >-
+    [objects.filter(pod, !has(pod.metadata.deletionTimestamp))].all(pods,
+      pods.filter(pod, pod.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))).size() * 10 == {{percent}} &&
+      pods.filter(pod, pod.spec.containers.exists(c, c.image.endsWith('nginx:1.26'))).size() * 10 == 100 - {{percent}})
 - name: Future pods of the canary get connections too
   say: There is no Deployment {{app}}-canary, or the Service would not select its next pods.
   object: "deployment/{{ns}}/{{app}}-canary"
