@@ -11,7 +11,7 @@ checks:
   say: The DaemonSet {{app}} does not have three ready pods that run the agent, or would skip a new node.
   object: daemonset/{{ns}}/{{app}}
   matches:
-    spec: {template: {spec: {$allowsNode: {name: node-4}}}}
+    spec: {template: {spec: {$allowsNode: {name: added-later}}}}
     status: {numberReady: 3, updatedNumberScheduled: 3}
   expr: >-
     self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1[.]26$') &&
@@ -20,3 +20,12 @@ checks:
   say: A node was changed.
   untouched: {objects: nodes}
   brokenBy: kubectl taint node node-3 team-
+- name: No node has a static pod
+  say: A node was given a static pod.
+  objects: pods
+  namespace: "*"
+  matches: {metadata: {ownerReferences: [{kind: Node}]}}
+  count: 0
+  brokenBy: >-
+    kubectl run agent --image=nginx:1.26 --dry-run=client -o yaml |
+    kubeloop ssh node-3 -- 'cat > /etc/kubernetes/manifests/agent.yaml'
