@@ -73,8 +73,12 @@ checks:
     node: node-1
     # The certificates of this cluster are placeholders, so none can be tried.
     run: |
-      ca=$({ yq .authentication.x509.clientCAFile /var/lib/kubelet/config.yaml
-        pgrep -a kubelet | sed -nE 's/.*--client-ca-file[= ]([^ ]*).*/\1/p'; } | tail -n 1 | tr -d '"')
+      flag() { pgrep -a kubelet | sed -nE "s/.*--$1[= ]([^ ]*).*/\1/p"; }
+      config=$(flag config)
+      folder=$(flag config-dir)
+      ca=$({ for file in ${config:-/var/lib/kubelet/config.yaml} ${folder:+$(find $folder -name '*.conf' | sort)}; do
+          yq .authentication.x509.clientCAFile $file | grep -vx null
+        done; flag client-ca-file; } | tail -n 1 | tr -d '"')
       cmp -s "$ca" /etc/kubernetes/pki/ca.crt
   brokenBy: kubeloop ssh node-1 -- sed -i /clientCAFile/d /var/lib/kubelet/config.yaml
 - name: The pods are unchanged
