@@ -24,4 +24,5 @@ checks:
       for name in kubelet containerd time-sync; do
         systemctl is-active $name && systemctl is-enabled $name || exit 1
       done
+      test -x /usr/sbin/time-sync
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync
