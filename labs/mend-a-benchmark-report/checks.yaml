@@ -82,6 +82,25 @@ checks:
         [ -z "$own" ] || [ -z "$usual" ] || [ "$own" = "$usual" ] || exit 1
       done
   brokenBy: kubeloop ssh {{worker}} -- 'sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+- name: The files of the kubelets keep their other settings
+  say: In the files of a kubelet, another setting was added, changed or removed.
+  onNode:
+    node: controlplane
+    run: |
+      findings='anonymous-auth|authorization-mode|read-only-port|config|config-dir'
+      flags() { grep -v '^ *#' | grep -oE -e '--[a-z][a-z-]*' | grep -vxE -e "--($findings)" | sort -u; }
+      settings() {
+        ssh $node "yq -o json . $1" | jq "del($free)" |
+          jq -S 'with_entries(select(.value | IN((null, false, 0, "", "0s", {}, [])) | not))'
+      }
+      for node in controlplane node-1 node-2; do
+        free=.kind
+        [ $node != {{worker}} ] || free='.authentication.anonymous, .authorization.mode, .readOnlyPort'
+        [ "$(settings /var/lib/kubelet/config.yaml)" = "$(settings /var/lib/misc/config.yaml)" ] || exit 1
+        now=$(ssh $node 'systemctl cat kubelet; grep -hs . /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet')
+        [ "$(echo "$now" | flags)" = "$(ssh $node cat /var/lib/misc/kubelet.flags | flags)" ] || exit 1
+      done
+  brokenBy: kubeloop ssh controlplane -- sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml
 - name: The API server still authorizes requests
   say: The API server lets a user without roles read Secrets.
   cannot: {user: stranger, verb: list, resource: secrets}
