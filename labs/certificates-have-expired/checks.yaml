@@ -31,8 +31,13 @@ checks:
   say: The API server, etcd, the scheduler or the controller manager does not work.
   onNode:
     node: controlplane
+    # A component that still has its expired certificate runs, but cannot renew its Lease.
     run: |
-      kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get nodes > /dev/null || exit 1
+      for lease in kube-scheduler kube-controller-manager; do
+        renewed=$(kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s -n kube-system \
+          get lease $lease -o 'jsonpath={.spec.renewTime}') || exit 1
+        [ "$(date -d "$renewed" +%s)" -gt "$(cat /var/lib/misc/expired)" ] || exit 1
+      done
       crictl ps | grep -oE ' (etcd|kube-apiserver|kube-scheduler|kube-controller-manager) ' | sort -u | wc -l
     equals: "4"
 - name: The Deployment was only scaled
