@@ -49,3 +49,16 @@ checks:
       t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] &&
         t.?tolerationSeconds.orValue(301) <= 300)
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'
+- name: No running pod tolerates other taints
+  say: A pod of {{app}} also tolerates taints other than that of the team's node.
+  objects: pods
+  namespace: {{ns}}
+  selector: app={{app}}
+  expr: >-
+    objects.all(pod, has(pod.metadata.deletionTimestamp) || pod.spec.tolerations.all(t,
+      t.?key.orValue('') == 'team' && t.?value.orValue('') == '{{ns}}' ||
+      t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] &&
+        t.?tolerationSeconds.orValue(301) <= 300))
+  brokenBy: >-
+    kubectl -n {{ns}} run extra --image=nginx:1.27 --labels=app={{app}}
+    --overrides='{"spec":{"tolerations":[{"operator":"Exists"}]}}'
