@@ -1,13 +1,16 @@
 keepHealthy: true
 checks:
 - name: The database runs with its volume
-  say: No pod of {{app}} is ready and runs with the PVC data on the node of its volume.
+  say: No pod of {{app}} is ready and runs with the PVC data on the node of its volume, or it tolerates too much.
   points: 2
   objects: pods
   selector: app={{app}}
   condition: Ready
   count: 1
   matches: {spec: {nodeName: east-1, volumes: [{persistentVolumeClaim: {claimName: data}}]}}
+  expr: >-
+    self.spec.tolerations.all(t, t.?key.orValue('') == 'dedicated' ||
+      t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] && has(t.tolerationSeconds))
 - name: Its next pod can run there too
   say: The rules of the Deployment keep its next pod from the node of its volume.
   object: deployment/default/{{app}}
@@ -43,17 +46,26 @@ checks:
   say: The PVC data was changed or deleted.
   untouched: {object: persistentvolumeclaim/default/data}
   brokenBy: kubectl label pvc data moved=yes
+- name: The volume was never changed
+  say: For a while, the PersistentVolume disk-1 was changed or deleted.
+  history: {always: {object: pv/disk-1, unchanged: &fields [metadata.uid, metadata.labels, spec]}}
+  brokenBy: kubectl label pv disk-1 moved=yes && kubectl label pv disk-1 moved-
+- name: The PVC was never changed
+  say: For a while, the PVC data was changed or deleted.
+  history: {always: {object: persistentvolumeclaim/default/data, unchanged: *fields}}
+  brokenBy: kubectl label pvc data moved=yes && kubectl label pvc data moved-
 - name: The nodes are unchanged
   say: A node was changed or deleted.
   untouched: {objects: nodes}
   brokenBy: kubectl cordon west-1
-- name: The nodes always had their zones and taints
-  say: For a while, a node was cordoned, or had another zone or other taints.
+- name: The nodes always had their labels and taints
+  say: For a while, a node was cordoned, or had other labels or taints.
   history:
     always:
       objects: nodes
       expr: >-
         objects.all(node, !node.spec.?unschedulable.orValue(false) &&
+          node.metadata.labels.all(key, key.matches('kubernetes.io/(arch|os|hostname|zone)$')) &&
           node.metadata.name.startsWith(node.metadata.labels['topology.kubernetes.io/zone']) &&
           node.spec.?taints.orValue([]).filter(taint, !taint.key.startsWith('node.kubernetes.io/')) ==
             (node.metadata.name == 'east-1' ? [{'key': 'dedicated', 'value': 'databases', 'effect': 'NoSchedule'}] : []))
