@@ -8,6 +8,11 @@ checks:
     spec:
       nodeName: {{pool}}-2
       restartPolicy: Always
+      dnsPolicy: ClusterFirst
+      enableServiceLinks: true
+      serviceAccountName: default
+      terminationGracePeriodSeconds: 30
+      volumes: {$size: 1}
       # The API server adds these two.
       tolerations: {$size: 2, $all: {effect: NoExecute, tolerationSeconds: 300}}
       affinity:
@@ -16,18 +21,24 @@ checks:
           preferredDuringSchedulingIgnoredDuringExecution:
             $size: 1
             $all: {weight: 1, preference: {matchExpressions: [{key: disk, operator: In, values: [ssd]}]}}
-      containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: "1", memory: 1Gi}}}]
+      containers:
+      - {name: main, image: "nginx:1.27", imagePullPolicy: IfNotPresent, resources: {requests: {cpu: "1", memory: 1Gi}}}
   # The pod has only the fields of the file and those with a default.
-  # A manifest that names the node bypasses the scheduler.
   expr: >-
     self.spec.all(field, field in ['affinity', 'containers', 'dnsPolicy', 'enableServiceLinks', 'ephemeralContainers',
       'nodeName', 'preemptionPolicy', 'priority', 'restartPolicy', 'schedulerName', 'securityContext', 'serviceAccount',
       'serviceAccountName', 'terminationGracePeriodSeconds', 'tolerations', 'volumes']) &&
-    size(self.spec.affinity) == 1 && size(self.spec.containers) == 1 &&
+    size(self.spec.affinity) == 1 && size(self.spec.containers) == 1 && size(self.spec.securityContext) == 0 &&
     self.spec.containers.all(c, size(c.resources) == 1 && size(c.resources.requests) == 2 && c.all(field, field in [
       'image', 'imagePullPolicy', 'name', 'resources', 'terminationMessagePath', 'terminationMessagePolicy',
-      'volumeMounts'])) &&
-    !self.metadata.?managedFields.orValue([]).exists(m, m.fieldsV1[?'f:spec'][?'f:nodeName'].hasValue())
+      'volumeMounts']))
+- name: The scheduler has placed the pod
+  say: The pod search does not exist, or did not get its node from the scheduler.
+  compare:
+    with:
+      pod: {object: pod/default/search}
+      events: {objects: events, namespace: default}
+    expr: events.exists(e, e.?reason.orValue('') == 'Scheduled' && e.involvedObject.?uid.orValue('') == pod.metadata.uid)
 - name: You found the node that was refused
   say: refused.txt does not name the node that a filter refused, or also names another.
   answer:
