@@ -12,7 +12,12 @@ checks:
     !('node-role.kubernetes.io/control-plane' in self.metadata.labels)
 - name: It has its own identity
   say: The kubelet of node-2 does not authenticate as system:node:node-2.
-  onNode: {node: node-2, run: kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami, matches: "system:node:node-2"}
+  onNode:
+    node: node-2
+    run: |
+      file=$(pgrep -a kubelet | sed -nE 's/.* --kubeconfig[= ]([^ ]+).*/\1/p')
+      kubectl --kubeconfig "${file:-/etc/kubernetes/kubelet.conf}" auth whoami
+    matches: "system:node:node-2"
 - name: It is a worker
   say: node-2 has not joined, or runs a part of the control plane.
   onNode:
@@ -27,7 +32,11 @@ checks:
       test -s "$(yq .authentication.x509.clientCAFile /var/lib/kubelet/config.yaml)"
 - name: All tokens expire
   say: There is a bootstrap token that never expires.
-  onNode: {node: controlplane, run: "! kubeadm token list | grep -q forever"}
+  objects: secrets
+  namespace: kube-system
+  matches: {type: bootstrap.kubernetes.io/token}
+  expr: self.?data.?expiration.orValue('') == ''
+  count: 0
   brokenBy: kubeloop ssh controlplane -- kubeadm token create --ttl 0
 - name: The other worker stays joined
   say: The kubelet of node-1 was stopped or reset.
