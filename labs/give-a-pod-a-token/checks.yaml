@@ -53,6 +53,19 @@ checks:
       self.spec.volumes.exists(v, v.name == m.name && v.?projected.?sources.orValue([]).exists(s,
         has(s.serviceAccountToken) && m.?subPath.orValue('') in ['', string(s.serviceAccountToken.path)]))))
   count: {$gte: 1}
+- name: The next pod is like this one
+  say: The Deployment is not rolled out, or the container exporter of its next pod would get the automatic token.
+  compare:
+    with:
+      app: {object: "deployment/{{ns}}/inventory"}
+      account: {object: "serviceaccount/{{ns}}/inventory"}
+    # Another volume at the path of the automatic token keeps it out of a container.
+    expr: >-
+      app.status.observedGeneration == app.metadata.generation && app.status.updatedReplicas == app.status.replicas &&
+      [app.spec.template.spec].all(pod,
+        !pod.?automountServiceAccountToken.orValue(account.?automountServiceAccountToken.orValue(true)) ||
+        pod.containers.exists(c, c.name == 'exporter' &&
+          c.?volumeMounts.orValue([]).exists(m, m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount')))
 - name: The ServiceAccount has no further permissions
   say: The ServiceAccount inventory has further permissions.
   explain: true
