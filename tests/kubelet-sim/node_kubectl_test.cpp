@@ -61,6 +61,8 @@ TEST_CASE("kubectl on a node runs, enters and drains pods") {
   const std::string here = R"( --overrides '{"spec":{"nodeName":"node-2"}}')";
   CHECK(node.run("echo 'echo $((6 * 7))' | k run once --rm -it --restart Never --image busybox" + here + " -- sh") ==
         "42\npod \"once\" deleted from default namespace\n");
+  CHECK(node.run("k run once --rm -i --restart Never --image busybox" + here + " -- sh -c 'exit 3'; echo $?") ==
+        "pod \"once\" deleted from default namespace\npod default/once terminated (Error)\n3\n");
   node.run("k run web --image nginx" + here + "; k wait --for condition=Ready pod/web");
   CHECK(node.run("echo in | k exec -i web -- sh -c 'hostname; cat'") == "web\nin\n");
   CHECK(node.run("k create role r --verb get --resource pods; k create rolebinding r --role r --user jane\n"

@@ -94,15 +94,33 @@ bool has_container_started(const Json& pod, const std::string& name) {
   return text_at(pod, "status.phase") == "Failed";
 }
 
-void wait_for_first_start(Invocation& run, Target& pod, const std::string& container) {
+template <class Condition>
+void wait_for_pod(Invocation& run, Target& pod, Condition is_met) {
   Process& process = run.shell.process();
   const Instant deadline = process.now() + run.flags.duration("pod-running-timeout", kPodStartLimit);
   for (;; process.sleep(kPodStartPoll)) {
     run.shell.set_memory(0);
     pod.manifest = run.api.get(pod.path());
-    if (has_container_started(pod.manifest, container)) return;
+    if (is_met(pod.manifest)) return;
     if (process.now() >= deadline) give_up("timed out waiting for the condition");
   }
+}
+
+// Waits until the pod's status shows its end, so that `--rm` deletes it without a grace period. Returns the exit code.
+int wait_for_completion(Invocation& run, Target& pod, std::string& complaint) {
+  const bool may_fail = text_at(pod.manifest, "spec.restartPolicy") == "Never";
+  wait_for_pod(run, pod, [may_fail](const Json& now) {
+    const std::string phase = text_at(now, "status.phase");
+    return phase == "Succeeded" || (may_fail && phase == "Failed");
+  });
+  if (text_at(pod.manifest, "status.phase") == "Succeeded") return 0;
+  const Json& statuses = json_at(pod.manifest, "status.containerStatuses");
+  const Json end = statuses.empty() ? Json() : json_at(statuses.at(0), "state.terminated");
+  const int code = end.is_object() ? end.value("exitCode", 0) : 0;
+  if (code == 0) give_up(fmt::format("pod {}/{} failed with unknown exit code", pod.namespace_, pod.name));
+  complaint = fmt::format("pod {}/{} terminated ({})", pod.namespace_, pod.name, text_at(end, "reason"));
+  if (const std::string message = text_at(end, "message"); !message.empty()) complaint += "\n" + message;
+  return code;
 }
 
 // Ends the process that passes the input on.
@@ -124,8 +142,8 @@ int copy_input_to(Shell& shell, const std::weak_ptr<Container>& target) {
   return 0;
 }
 
-// Prints the log from `position` on, until the container ends. Returns its exit code.
-int join_streams(Invocation& run, const std::shared_ptr<Container>& inside, std::size_t position) {
+// Prints the log from `position` on, until the container ends.
+void join_streams(Invocation& run, const std::shared_ptr<Container>& inside, std::size_t position) {
   InputCopier copier;
   if (run.flags.is_on("stdin"))
     copier.process =
@@ -139,7 +157,12 @@ int join_streams(Invocation& run, const std::shared_ptr<Container>& inside, std:
       run.shell.process().wait(inside->log.changed);
     }
   }
-  return inside->main() ? inside->main()->exit_code().value_or(0) : 0;
+}
+
+void remove_created(Invocation& run, const Target& made) {
+  run.api.write("DELETE", made.path(), Json::object());
+  if (run.flags.is_on("quiet")) return;
+  run.shell.print(fmt::format("{} \"{}\" deleted from {} namespace\n", made.kind.singular, made.name, made.namespace_));
 }
 
 }  // namespace
@@ -166,9 +189,9 @@ std::shared_ptr<Container> enter_for_command(Invocation& run, const Target& pod,
   return inside;
 }
 
-int attach_from_start(Invocation& run, Target pod, const std::string& container) {
-  wait_for_first_start(run, pod, container);
-  return join_streams(run, enter_container(run, pod, container, "attach?stderr=true"), 0);
+void attach_from_start(Invocation& run, Target pod, const std::string& container) {
+  wait_for_pod(run, pod, [&container](const Json& now) { return has_container_started(now, container); });
+  join_streams(run, enter_container(run, pod, container, "attach?stderr=true"), 0);
 }
 
 void run_pod(Invocation& run, const Words& words) {
@@ -194,16 +217,15 @@ void run_pod(Invocation& run, const Words& words) {
   if (!attaches) return create_object(run, pod, "kubectl-run");
   pod.manifest = as_generated(run, pod);
   send_creation(run, pod, "kubectl-run");
+  std::string complaint;
   run.attempt([&] {
-    run.exit_code = attach_from_start(run, pod, text_at(json_at(pod.manifest, "spec.containers").at(0), "name"));
+    attach_from_start(run, pod, text_at(json_at(pod.manifest, "spec.containers").at(0), "name"));
+    if (!run.flags.is_on("leave-stdin-open") && text_at(pod.manifest, "spec.restartPolicy") != "Always")
+      run.exit_code = wait_for_completion(run, pod, complaint);
   });
-  if (!run.flags.is_on("rm")) return;
-  for (const Target& made : run.flags.is_on("expose") ? std::vector{pod, service} : std::vector{pod}) {
-    run.api.write("DELETE", made.path(), Json::object());
-    if (!run.flags.is_on("quiet"))
-      run.shell.print(
-          fmt::format("{} \"{}\" deleted from {} namespace\n", made.kind.singular, made.name, made.namespace_));
-  }
+  if (run.flags.is_on("rm")) remove_created(run, pod);
+  if (run.flags.is_on("rm") && run.flags.is_on("expose")) remove_created(run, service);
+  if (!complaint.empty()) run.shell.fail(complaint);
 }
 
 void exec_in_pod(Invocation& run, const Words& words) {

@@ -79,7 +79,7 @@ void require_node(const Invocation& run);
 Target pod_named(Invocation& run, const std::string& word);
 // The running container, if the API server lets the user run that command in it.
 std::shared_ptr<Container> enter_for_command(Invocation& run, const Target& pod, const Words& command);
-// Waits until the container has started, and prints all that it prints until it ends. Returns its exit code.
-int attach_from_start(Invocation& run, Target pod, const std::string& container);
+// Waits until the container has started, and prints all that it prints until it ends.
+void attach_from_start(Invocation& run, Target pod, const std::string& container);
 
 }  // namespace kubeloop::kubelet_sim::kubectl
