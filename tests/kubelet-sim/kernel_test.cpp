@@ -103,6 +103,8 @@ TEST_CASE("nginx serves its files, writes its access log, and follows its config
                    "nginx -s reload; curl -s localhost:81/old/a.txt; curl -s localhost:81/me") == "hi\npod-0");
   CHECK(bench.exec("echo 'server { listen 82 }' > /etc/nginx/conf.d/more.conf; nginx -t") ==
         "nginx: [emerg] unexpected \"}\" in /etc/nginx/conf.d/more.conf:1\n");
+  CHECK(bench.exec("nginx -g 'daemon off'") ==
+        "nginx: [emerg] unexpected end of parameter, expecting \";\" in command line\n");
 }
 
 TEST_CASE("a termination message is valid UTF-8, whatever the container has written") {

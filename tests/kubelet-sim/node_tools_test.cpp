@@ -29,6 +29,8 @@ TEST_CASE("sudo allows only the commands of a user's rules") {
   for (const std::string refused : {"id -g", "id", "hostname", "-i", "-u nobody whoami"})
     CHECK(node.run("su kim -c 'sudo " + refused + "'") == Contains("Sorry, user kim is not allowed"));
   CHECK(node.run("sudo -l -U kim") == Contains("    (root) NOPASSWD: /usr/bin/whoami\n"));
+  node.run("echo 'kim ALL = NOPASSWD: /usr/bin/echo ^go (a|b)$' > /etc/sudoers.d/regex");
+  CHECK(node.run("su kim -c 'sudo echo go b; sudo echo go b c'") == Contains("go b\nSorry, user kim is not allowed"));
   CHECK(node.run("echo 'kim ALL = NOPASWD: ALL' > /etc/sudoers.d/typo; su kim -c 'sudo hostname'") ==
         Contains("syntax error at NOPASWD\nSorry, user kim"));
   CHECK(node.run("usermod -rG ops kim; id -Gn kim; gpasswd -a kim ops; id -Gn kim") ==

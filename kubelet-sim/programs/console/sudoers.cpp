@@ -38,6 +38,15 @@ std::string merged_program_path(const std::string& path) {
   return path;
 }
 
+// Since sudo 1.9.10, a path or the arguments between ^ and $ are a regular expression.
+bool matches_sudo_rule(const std::string& rule, const std::string& text, Process& payer) {
+  if (!rule.starts_with('^') || !rule.ends_with('$')) return matches_pattern(rule, text, &payer);
+  const bool ignores_case = rule.starts_with("^(?i)");
+  const auto expression =
+      RegularExpression::parse(ignores_case ? "^" + rule.substr(5) : rule, true, ignores_case, &payer);
+  return expression && expression->matches(text);
+}
+
 }  // namespace
 
 Sudoers::Sudoers(Shell& shell, const Account& user) : shell_(shell) {
@@ -110,8 +119,8 @@ bool Sudoers::allows(const Account& target, const Words& command) const {
     const std::string rule = merged_program_path(std::string(trim(grant.command, "!"))),
                       program = rule.substr(0, rule.find(' '));
     const std::string wanted = rule == program ? "*" : rule.substr(program.size() + 1);
-    const bool fits = matches_pattern(program.ends_with('/') ? program + "*" : program, path, &shell_.process()) &&
-                      matches_pattern(wanted == "\"\"" ? "" : wanted, arguments, &shell_.process());
+    const bool fits = matches_sudo_rule(program.ends_with('/') ? program + "*" : program, path, shell_.process()) &&
+                      matches_sudo_rule(wanted == "\"\"" ? "" : wanted, arguments, shell_.process());
     if ((rule == "ALL" || fits) && includes(grant.targets.substr(0, grant.targets.find(':')), target))
       is_allowed = !grant.command.starts_with('!');
   }

@@ -308,6 +308,8 @@ int run_nginx(Shell& shell, const KnownImage& image, const Words& line) {
   Process& process = shell.process();
   const CommandLine options(shell, line);
   if (options.has('v') || options.has('V')) return shell.fail(server_text("nginx version: nginx/{tag}", process, 0), 0);
+  if (const std::string globals = options.value('g'); !trim(globals).empty() && !trim(globals).ends_with(';'))
+    return shell.fail(R"(nginx: [emerg] unexpected end of parameter, expecting ";" in command line)");
   const std::string path = shell.absolute(options.value('c', "/etc/nginx/nginx.conf"));
   std::expected<NginxConfig, std::string> read = default_nginx_config(image.ports[0].port);
   const bool has_volumes = std::ranges::any_of(process.files->mounts(), [](const auto& one) {
