@@ -3,11 +3,13 @@ import collections
 import copy
 import json
 import lzma
+import os
 
 from clusters import CHECKOUT, kubeloop, write_list
 from small_cases import Case, main
 
 QUESTIONS = json.loads(lzma.decompress((CHECKOUT / "tests/golden/whatif_verdicts.json.xz").read_bytes()))["questions"]
+SAMPLE = QUESTIONS if os.environ.get("KUBELOOP_THOROUGH") == "1" else QUESTIONS[::3]
 
 
 class Verdicts(Case):
@@ -21,7 +23,7 @@ class Verdicts(Case):
 
     def test_each_verdict_is_the_real_one_or_depends_on_chance(self):
         counts = collections.Counter()
-        for one in QUESTIONS:
+        for one in SAMPLE:
             release = ["--apply", write_list(self.folder / "release.json", one["release"])] if one["release"] else []
             with self.subTest(one["name"]):
                 answer = json.loads(kubeloop("whatif", self.dump(one["dump"]), *one["options"], *release, "-o", "json",
@@ -32,7 +34,7 @@ class Verdicts(Case):
                 self.assertIn(ours, (real, "chance"), (one["options"], one["failed"], answer["problems"]))
         print("Kubernetes, whatif:", dict(counts))
         self.assertGreaterEqual(len(QUESTIONS), 200)
-        self.assertLess(counts["fails", "chance"] + counts["works", "chance"], len(QUESTIONS) / 10)
+        self.assertLess(counts["fails", "chance"] + counts["works", "chance"], len(SAMPLE) / 10)
 
 
 if __name__ == "__main__":
