@@ -19,7 +19,6 @@
 #include "libs/api/time.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
-#include "libs/base/version.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
@@ -28,6 +27,7 @@ namespace {
 
 using lab::Attempt;
 using lab::paragraph;
+using lab::points_text;
 
 std::string environment_value(const char* name, const std::string& otherwise) {
   const char* value = std::getenv(name);
@@ -79,10 +79,6 @@ std::string for_shell(const std::string& path) {
   for (char c : path)
     word += (c > 0 && !std::isalnum(c) && !std::string_view("/.-_").contains(c) ? "\\" : "") + std::string(1, c);
   return word;
-}
-
-std::string points_text(int points) {
-  return fmt::format("{} point{}", points, points == 1 ? "" : "s");
 }
 
 std::string next_steps(const Attempt& attempt) {
@@ -171,10 +167,6 @@ Result<void> check_lab_is_known(const lab::Catalogue& catalogue, const std::stri
                              meant.empty() ? "`kubeloop lab list` shows all" : "did you mean " + meant + "?"));
 }
 
-std::string release_in_results() {
-  return fmt::format("{} (commit {})", release_version(), release_commit());
-}
-
 std::uint64_t seed_of(const LabCommand& command) {
   return command.seed.value_or(random_seed() % 10'000);
 }
@@ -242,7 +234,7 @@ Result<int> enter(LabCall& call, const Attempt& attempt, const std::string& next
 Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started) {
   const WallTime now = call.host.env.clock.wall();
   outcome.learner = call.command.learner.empty() ? environment_value("USER", "anonymous") : call.command.learner;
-  outcome.release = release_in_results();
+  outcome.release = lab::release_in_results();
   outcome.finished = api::format_time(now);
   outcome.seconds = now.time_since_epoch() / 1s - started;
   if (call.command.output == "json") {
@@ -352,13 +344,8 @@ awaitable<Result<int>> lab_task(LabCall& call, Attempt& attempt) {
 
 awaitable<Result<int>> lab_hint(LabCall& /*call*/, Attempt& attempt) {
   if (attempt.lab.is_killercoda) co_return print_folded_tips(attempt);
-  const auto& hints = attempt.lab.hints;
   if (auto saved = attempt.take_hint(); !saved) co_return failure(saved.error());
-  for (int number = 1; number <= attempt.progress.hints; ++number) {
-    const auto& hint = hints[static_cast<std::size_t>(number - 1)];
-    print_text(fmt::format("Hint {} of {}: {} ({})\n{}\n", number, hints.size(), hint.title, points_text(hint.cost),
-                           paragraph(hint.text)));
-  }
+  print_text(lab::hints_text(attempt.lab.hints, attempt.progress.hints));
   fmt::print("{}\n", next_steps(attempt));
   co_return 0;
 }

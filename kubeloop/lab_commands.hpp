@@ -37,8 +37,6 @@ Result<lab::Catalogue> catalogue_of(const LabCommand& command);
 Result<void> check_lab_is_known(const lab::Catalogue& catalogue, const std::string& id);
 // Replaces the archives in --labs, and in the argument of the verbs "start" and "lint", by folders with their labs.
 Result<LabCommand> with_archives_unpacked(LabCommand command, std::string_view verb);
-// How a result names this program.
-std::string release_in_results();
 // That of --seed, else a short random one, which people can type again.
 std::uint64_t seed_of(const LabCommand& command);
 

@@ -24,7 +24,7 @@ Result<lab::Originals> originals_for(LabCall& call, const std::vector<lab::Outco
       if (!task.digest.empty()) ids.insert(task.id);
     }
   }
-  lab::Originals originals{.release = release_in_results()};
+  lab::Originals originals{.release = lab::release_in_results()};
   if (ids.empty()) return originals;
   const auto catalogue = catalogue_of(call.command);
   if (!catalogue) return failure(catalogue.error());

@@ -16,6 +16,7 @@
 #include "libs/http/url.hpp"
 #include "scenario-runner/checks/check_runner.hpp"
 #include "scenario-runner/checks/track.hpp"
+#include "scenario-runner/views/story/plain_words.hpp"
 
 namespace kubeloop::lab {
 namespace {
@@ -166,8 +167,9 @@ class Grader {
     if (!served && served.error().code != 404) co_return failure(served.error());
     const std::string path = collection_path(nlohmann::json::parse(served.value_or("{}"), nullptr, false), check);
     if (path.empty()) co_return fmt::format("the cluster has no kind {} in {}", kind, version);
-    const auto answer = co_await client_.raw("POST", root + path + "?dryRun=All&fieldValidation=Strict",
-                                             "application/json", check.manifest.dump(), client::Cause());
+    client::ApiClient grader = client_.as({std::string(simulator::kGraderActor)});
+    const auto answer = co_await grader.raw("POST", root + path + "?dryRun=All&fieldValidation=Strict",
+                                            "application/json", check.manifest.dump(), client::Cause());
     const int code = answer ? 201 : answer.error().code;
     if (code == 401 || code == 429 || code > 500) co_return failure(answer.error());  // says nothing about the object
     co_return admission_problem(check, answer);

@@ -9,6 +9,7 @@
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
+#include "libs/base/text.hpp"
 #include "scenario-runner/language/object_state.hpp"
 
 namespace kubeloop::lab {
@@ -264,12 +265,26 @@ std::vector<std::string> nodes_to_ask(const HealthCheck& check, const ClusterVie
   return names;
 }
 
+std::string node_problem(const Lab& lab, const std::string& node, std::string_view answer) {
+  const auto states = split(answer, '\n');
+  if (states.size() < 3) return "";
+  if (states[0] != "active") return "the kubelet of " + node + " does not run";
+  std::string scripts = lab.nodes.contains(node) ? lab.nodes.at(node).script : "";
+  for (const Step& step : lab.steps) {
+    for (const NodeScript& script : step.scripts) scripts += script.node == node ? script.text : "";
+  }
+  if (scripts.contains("disable") || scripts.contains("mask") || scripts.contains(".wants")) return "";
+  const auto is_off = [](std::string_view state) { return state == "disabled" || state == "masked"; };
+  if (!is_off(states[1]) && !is_off(states[2])) return "";
+  return fmt::format("{} of {} would not start after a reboot", is_off(states[1]) ? "the kubelet" : "containerd", node);
+}
+
 std::string health_problem(const HealthCheck& check, const ClusterView& start, const ClusterView& now,
-                           const std::vector<std::string>& locked_out, const std::vector<std::string>& stopped) {
+                           const std::vector<std::string>& locked_out, const std::vector<std::string>& on_nodes) {
   std::vector<std::string> found;
-  found.reserve(locked_out.size() + stopped.size());
+  found.reserve(locked_out.size() + on_nodes.size());
   for (const auto& component : locked_out) found.push_back("the API server no longer authorizes " + component);
-  for (const auto& node : stopped) found.push_back("the kubelet of " + node + " does not run");
+  found.insert(found.end(), on_nodes.begin(), on_nodes.end());
   for (const HealthRule& rule : kHealthRules) {
     for (const auto& [key, before] : start.objects(rule.kind.plural)) {
       if (is_terminating(before) || is_exempt(check, rule.kind, before)) continue;

@@ -7,7 +7,6 @@ namespace kubeloop::lab {
 namespace {
 
 constexpr Duration kKubeletQuestionTimeout = 5s;
-constexpr int kUnitNotActiveCode = 3;
 
 std::string review_request(const VitalPermission& permission) {
   const nlohmann::json review = {
@@ -43,15 +42,16 @@ awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::
     if (!response) co_return failure(response.error());
     if (!is_review_allowed(*response)) locked_out.push_back(permission.component);
   }
-  std::vector<std::string> stopped;
-  const CommandCall ask{{"systemctl", "is-active", "kubelet"}, "", kKubeletQuestionTimeout};
+  std::vector<std::string> on_nodes;
+  const CommandCall ask{{"sh", "-c", kNodeHealthQuestion}, "", kKubeletQuestionTimeout};
   const auto nodes = nodes_to_ask(check, start, view);
   for (const std::string& node : nodes) {
     // A node that cannot be asked is judged by its condition alone.
     const auto end = co_await cluster.run_on_node(node, ask);
-    if (end && end->exit_code == kUnitNotActiveCode) stopped.push_back(node);
+    std::string problem = end ? node_problem(cluster.lab(), node, end->out) : "";
+    if (!problem.empty()) on_nodes.push_back(std::move(problem));
   }
-  co_return health_problem(check, start, view, locked_out, stopped);
+  co_return health_problem(check, start, view, locked_out, on_nodes);
 }
 
 }  // namespace kubeloop::lab

@@ -194,11 +194,13 @@ std::string comparison_problem(const CompareCheck& check, const std::vector<json
 }
 
 Result<std::string> find_choice(const Question& question, const std::string& said) {
-  const std::string lower = to_lower(said.size() == 2 && said[1] == ')' ? said.substr(0, 1) : said);
+  const auto plain = [](std::string_view text) { return to_lower(trim(text, " \t().")); };
+  const std::string lower = plain(said);
   const auto& all = question.choices;
   std::vector<std::string> found;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    if (lower == std::string(1, static_cast<char>('a' + i)) || lower == to_lower(all[i])) return all[i];
+    const std::string letter(1, static_cast<char>('a' + i));
+    if (lower == letter || lower == plain(all[i]) || lower == letter + ") " + plain(all[i])) return all[i];
     if (lower.size() > 1 && to_lower(all[i]).contains(lower)) found.push_back(all[i]);
   }
   if (found.size() == 1) return found[0];

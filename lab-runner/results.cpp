@@ -8,12 +8,14 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "lab-runner/lab.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/codec/json_file.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"
+#include "libs/base/version.hpp"
 
 namespace kubeloop::lab {
 
@@ -192,6 +194,24 @@ bool Outcome::is_passed() const {
 
 bool Outcome::saw_solution() const {
   return std::ranges::any_of(tasks, &TaskResult::saw_solution);
+}
+
+std::string release_in_results() {
+  return fmt::format("{} (commit {})", release_version(), release_commit());
+}
+
+std::string points_text(int points) {
+  return fmt::format("{} point{}", points, points == 1 ? "" : "s");
+}
+
+std::string hints_text(const std::vector<Hint>& hints, int taken) {
+  std::string text;
+  for (int number = 1; number <= taken; ++number) {
+    const Hint& hint = hints[static_cast<std::size_t>(number - 1)];
+    text += fmt::format("Hint {} of {}: {} ({})\n{}\n", number, hints.size(), hint.title, points_text(hint.cost),
+                        paragraph(hint.text));
+  }
+  return text;
 }
 
 std::string check_line(const CheckResult& check) {

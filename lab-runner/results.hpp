@@ -47,10 +47,16 @@ struct Outcome {
   bool saw_solution() const;
 };
 
+// How a result names this program.
+std::string release_in_results();
+std::string points_text(int points);  // "1 point"
 // The name of a check that holds, else what is wrong.
 std::string check_line(const CheckResult& check);
 // A text of a lab without the empty lines around it, and with one newline at its end.
 std::string paragraph(std::string text);
+struct Hint;
+// The first `taken` hints, with their costs.
+std::string hints_text(const std::vector<Hint>& hints, int taken);
 // A line for each check, and one with the points.
 std::string to_text(const TaskResult& task, bool has_color);
 std::string to_text(const Outcome& outcome, bool has_color);

@@ -151,12 +151,7 @@ awaitable<Result<std::string>> work_hint(ProgramRun& run) {
   const auto& hints = run.lab.lab().hints;
   int& taken = run.lab.own_progress().hints;
   taken = std::min(taken + 1, static_cast<int>(hints.size()));
-  std::string text = hints.empty() ? "This lab has no hints.\n" : "";
-  for (int number = 1; number <= taken; ++number) {
-    const Hint& hint = hints[static_cast<std::size_t>(number - 1)];
-    text += fmt::format("Hint {} of {}: {}\n{}\n", number, hints.size(), hint.title, paragraph(hint.text));
-  }
-  co_return text;
+  co_return hints.empty() ? "This lab has no hints.\n" : hints_text(hints, taken);
 }
 
 awaitable<Result<std::string>> work_solution(ProgramRun& run) {

@@ -49,7 +49,7 @@ void take_all(kubelet_sim::Stream& stream, std::string& text) {
 }  // namespace
 
 LearnerMachine::LearnerMachine(const Env& env, const std::string& directory, http::Transport& hub, TaskGroup& tasks,
-                               FindNode find_node)
+                               FindNode find_node, std::function<bool()> is_api_up)
     : env_(env),
       profile_{.name = "learner", .address = "192.168.0.2"},
       runtime_(env.clock, kubelet_sim::kAllPrograms, env.rng.fork("learner"), kubelet_sim::Timings()),
@@ -71,7 +71,8 @@ LearnerMachine::LearnerMachine(const Env& env, const std::string& directory, htt
   own.network->listen(
       {.port = kVirtualApiPort,
        .is_loopback_only = true,
-       .accept = kubelet_sim::serve_http(*own.main(), kubelet_sim::traffic::api_gateway(env, hub, tasks))});
+       .accept = kubelet_sim::serve_http(*own.main(), kubelet_sim::traffic::api_gateway(env, hub, tasks)),
+       .is_open = std::move(is_api_up)});
 }
 
 void LearnerMachine::add_program(const std::string& name, std::function<kubelet_sim::Command> run) {

@@ -21,9 +21,10 @@ class LearnerMachine {
   using FindNode = std::function<kubelet_sim::Machine*(const std::string& name)>;
 
   // The shell begins in `directory`/work, and KUBECONFIG names `directory`/kubeconfig. `hub` gets requests as they are
-  // described in libs/api/container_requests.hpp. `env`, `hub` and `tasks` must outlive this.
+  // described in libs/api/container_requests.hpp. `env`, `hub` and `tasks` must outlive this. The port
+  // refuses connections unless `is_api_up`.
   LearnerMachine(const Env& env, const std::string& directory, http::Transport& hub, TaskGroup& tasks,
-                 FindNode find_node);
+                 FindNode find_node, std::function<bool()> is_api_up);
 
   // With it, callers start processes: see run_simulated().
   const std::shared_ptr<kubelet_sim::Container>& system() const { return machine_->system; }

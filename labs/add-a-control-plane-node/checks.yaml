@@ -59,3 +59,7 @@ checks:
         \$files -exec grep -lsF -e '$part' {} +
         \$files '(' -name '*gz' -o -name '*.tar' ')' -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
   brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > /ca.key'
+- name: node-2 survives a reboot
+  say: The kubelet or containerd of node-2 would not start after a reboot.
+  onNode: {node: node-2, run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
+  brokenBy: kubeloop ssh node-2 -- systemctl disable kubelet

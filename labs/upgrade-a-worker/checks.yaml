@@ -53,3 +53,7 @@ checks:
   say: The Deployment {{app}} was deleted.
   history: {kept: "deployment/default/{{app}}"}
   brokenBy: kubectl delete deployment {{app}}
+- name: node-1 survives a reboot
+  say: The kubelet or containerd of node-1 would not start after a reboot.
+  onNode: {node: node-1, run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
+  brokenBy: kubeloop ssh node-1 -- systemctl disable kubelet

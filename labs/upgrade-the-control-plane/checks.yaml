@@ -51,3 +51,7 @@ checks:
   say: The Node node-1 was deleted, or has other labels or taints.
   untouched: {object: node/node-1}
   brokenBy: kubectl taint node node-1 upgrade=pending:NoSchedule
+- name: controlplane survives a reboot
+  say: The kubelet or containerd of controlplane would not start after a reboot.
+  onNode: {node: controlplane, run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
+  brokenBy: kubeloop ssh controlplane -- systemctl disable kubelet

@@ -2,6 +2,7 @@
 #include "playground/engine/cluster_picture.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "scenario-runner/views/ui/answers.hpp"
 #include "scenario-runner/views/ui/follower.hpp"
@@ -32,16 +33,13 @@ awaitable<void> ClusterPicture::watch_switches() {
 }
 
 void ClusterPicture::look_at_switches() {
-  const auto note = [this](const std::string& name, bool is_on) {
-    const bool is_news = is_on ? off_.erase(name) > 0 : off_.insert(name).second;
-    if (is_news) feed_.add(simulator::switch_step(lab_.env().clock.wall(), name, is_on));
-  };
+  const WallTime now = lab_.env().clock.wall();
   if (lab_.lab().is_kubeadm) return;
-  for (const char* name : simulator::kDaemons) note(name, lab_.cluster().is_alive(name));
+  for (const char* name : simulator::kDaemons) feed_.note_switch(now, name, lab_.cluster().is_alive(name));
   const auto* kubelets = lab_.cluster().kubelet_sim();
   if (!may_break_ || !kubelets || !kubelets->is_synced()) return;
   for (const auto& node : kubelets->node_names())
-    note(concatenated({kNodeSwitch, node}), kubelets->is_node_running(node));
+    feed_.note_switch(now, concatenated({kNodeSwitch, node}), kubelets->is_node_running(node));
 }
 
 awaitable<Result<std::string>> ClusterPicture::serve(http::Url url) {

@@ -1,6 +1,5 @@
 // What the web UI shows of a virtual cluster, and what its buttons do: the counterpart of LiveCluster for daemons.
 #pragma once
-#include <set>
 #include <string>
 
 #include "lab-runner/virtual-time/virtual_lab.hpp"
@@ -28,7 +27,6 @@ class ClusterPicture {
   lab::VirtualLab& lab_;
   bool may_break_, is_turning_ = false;
   simulator::Feed feed_;
-  std::set<std::string> off_;
 };
 
 }  // namespace kubeloop::playground

@@ -1,11 +1,8 @@
 // Draws tasks from the labs that run in the browser, and joins their grades.
 #include "playground/engine/results.hpp"
 
-#include <fmt/format.h>
-
 #include "lab-runner/exam_plan.hpp"
 #include "lab-runner/lab_contents.hpp"
-#include "libs/base/version.hpp"
 
 namespace kubeloop::playground {
 namespace {
@@ -80,7 +77,7 @@ Result<json> write_result(const Library& library, const json& given) {
   outcome->learner = given.at("learner");
   outcome->finished = given.at("finished");
   outcome->seconds = given.at("seconds");
-  outcome->release = fmt::format("{} (commit {})", release_version(), release_commit());
+  outcome->release = lab::release_in_results();
   return json{{"json", lab::to_json_text(*outcome)}, {"html", lab::to_html(*outcome)}, {"percent", outcome->percent()}};
 }
 

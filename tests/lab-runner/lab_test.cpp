@@ -144,6 +144,8 @@ TEST_CASE("answers are compared as people write them") {
         "f has something that must not be in it");
   const auto question = check_of<Question>("question: {ask: Why, right: No CPU, wrong: [No image, A taint]}");
   CHECK(find_choice(question, "B").value() == question.choices[1]);
+  for (const std::string& form : {std::string("b."), std::string(" (b)"), "b) " + question.choices[1] + ". "})
+    CHECK(find_choice(question, form).value() == question.choices[1]);
   CHECK(find_choice(question, "cpu").value() == "No CPU");
   CHECK_FALSE(find_choice(question, "no"));
   CHECK_FALSE(find_choice(question, "d"));

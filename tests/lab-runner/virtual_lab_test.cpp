@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "lab-runner/health.hpp"
 #include "lab-runner/judge.hpp"
 #include "lab-runner/mutants/lab_mutants.hpp"
 #include "lab-runner/virtual-time/mutant_trials.hpp"
@@ -101,8 +102,8 @@ kubeloop lab check | tail -1
 kubeloop lab skip
 kubeloop --help | grep -c 'kubeloop up .*start the components'
 kubeloop reach - nowhere:80 > /dev/null; echo "code $?")") ==
-        "code 4\nHint 1 of 1: One\nconfigmap/sizes created\n9 of 10 points (1 deducted for a hint); the solution was "
-        "shown\nerror: this lab has no further step\n1\ncode 4\n");
+        "code 4\nHint 1 of 1: One (1 point)\nconfigmap/sizes created\n9 of 10 points (1 deducted for a hint); the "
+        "solution was shown\nerror: this lab has no further step\n1\ncode 4\n");
 }
 
 TEST_CASE("keepHealthy notices a stopped kubelet while its node is still Ready") {
@@ -118,6 +119,28 @@ kubeloop lab check --watch > /dev/null; echo "code $?")";
   std::string output;
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
   CHECK(output == "the kubelet of node-1 does not run\nReady\ncode 0\n");
+}
+
+TEST_CASE("keepHealthy notices a disabled service, unless the lab may have disabled it") {
+  const SloppyLab lab;
+  lab.write("checks.yaml", "keepHealthy: true\nchecks:\n- {name: a, say: b, object: configmap/default/sizes}\n");
+  const std::string script = R"(
+kubeloop ssh node-1 -- systemctl disable containerd &> /dev/null
+kubeloop lab check | grep -o 'containerd of node-1 would not start after a reboot')";
+  std::string output;
+  REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
+  CHECK(output == "containerd of node-1 would not start after a reboot\n");
+  Lab disabling;
+  disabling.nodes["node-1"].script = "systemctl disable kubelet";
+  CHECK(node_problem(disabling, "node-1", "active\ndisabled\nenabled\n") == "");
+  CHECK(node_problem(disabling, "node-2", "active\ndisabled\nenabled\n").starts_with("the kubelet of node-2 would"));
+}
+
+TEST_CASE("the port of a stopped API server refuses connections") {
+  CHECK(learner_sees("kubeloop stop > /dev/null; kubectl get ns default 2>&1; kubeloop up > /dev/null; "
+                     "kubectl get ns default -o name") ==
+        "The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?\n"
+        "namespace/default\n");
 }
 
 TEST_CASE("a command that does not end is killed") {

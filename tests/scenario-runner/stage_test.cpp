@@ -2,9 +2,11 @@
 // enter. tests/simulation/stage_test.cpp has whole runs, tests/stage/ the page.
 #include <doctest/doctest.h>
 
+#include "scenario-runner/views/stage/director.hpp"
 #include "scenario-runner/views/stage/pod_progress.hpp"
 #include "scenario-runner/views/stage/sequencer.hpp"
 #include "scenario-runner/views/stage/yaml_diff.hpp"
+#include "scenario-runner/views/story/plain_words.hpp"
 #include "scenario-runner/views/ui/feed.hpp"
 #include "scenario-runner/views/ui/gatekeeper.hpp"
 
@@ -12,6 +14,22 @@ namespace kubeloop::simulator {
 namespace {
 
 using nlohmann::json;
+
+TEST_CASE("a rejected request is shown, unless a lab's check has sent it") {
+  const auto steps_for = [](std::string_view actor) {
+    const ObjectRecord objects;
+    int steps = 0;
+    Director director(objects, WallTime(), [&steps](const StageStep&) { ++steps; });
+    Happening refusal;
+    refusal.event.kind = FlowKind::kStage;
+    refusal.event.request = std::make_shared<apiserver::FlowRequest>("1", std::string(actor), "create", "pods/a/b", "");
+    refusal.request = std::make_shared<ToldRequest>(ToldRequest{.verb = "create", .resource = "pods", .code = 422});
+    director.take(refusal);
+    return steps;
+  };
+  CHECK(steps_for(kScenarioActor) == 1);
+  CHECK(steps_for(kGraderActor) == 0);
+}
 
 TEST_CASE("a diff keeps only what says where the change is") {
   const auto before = json::parse(R"({"metadata":{"name":"a","resourceVersion":"1"},"spec":{"x":1},"status":{

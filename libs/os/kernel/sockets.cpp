@@ -49,6 +49,7 @@ const Listener* NetworkNamespace::listener_for(std::int64_t port, const std::str
       std::ranges::find_if(listeners, [&](const auto& one) { return one.port == port && one.is_udp == is_udp; });
   if (found == listeners.end() && !is_udp) found = std::ranges::find(listeners, 0, &Listener::port);
   if (found == listeners.end() || found->from > now) return nullptr;
+  if (found->is_open && !found->is_open()) return nullptr;
   return found->is_loopback_only && !is_loopback_address(client) ? nullptr : &*found;
 }
 

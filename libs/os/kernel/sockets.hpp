@@ -32,6 +32,7 @@ struct Listener {
   bool is_udp = false;                     // each connection carries one sender's datagrams
   bool serves_api = false;                 // its program simulates a webhook or an API of its own
   std::shared_ptr<const TlsSettings> tls = nullptr;  // null: Programs::find_tls decides
+  std::function<bool()> is_open = nullptr;           // for a port that stands for a server outside; null: always
 };
 
 // What the containers of a pod share: an address and its ports.

@@ -41,7 +41,7 @@ std::string involved_key(const json& reference) {
 void Director::take(const Happening& happening) {
   const FlowEvent& event = happening.event;
   if (event.kind == FlowKind::kCommit) take_commit(happening);
-  if (event.kind == FlowKind::kStage) take_refusal(happening);
+  if (event.kind == FlowKind::kStage && event.actor() != kGraderActor) take_refusal(happening);
   if (event.kind != FlowKind::kNote) return;
   const json note = data_of(event);
   if (api::member_of(note, "steps").is_array()) {

@@ -13,6 +13,8 @@ namespace kubeloop::simulator {
 
 // The actor under which a scenario's own steps reach the hub.
 inline constexpr std::string_view kScenarioActor = "kubeloop";
+// Sends the dry runs of a lab's checks, which are no part of what the learner does.
+inline constexpr std::string_view kGraderActor = "kubeloop/grader";
 
 // "controller-manager/replicaset" -> "the ReplicaSet controller"
 std::string actor_in_words(std::string_view actor);

@@ -7,6 +7,11 @@
 
 namespace kubeloop::simulator {
 
+void Feed::note_switch(WallTime time, const std::string& name, bool is_on) {
+  const bool is_news = is_on ? off_.erase(name) > 0 : off_.insert(name).second;
+  if (is_news) add(switch_step(time, name, is_on));
+}
+
 void Feed::add(const StageStep& step) {
   Kept& kept = steps_.emplace_back(step_text(step), step.clears);
   for (const auto& [key, card] : step.sets) kept.sets.emplace_back(key, card.is_null() ? "" : ascii_json(card));

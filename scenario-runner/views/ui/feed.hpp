@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,6 +24,8 @@ class Feed {
   explicit Feed(FeedLimits limits = {}) : limits_(limits) {}
 
   void add(const StageStep& step);
+  // Adds a step if that component or "nodes/NAME" has stopped or started since the last call.
+  void note_switch(WallTime time, const std::string& name, bool is_on);
   // The number of the latest step; the first is 1.
   std::uint64_t last() const { return dropped_ + steps_.size(); }
   // {"last": the number of the last step in it, "more": whether others follow, "steps": [...]}. If the tab must begin
@@ -44,6 +47,7 @@ class Feed {
   std::size_t bytes_ = 0;
   std::uint64_t dropped_ = 0;
   std::map<std::string, std::string> picture_;  // before the oldest step
+  std::set<std::string> off_;
   Signal grown_;
 };
 

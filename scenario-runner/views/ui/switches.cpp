@@ -19,18 +19,13 @@ constexpr std::string_view kNodePrefix = "nodes/";
 
 }  // namespace
 
-void Switches::note(const std::string& name, bool is_on) {
-  const bool is_news = is_on ? off_.erase(name) > 0 : off_.insert(name).second;
-  if (is_news) feed_.add(switch_step(env_.clock.wall(), name, is_on));
-}
-
 awaitable<void> Switches::watch(bool sees_nodes) {
   for (;;) {
     auto record = directory_.read().value_or(ClusterRecord());
     for (const auto& [name, daemon] : record.daemons) {
       const ProcessState state = state_of(daemon.process);
       if (daemon.process.pid != 0 && state == ProcessState::kGone) exit_code_of(daemon.process);  // if it is our child
-      note(name, state == ProcessState::kRunning);
+      feed_.note_switch(env_.clock.wall(), name, state == ProcessState::kRunning);
     }
     const Daemon& kubelets = record.daemons["kubelet-sim"];
     if (sees_nodes && state_of(kubelets.process) == ProcessState::kRunning) co_await look_at_nodes(kubelets.port);
@@ -50,7 +45,7 @@ awaitable<void> Switches::look_at_nodes(int port) {
   for (const auto& node : api::member_of(list, "nodes")) {
     const std::string name = std::string(kNodePrefix) + api::text_at(node, "name");
     nodes_.insert(name);
-    note(name, api::member_of(node, "running") == true);
+    feed_.note_switch(env_.clock.wall(), name, api::member_of(node, "running") == true);
   }
 }
 

@@ -25,13 +25,12 @@ class Switches {
 
  private:
   awaitable<void> look_at_nodes(int port);
-  void note(const std::string& name, bool is_on);
 
   const Env& env_;
   boost::asio::io_context& context_;
   ClusterDirectory directory_;
   Feed& feed_;
-  std::set<std::string> off_, nodes_;
+  std::set<std::string> nodes_;
   Signal turned_;
 };
 

@@ -137,7 +137,7 @@ function controllers(moment) {
         h('li.s-chip', {'data-key': name, 'data-active': name === active}, shortened(controllerName(name), 24)),
       ),
     ),
-    names.length === 0 && h('p.s-faint', null, 'None takes part so far.'),
+    names.length === 0 && h('p.s-faint', null, 'No controller has acted yet.'),
   );
 }
 

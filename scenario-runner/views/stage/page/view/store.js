@@ -63,7 +63,7 @@ export function store(moment) {
     'section.s-store',
     {'data-active': moment.route.storeWay === 'to'},
     partTitle(moment, 'etcd', 'Store'),
-    h('p.s-faint', null, isEtcd ? source.store : `etcd in Kubernetes, here ${source.store}`),
+    h('p.s-faint', null, isEtcd ? source.store : `${source.store} instead of etcd`),
     h(
       'ul.s-tree',
       null,
