@@ -9,6 +9,7 @@
 #include "lab-runner/lab_cluster.hpp"
 #include "lab-runner/least_privilege.hpp"
 #include "lab-runner/node_console.hpp"
+#include "lab-runner/node_files.hpp"
 #include "lab-runner/steps.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/custom_groups.hpp"
@@ -23,7 +24,7 @@ namespace {
 
 using simulator::ClusterView;
 
-constexpr Duration kSignInTimeout = 10s, kKustomizeTimeout = 30s;
+constexpr Duration kSignInTimeout = 10s, kKustomizeTimeout = 30s, kNodeFilesTimeout = 30s;
 constexpr Duration kHistoryTimeout = 10s, kHistorySilence = 20ms;
 
 std::uint64_t revision_of_object(const nlohmann::json& object) {
@@ -48,11 +49,15 @@ std::string collection_path(const nlohmann::json& served, const AdmissionCheck& 
   return "";
 }
 
+bool is_read_from_cluster(const ComparedValue& value) {
+  return value.origin == ComparedValue::Origin::kCluster || value.origin == ComparedValue::Origin::kCorefile;
+}
+
 bool needs_api_server(const LabCheck& check) {
   if (const auto* comparison = std::get_if<CompareCheck>(&check.what))
-    return std::ranges::count(comparison->values, ComparedValue::Origin::kCluster, &ComparedValue::origin) > 0;
+    return std::ranges::any_of(comparison->values, is_read_from_cluster);
   return !std::holds_alternative<AnswerCheck>(check.what) && !std::holds_alternative<Question>(check.what) &&
-         !std::holds_alternative<NodeCheck>(check.what);
+         !std::holds_alternative<NodeCheck>(check.what) && !std::holds_alternative<NodeFilesCheck>(check.what);
 }
 
 std::vector<const simulator::Check*> checks_about_past(const Lab& lab) {
@@ -185,10 +190,11 @@ class Grader {
     std::vector<nlohmann::json> values;
     for (const ComparedValue& one : check.values) {
       Result<nlohmann::json> value;
-      if (one.origin == kCluster) {
+      if (is_read_from_cluster(one)) {
         const auto now = co_await read_kind(*simulator::find_resource(one.objects.path));
         if (!now) co_return failure(now.error());
         value = compared_objects(one.objects, *now);
+        if (value && one.origin == kCorefile) value = compared_corefile(*value);
       } else if (one.origin == kStart) {
         value = compared_objects(one.objects, start_);
       } else {
@@ -204,7 +210,7 @@ class Grader {
 
   // confinement.cpp has limited the characters of a path for Kustomize.
   awaitable<Result<std::string>> read_documents(const ComparedValue& value) {
-    if (value.origin == ComparedValue::Origin::kFile) co_return read_work_file(value.path);
+    if (value.origin != ComparedValue::Origin::kKustomize) co_return read_work_file(value.path);
     const auto built = co_await cluster_.run_as_learner("kubectl kustomize ./" + value.path, kKustomizeTimeout);
     if (!built) co_return failure(built.error());
     if (built->exit_code != 0) co_return failure(422, "Invalid", "Kustomize says " + simulator::quoted_end(built->err));
@@ -229,7 +235,11 @@ class Grader {
     const auto review = nlohmann::json::parse((*answer)->text(), nullptr, false);
     const auto* user = simulator::at(review, {"status", "userInfo"});
     if (!user) co_return "the API server says: " + simulator::text_at(review, {"message"});
-    co_return sign_in_problem(check, *user);
+    if (check.request.empty()) co_return sign_in_problem(check, *user);
+    const api::Resource kind = *simulator::find_resource(simulator::ObjectPath{.kind = "certificatesigningrequests"});
+    const auto requests = co_await read_kind(kind);
+    if (!requests) co_return failure(requests.error());
+    co_return sign_in_problem(check, *user, requests->find(simulator::view_name_of(kind), check.request));
   }
 
   awaitable<Result<std::string>> problem(const Question& question) {
@@ -240,9 +250,25 @@ class Grader {
   }
 
   awaitable<Result<std::string>> problem(const UntouchedCheck& check) {
-    const auto now = co_await read_kind(*simulator::find_resource(check.objects.path));
+    const api::Resource kind = *simulator::find_resource(check.objects.path);
+    const auto now = co_await read_kind(kind);
     if (!now) co_return failure(now.error());
-    co_return untouched_problem(check, start_, *now);
+    const std::string present = untouched_problem(check, start_, *now);
+    if (!present.empty() || !check.is_about_history) co_return present;
+    std::vector<PastChange> changes;
+    const auto read = co_await read_history(kind, changes);
+    if (!read) co_return failure(read.error());
+    co_return history_problem(check, start_, changes);
+  }
+
+  awaitable<Result<std::string>> problem(const NodeFilesCheck& check) {
+    for (const std::string& node : check.nodes) {
+      const auto end = co_await run_in_console(cluster_, node, script_to_compare_files(), kNodeFilesTimeout);
+      if (!end && end.error().code == 503) co_return failure(end.error());
+      const std::string found = end ? node_files_problem(check, node, end->out) : end.error().message;
+      if (!found.empty()) co_return found;
+    }
+    co_return std::string();
   }
 
   awaitable<Result<std::string>> problem(const KeptCheck& check) {
@@ -268,15 +294,19 @@ class Grader {
   awaitable<Result<std::string>> problem(const HistoryCheck& check) {
     std::vector<PastChange> changes;
     for (const auto& kind : simulator::kinds_of(check.check)) {
-      const auto read = co_await read_changes(kind, changes);
-      if (!read && read.error().code == 410)
-        co_return failure(410, "Expired",
-                          is_kubeadm_ ? "the store no longer has the history since the start"
-                                      : "the lab's history is gone, after a very long run or a `snapshot restore`; "
-                                        "`kubeloop lab reset` begins anew");
+      const auto read = co_await read_history(kind, changes);
       if (!read) co_return failure(read.error());
     }
     co_return history_problem(check, start_, std::move(changes));
+  }
+
+  awaitable<Result<void>> read_history(api::Resource kind, std::vector<PastChange>& changes) {
+    const auto read = co_await read_changes(kind, changes);
+    if (read || read.error().code != 410) co_return read;
+    co_return failure(410, "Expired",
+                      is_kubeadm_ ? "the store no longer has the history since the start"
+                                  : "the lab's history is gone, after a very long run or a `snapshot restore`; "
+                                    "`kubeloop lab reset` begins anew");
   }
 
   // The revision of the result is that of its newest object.

@@ -7,8 +7,11 @@
 #include <cmath>
 #include <set>
 
+#include "kubelet-sim/traffic/corefile.hpp"
+#include "lab-runner/dockerfile.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"
 #include "scenario-runner/checks/track.hpp"
@@ -101,6 +104,32 @@ std::string compare_objects(const ObjectChoice& choice, const ClusterView& start
   return "";
 }
 
+std::string changed_setting(const UntouchedCheck& check, const json& before, const json& after) {
+  const auto old = settings_of(before, check.allowed), present = settings_of(after, check.allowed);
+  const auto [left, right] = std::ranges::mismatch(old, present);
+  if (left == old.end() && right == present.end()) return "";
+  return "has changed at " +
+         (right == present.end() || (left != old.end() && left->first < right->first) ? left : right)->first;
+}
+
+std::string added_object(const ObjectChoice& choice, const ClusterView& start, const ClusterView& now) {
+  const auto resource = simulator::find_resource(choice.path);
+  for (const json* object : chosen_objects(choice, now)) {
+    const std::string key = simulator::key_of(*object);
+    if (!start.find(simulator::view_name_of(*resource), key) && !simulator::is_terminating(*object))
+      return fmt::format("{} {} was added", resource->kind, key);
+  }
+  return "";
+}
+
+// As the API server names a client certificate in a user's `extra`.
+std::string credential_id_of_request(const json& request) {
+  const std::string pem = crypto::base64_decode(simulator::text_at(request, {"status", "certificate"})).value_or("");
+  const auto begin = pem.find('\n'), end = pem.find("-----END");
+  if (begin >= end || end == std::string::npos) return "";
+  return "X509SHA256=" + crypto::sha256_hex(crypto::base64_decode(pem.substr(begin, end - begin)).value_or(""));
+}
+
 std::string set_problem(const AnswerCheck& check, const std::string& text, const ClusterView& start) {
   json values = check.kind == AnswerCheck::Kind::kSet ? check.expected : json::array();
   for (const json* object : values.empty() ? chosen_objects(check.objects, start) : std::vector<const json*>()) {
@@ -153,7 +182,7 @@ std::string admission_problem(const AdmissionCheck& check, const Result<std::str
   return is_meant ? "" : "the API server says: " + refusal.message;
 }
 
-std::string sign_in_problem(const SignInCheck& check, const json& user) {
+std::string sign_in_problem(const SignInCheck& check, const json& user, const json* request) {
   if (auto name = simulator::text_at(user, {"username"}); name != check.user) return "it signs in as " + name;
   const json& groups = api::member_of(user, "groups");
   for (const auto& group : check.groups) {
@@ -166,7 +195,10 @@ std::string sign_in_problem(const SignInCheck& check, const json& user) {
     if (!check.allows_other_groups && !is_automatic && std::ranges::count(check.groups, group) == 0)
       return "the user is also in the group " + group;
   }
-  return "";
+  if (check.request.empty()) return "";
+  const json* used = simulator::at(user, {"extra", "authentication.kubernetes.io/credential-id"});
+  if (request && used && *used == json::array({credential_id_of_request(*request)})) return "";
+  return "it does not use the certificate of the CSR " + check.request;
 }
 
 Result<json> compared_objects(const ObjectChoice& choice, const ClusterView& view) {
@@ -177,7 +209,27 @@ Result<json> compared_objects(const ObjectChoice& choice, const ClusterView& vie
   return failure(404, "NotFound", fmt::format("there is no {} {}", choice.path.kind, choice.path.name));
 }
 
+Result<json> compared_corefile(const json& config_map) {
+  const auto read = [&config_map](const std::string& path) -> std::optional<std::string> {
+    const json& text = api::member_of(api::member_of(config_map, "data"), path.substr(path.rfind('/') + 1));
+    return text.is_string() ? std::optional(text.get<std::string>()) : std::nullopt;
+  };
+  const std::string path = "/etc/coredns/Corefile";
+  const auto corefile = kubelet_sim::traffic::parse_corefile(read(path).value_or(""), path, read);
+  if (!corefile) return failure(422, "Invalid", corefile.error());
+  json blocks = json::array();
+  for (const auto& block : corefile->blocks) {
+    json servers = json::array();
+    for (const auto& forward : block.forwards) {
+      for (const auto& server : forward.servers) servers.push_back(server);
+    }
+    blocks.push_back({{"port", block.port}, {"kubernetes", block.kubernetes.has_value()}, {"forward", servers}});
+  }
+  return blocks;
+}
+
 Result<json> compared_documents(const ComparedValue& value, const std::string& text) {
+  if (value.origin == ComparedValue::Origin::kDockerfile) return read_dockerfile(text);
   auto documents = api::parse_yaml(text, value.path);
   if (!documents) return failure(documents.error());
   json list = json::array();
@@ -210,13 +262,24 @@ Result<std::string> find_choice(const Question& question, const std::string& sai
 }
 
 std::string untouched_problem(const UntouchedCheck& check, const ClusterView& start, const ClusterView& now) {
-  return compare_objects(check.objects, start, now, [&](const json& before, const json& after) -> std::string {
-    const auto old = settings_of(before, check.allowed), present = settings_of(after, check.allowed);
-    const auto [left, right] = std::ranges::mismatch(old, present);
-    if (left == old.end() && right == present.end()) return "";
-    return "has changed at " +
-           (right == present.end() || (left != old.end() && left->first < right->first) ? left : right)->first;
-  });
+  if (!check.allows_additions) {
+    std::string added = added_object(check.objects, start, now);
+    if (!added.empty() || chosen_objects(check.objects, start).empty()) return added;
+  }
+  return compare_objects(check.objects, start, now, std::bind_front(changed_setting, std::cref(check)));
+}
+
+std::string history_problem(const UntouchedCheck& check, const ClusterView& start,
+                            const std::vector<PastChange>& changes) {
+  for (const PastChange& change : changes) {
+    ClusterView before, after;
+    if (const json* old = start.find(change.plural, simulator::key_of(change.object))) before.put(change.plural, *old);
+    if (!change.is_deletion) after.put(change.plural, change.object);
+    if (check.allows_additions && chosen_objects(check.objects, before).empty()) continue;
+    const std::string problem = untouched_problem(check, before, after);
+    if (!problem.empty()) return "at one moment, " + problem;
+  }
+  return "";
 }
 
 std::string kept_problem(const KeptCheck& check, const ClusterView& start, const ClusterView& now) {

@@ -19,12 +19,15 @@ std::string node_problem(const NodeCheck& check, int exit_code, const std::strin
 // `answer`: of the API server, to the creation of the object.
 std::string admission_problem(const AdmissionCheck& check, const Result<std::string>& answer);
 
-// `user`: the userInfo of a SelfSubjectReview.
-std::string sign_in_problem(const SignInCheck& check, const nlohmann::json& user);
+// `user`: the userInfo of a SelfSubjectReview. `request`: the CSR that the check names; null if there is none.
+std::string sign_in_problem(const SignInCheck& check, const nlohmann::json& user,
+                            const nlohmann::json* request = nullptr);
 
 // The value of a variable of `compare`: one object, or a list. The error is the problem of the check.
 Result<nlohmann::json> compared_objects(const ObjectChoice& choice, const simulator::ClusterView& view);
-// The same for the documents of a file, or of Kustomize.
+// The same for the server blocks of the Corefile in that ConfigMap.
+Result<nlohmann::json> compared_corefile(const nlohmann::json& config_map);
+// The same for the documents of a file or of Kustomize, or the stages of a Dockerfile.
 Result<nlohmann::json> compared_documents(const ComparedValue& value, const std::string& text);
 std::string comparison_problem(const CompareCheck& check, const std::vector<nlohmann::json>& values);
 
@@ -45,6 +48,8 @@ struct PastChange {
 };
 // `changes`: all of the kinds that the check looks at, in any order.
 std::string history_problem(const HistoryCheck& check, simulator::ClusterView start, std::vector<PastChange> changes);
+std::string history_problem(const UntouchedCheck& check, const simulator::ClusterView& start,
+                            const std::vector<PastChange>& changes);
 
 // `problems` has one entry for each check of the lab. A broken constraint voids all points; hints are subtracted.
 TaskResult score(const Lab& lab, const std::vector<std::string>& problems, int hints_taken);

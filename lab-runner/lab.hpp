@@ -61,6 +61,12 @@ struct Question {
 struct UntouchedCheck {
   ObjectChoice objects;
   std::vector<std::string> allowed;  // paths of fields that may change
+  bool allows_additions = true;
+  bool is_about_history = false;  // a change that was undone counts too
+};
+struct NodeFilesCheck {
+  std::vector<std::string> nodes;
+  std::vector<std::string> allowed;  // files and directories that may change
 };
 struct KeptCheck {
   ObjectChoice object;
@@ -73,12 +79,13 @@ struct SignInCheck {
   std::string kubeconfig, user;
   std::vector<std::string> groups;  // the user has at least these
   bool allows_other_groups = true;
+  std::string request;  // the name of the CSR whose certificate must be used; "": any credentials
 };
 // A variable of a CompareCheck.
 struct ComparedValue {
-  enum class Origin { kCluster, kStart, kFile, kKustomize };
+  enum class Origin { kCluster, kStart, kFile, kKustomize, kDockerfile, kCorefile };
   Origin origin = Origin::kCluster;
-  ObjectChoice objects;  // of kCluster and kStart
+  ObjectChoice objects;  // of kCluster, kStart and kCorefile
   std::string path;      // of the others, in the work folder
 };
 struct CompareCheck {
@@ -120,7 +127,7 @@ struct LabCheck {
   bool explains = false;  // the learner may see what was found
   std::string broken_by;  // of a constraint: a command that breaks it
   std::variant<AnswerCheck, Question, UntouchedCheck, KeptCheck, HistoryCheck, SignInCheck, NodeCheck, AdmissionCheck,
-               HealthCheck, PrivilegeCheck, CompareCheck, simulator::Check>
+               HealthCheck, PrivilegeCheck, CompareCheck, NodeFilesCheck, simulator::Check>
       what;
   std::size_t step = 0;  // from 0; a constraint applies from this step on
 };

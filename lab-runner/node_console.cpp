@@ -3,6 +3,9 @@
 
 #include <fmt/format.h>
 
+#include <set>
+
+#include "lab-runner/node_files.hpp"
 #include "scenario-runner/language/text_check.hpp"
 
 namespace kubeloop::lab {
@@ -21,6 +24,15 @@ Result<void> check_end(const Lab& lab, const std::string& file, const Result<Com
                             : end.error().message;
   std::ranges::replace(problem, '\n', ' ');
   return failure(400, "BadRequest", fmt::format("{}/nodes/{}:1: {}", lab.folder, file, problem));
+}
+
+std::set<std::string> nodes_with_watched_files(const Lab& lab) {
+  std::set<std::string> nodes;
+  for (const LabCheck& check : lab.checks) {
+    if (const auto* files = std::get_if<NodeFilesCheck>(&check.what))
+      nodes.insert(files->nodes.begin(), files->nodes.end());
+  }
+  return nodes;
 }
 
 }  // namespace
@@ -45,6 +57,11 @@ awaitable<Result<void>> prepare_nodes(LabCluster& cluster) {
     if (setup.script.empty()) continue;
     const auto end = co_await run_in_console(cluster, node, "set -e; " + setup.script, kNodeScriptTimeout);
     if (auto ran = check_end(lab, node + ".sh", end); !ran) co_return ran;
+  }
+  const auto watched = nodes_with_watched_files(lab);
+  for (const std::string& node : watched) {
+    const auto end = co_await run_in_console(cluster, node, script_to_record_files(), kNodeScriptTimeout);
+    if (!end) co_return failure(400, "BadRequest", lab.folder + "/checks.yaml:1: filesOn: " + end.error().message);
   }
   co_return Result<void>();
 }

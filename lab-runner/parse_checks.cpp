@@ -111,18 +111,35 @@ AdmissionCheck parse_admission(Source& source, Fields& fields, bool is_admitted)
 
 SignInCheck parse_sign_in(Source& source, Fields& fields) {
   return {fields.required_text("kubeconfig"), fields.required_text("user"), parse_words(source, fields, "groups"),
-          !fields.has("otherGroups") || fields.boolean("otherGroups")};
+          !fields.has("otherGroups") || fields.boolean("otherGroups"), fields.text("csr")};
+}
+
+decltype(LabCheck::what) parse_untouched(Source& source, Fields& fields, const std::string& pointer) {
+  auto allowed = parse_words(source, fields, "allow");
+  if (!fields.has("filesOn")) {
+    return UntouchedCheck{parse_choice(source, fields, pointer), std::move(allowed),
+                          !fields.has("additions") || fields.boolean("additions"), fields.boolean("always")};
+  }
+  NodeFilesCheck check{parse_words(source, fields, "filesOn"), std::move(allowed)};
+  for (const auto& node : parse_words(source, fields, "except")) std::erase(check.nodes, node);
+  return check;
 }
 
 ComparedValue parse_compared_value(Source& source, const json& value, const std::string& pointer) {
   using enum ComparedValue::Origin;
   Fields fields(source, value, pointer, "a variable of \"compare\"");
-  const std::string key = only_key(source, fields, pointer, {"object", "objects", "file", "kustomize"});
+  const std::string key =
+      only_key(source, fields, pointer, {"object", "objects", "file", "kustomize", "dockerfile", "corefile"});
   if (key.empty()) return {};
-  const ComparedValue compared =
-      key == "file" || key == "kustomize"
-          ? ComparedValue{.origin = key == "file" ? kFile : kKustomize, .path = fields.required_text(key)}
-          : ComparedValue{fields.boolean("atStart") ? kStart : kCluster, parse_choice(source, fields, pointer)};
+  ComparedValue compared;
+  if (key == "corefile") {
+    compared = {kCorefile, parse_one_object(source, fields, key)};
+  } else if (key.starts_with("object")) {
+    compared = {fields.boolean("atStart") ? kStart : kCluster, parse_choice(source, fields, pointer)};
+  } else {
+    compared.origin = key == "file" ? kFile : key == "kustomize" ? kKustomize : kDockerfile;
+    compared.path = fields.required_text(key);
+  }
   fields.finish();
   return compared;
 }
@@ -209,8 +226,7 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
     Fields inner(source, *fields.get(key), at, "\"" + key + "\"");
     if (key == "answer") check.what = parse_answer(source, inner, at);
     if (key == "question") check.what = parse_question(source, inner, rng);
-    if (key == "untouched")
-      check.what = UntouchedCheck{parse_choice(source, inner, at), parse_words(source, inner, "allow")};
+    if (key == "untouched") check.what = parse_untouched(source, inner, at);
     if (key == "history") check.what = parse_history(source, inner, at);
     if (key == "onNode") check.what = parse_node_check(source, inner);
     if (key == "admits" || key == "refuses") check.what = parse_admission(source, inner, key == "admits");

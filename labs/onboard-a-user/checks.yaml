@@ -6,9 +6,9 @@ checks:
   condition: Approved
   matches: {spec: {signerName: kubernetes.io/kube-apiserver-client}}
 - name: The kubeconfig authenticates the user
-  say: "{{user}}.conf does not authenticate as {{user}}."
+  say: "{{user}}.conf does not authenticate as {{user}} with the certificate of the request."
   points: 2
-  signsIn: {kubeconfig: "{{user}}.conf", user: "{{user}}"}
+  signsIn: {kubeconfig: "{{user}}.conf", user: "{{user}}", csr: "{{user}}"}
 - name: "{{user}} belongs to the team"
   say: With {{user}}.conf, the user is not a member of the team.
   points: 2

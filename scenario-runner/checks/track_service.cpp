@@ -186,6 +186,14 @@ class ReachableTracker final : public CheckTracker {
   mutable std::string problem_;
 };
 
+// The controller lists pods without a port if they have none of the names in `targetPort`. They get no traffic.
+bool lacks_target_ports(const json& slice) {
+  const Labels labels = labels_in(at(slice, {"metadata", "labels"}));
+  const json* ports = at(slice, {"ports"});
+  return has_all(labels, {{"endpointslice.kubernetes.io/managed-by", "endpointslice-controller.k8s.io"}}) &&
+         !labels.contains("service.kubernetes.io/headless") && (!ports || ports->empty());
+}
+
 class ServiceDowntimeTracker final : public CheckTracker {
  public:
   explicit ServiceDowntimeTracker(const NoDowntimeCheck& check) : check_(check) {}
@@ -210,7 +218,7 @@ class ServiceDowntimeTracker final : public CheckTracker {
       slices_.erase(it);
     }
     if (!slice || !is_slice_of(*slice, check_.namespace_, check_.service)) return;
-    std::int64_t count = count_ready_endpoints(*slice);
+    std::int64_t count = lacks_target_ports(*slice) ? 0 : count_ready_endpoints(*slice);
     slices_[key] = count;
     ready_ += count;
   }

@@ -168,6 +168,26 @@ TEST_CASE("constraints see what was changed, replaced, or wrong for a moment") {
   CHECK(history_problem(always, start, {{6, "pods", web_pod(), false}, {5, "pods", web_pod(), true}}) != "");
 }
 
+TEST_CASE("untouched can forbid additions, and changes that were undone") {
+  const auto start = view_with(web_pod());
+  const auto other = web_pod(R"({"metadata": {"name": "other"}})"), moved = web_pod(R"({"spec": {"nodeName": "n"}})");
+  const auto open = check_of<UntouchedCheck>("untouched: {objects: pods, always: true}");
+  const auto closed = check_of<UntouchedCheck>("untouched: {objects: pods, additions: false}");
+  CHECK(untouched_problem(closed, {}, {}) == "");
+  CHECK(untouched_problem(closed, {}, view_with(other)) == "Pod default/other was added");
+  CHECK(history_problem(open, start, {{5, "pods", other}, {6, "pods", other, true}, {7, "pods", web_pod()}}) == "");
+  CHECK(history_problem(closed, start, {{5, "pods", other}}) == "at one moment, Pod default/other was added");
+  CHECK(history_problem(open, start, {{5, "pods", moved}, {6, "pods", web_pod()}}).ends_with("at spec.nodeName"));
+  CHECK(history_problem(open, start, {{5, "pods", web_pod(), true}}).ends_with("was deleted"));
+}
+
+TEST_CASE("a compared Corefile must be one that CoreDNS can load") {
+  const auto of = [](const char* text) { return compared_corefile({{"data", {{"Corefile", text}}}}); };
+  CHECK(of(".:53 {\n forward . 10.0.0.1\n}\n").value().dump() ==
+        R"([{"forward":["10.0.0.1:53"],"kubernetes":false,"port":53}])");
+  CHECK(of(".:53 {\n logs\n}\n").error().message.contains("Unknown directive 'logs'"));
+}
+
 TEST_CASE("weights give points, hints cost some, a broken constraint voids all, and a changed result is noticed") {
   const auto lab = lab_with({{"checks.yaml",
                               "checks:\n- {name: <a>, say: b, points: 2, object: pod/a}\n- {name: c, say: d, object: "

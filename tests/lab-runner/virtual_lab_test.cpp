@@ -136,6 +136,24 @@ kubeloop lab check | grep -o 'containerd of node-1 would not start after a reboo
   CHECK(node_problem(disabling, "node-2", "active\ndisabled\nenabled\n").starts_with("the kubelet of node-2 would"));
 }
 
+TEST_CASE("a constraint protects the files of a node, but allows backups and what it names") {
+  const SloppyLab lab;
+  lab.write("checks.yaml",
+            "checks:\n- {name: a, say: b, object: configmap/default/sizes}\n"
+            "- {name: c, say: d, untouched: {filesOn: [node-1], allow: [/etc/free]}}\n");
+  const std::string script = R"x(
+try() { kubeloop ssh node-1 -- "$1"; kubeloop lab check | grep -o 'on node-1, [^)]*' || echo fine; }
+try 'cp /etc/hosts /etc/hosts.bak; mkdir /etc/free; touch /etc/free/a /tmp/a; systemctl restart kubelet'
+try 'echo >> /etc/hosts'
+try 'cp /etc/hosts.bak /etc/hosts; touch /etc/new'
+try 'rm /etc/new /usr/bin/kubectl')x";
+  std::string output;
+  REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
+  CHECK(output ==
+        "fine\non node-1, /etc/hosts was changed\non node-1, /etc/new was added\n"
+        "on node-1, /usr/bin/kubectl was deleted\n");
+}
+
 TEST_CASE("the port of a stopped API server refuses connections") {
   CHECK(learner_sees("kubeloop stop > /dev/null; kubectl get ns default 2>&1; kubeloop up > /dev/null; "
                      "kubectl get ns default -o name") ==

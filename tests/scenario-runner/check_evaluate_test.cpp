@@ -158,6 +158,10 @@ TEST_CASE("noDowntime, for a Service and for the pods of a selector") {
   CHECK(tracker.problem(world.view) == "");
   world.remove("endpointslice", "default/web-1");
   CHECK(tracker.problem(world.view) == "Service default/web has 1 ready endpoint, expected at least 2");
+  world.put(
+      "{kind: EndpointSlice, metadata: {name: web-2, labels: {kubernetes.io/service-name: web, "
+      "endpointslice.kubernetes.io/managed-by: endpointslice-controller.k8s.io}}, endpoints: [{}]}");
+  CHECK(tracker.problem(world.view) == "Service default/web has 0 ready endpoints, expected at least 2");
 
   std::string pods = "noDowntime: {selector: app=web}";
   CHECK(world.says(pods) == "0 of 0 pods with app=web are ready, expected at least 1");

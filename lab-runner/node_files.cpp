@@ -1,0 +1,70 @@
+// Lists a node's files as lines of "FACT PATH", and compares two such lists.
+#include "lab-runner/node_files.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "libs/base/text.hpp"
+
+namespace kubeloop::lab {
+namespace {
+
+constexpr std::string_view kRecordedFiles = "/var/lib/misc/kubeloop-files", kBetweenLists = "== now ==\n";
+constexpr std::string_view kListFiles = R"({
+  set -- /etc /opt /usr/local /usr/lib/systemd /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env
+  find "$@" -type f -exec sha256sum {} +
+  find "$@" /usr/bin ! -type d -exec stat -c '%a:%u:%g %n' {} +
+  true
+} 2> /dev/null)";
+
+using FactsByPath = std::map<std::string, std::string, std::less<>>;
+
+FactsByPath facts_of_files(std::string_view list) {
+  FactsByPath files;
+  for (const std::string_view line : split(list, '\n')) {
+    const auto slash = line.find('/');
+    if (slash != std::string_view::npos) files[std::string(line.substr(slash))] += line.substr(0, slash);
+  }
+  return files;
+}
+
+// "config.yaml.bak" beside "config.yaml". The kubelet loads such a copy of a manifest, so that one counts.
+bool is_backup_copy(const std::string& path, const FactsByPath& before) {
+  const auto end = path.find_last_of("./-~");
+  return end != std::string::npos && path[end] != '/' && before.contains(path.substr(0, end)) &&
+         !path.contains("/manifests/") && !path.ends_with(".conf");
+}
+
+}  // namespace
+
+std::string script_to_record_files() {
+  return fmt::format("mkdir -p /var/lib/misc && {} > {}", kListFiles, kRecordedFiles);
+}
+
+std::string script_to_compare_files() {
+  return fmt::format("cat {} && printf %s '{}' && {}", kRecordedFiles, kBetweenLists, kListFiles);
+}
+
+std::string node_files_problem(const NodeFilesCheck& check, const std::string& node, std::string_view output) {
+  const auto middle = output.find(kBetweenLists);
+  if (middle == std::string_view::npos) return fmt::format("on {}, {} was deleted", node, kRecordedFiles);
+  const auto before = facts_of_files(output.substr(0, middle)), now = facts_of_files(output.substr(middle));
+  const auto is_allowed = [&check](const std::string& path) {
+    return std::ranges::any_of(check.allowed, [&path](const auto& one) { return (path + "/").starts_with(one + "/"); });
+  };
+  for (const auto& [path, facts] : before) {
+    const auto found = now.find(path);
+    if (is_allowed(path) || (found != now.end() && found->second == facts)) continue;
+    return fmt::format("on {}, {} was {}", node, path, found == now.end() ? "deleted" : "changed");
+  }
+  for (const auto& [path, facts] : now) {
+    // A newly installed program changes nothing by itself.
+    if (before.contains(path) || is_allowed(path) || is_backup_copy(path, before) || path.contains("/bin/")) continue;
+    return fmt::format("on {}, {} was added", node, path);
+  }
+  return "";
+}
+
+}  // namespace kubeloop::lab
