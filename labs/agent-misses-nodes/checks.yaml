@@ -17,15 +17,12 @@ checks:
     self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1[.]26$') &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
 - name: The nodes are unchanged
-  say: A node was changed.
-  untouched: {objects: nodes}
+  say: A node was changed, at least for a moment.
+  untouched: {objects: nodes, always: true}
   brokenBy: kubectl taint node node-3 team-
-- name: No node has a static pod
-  say: A node was given a static pod.
-  objects: pods
-  namespace: "*"
-  matches: {metadata: {ownerReferences: [{kind: Node}]}}
-  count: 0
+- name: The nodes' files are unchanged
+  say: A file on a node was changed, added or deleted.
+  untouched: {filesOn: [node-1, node-2, node-3]}
   brokenBy: >-
     kubectl run agent --image=nginx:1.26 --dry-run=client -o yaml |
     kubeloop ssh node-3 -- 'cat > /etc/kubernetes/manifests/agent.yaml'
