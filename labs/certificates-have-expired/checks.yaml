@@ -3,11 +3,17 @@ keepHealthy:
   except: [pods]
 checks:
 - name: The certificates are renewed
-  say: Not all certificates of the control plane are valid for another year.
+  say: Not all certificates of the control plane are valid for another year, and have their keys.
   points: 2
   onNode:
     node: controlplane
-    run: kubeadm certs check-expiration | grep -Ec 'UTC +(3[56][0-9]d|[0-9]+y) '
+    # A running component does not notice that its key is lost.
+    run: |
+      for name in apiserver apiserver-kubelet-client apiserver-etcd-client front-proxy-client etcd/server etcd/peer; do
+        file=/etc/kubernetes/pki/$name
+        [ "$(openssl x509 -in $file.crt -noout -pubkey)" = "$(openssl pkey -in $file.key -pubout)" ] || exit 1
+      done
+      kubeadm certs check-expiration | grep -Ec 'UTC +(3[56][0-9]d|[0-9]+y) '
     equals: "14"
 - name: kubectl works on the node
   say: kubectl does not work for root on controlplane, or not as an administrator.
