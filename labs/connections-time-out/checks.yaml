@@ -65,13 +65,13 @@ checks:
   brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients -p '{"spec":{"policyTypes":["Ingress","Egress"]}}'
 - name: The security team's objects are unchanged
   say: The NetworkPolicy baseline was changed or deleted.
-  untouched: {objects: networkpolicies, namespace: {{ns}}, selector: owner=security}
+  untouched: {objects: networkpolicies, namespace: {{ns}}, selector: owner=security, always: true}
   brokenBy: kubectl -n {{ns}} delete networkpolicy baseline
 - name: The pods are unchanged
   say: A pod was changed or deleted.
-  untouched: {objects: pods, namespace: "*", allow: [spec.ephemeralContainers]}
+  untouched: {objects: pods, namespace: "*", allow: [spec.ephemeralContainers], always: true}
   brokenBy: kubectl -n {{ns}} label pod {{app}} tier=frontend --overwrite
 - name: The Service is unchanged
   say: The Service db was changed or deleted.
-  untouched: {object: service/{{ns}}/db}
+  untouched: {object: service/{{ns}}/db, always: true}
   brokenBy: kubectl -n {{ns}} delete service db
