@@ -44,6 +44,7 @@ checks:
     run: |
       flags=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } | grep -v '^ *#')
       flag() { echo "$flags" | grep -oE -e "--$1[= ][^ \"']+" | tail -n 1 | sed "s/^--$1.//"; }
+      yq . "$(flag config)" > /dev/null || exit 1
       {
         cat "$(flag config)" "$(flag config-dir)"/*.conf | sed 's/#.*//' | grep -oE 'seccompDefault"?: *[A-Za-z]+'
         echo "$flags" | grep -oE -e '--seccomp-default(=[A-Za-z0-9]+)?'
