@@ -17,7 +17,7 @@ checks:
   points: 2
   refuses: {message: 'Post "https://{{scanner}}.security.test:8443/review"', object: *pod}
 - name: The settings survive a restart
-  say: At its next start, the API server would not ask that scanner, or would admit pods without its response.
+  say: At its next start, the API server would fail, not ask that scanner, or admit pods without its response.
   onNode:
     node: controlplane
     # The API server reads these files only when it starts. The plugin's settings can be in a file of their own.
@@ -30,10 +30,17 @@ checks:
       own=$(field "$plugin | select(.configuration == null) | .path")
       case $own in /*) file=$own ;; ?*) file=${file%/*}/$own ;; esac
       policy="(($plugin | .configuration) // .) | .imagePolicy"
-      [ "$(field "$policy | .defaultAllow // false")" = false ] || exit 1
+      limits='all(.allowTTL, .denyTTL; (. // 0) <= 1800) and (.retryBackoff // 0) <= 300000'
+      [ "$(field "$policy | (.defaultAllow // false) == false and $limits")" = true ] || exit 1
       kubeconfig=$(field "$policy | .kubeConfigFile")
       case $kubeconfig in /*) file=$kubeconfig ;; *) file=${file%/*}/$kubeconfig ;; esac
-      field '.clusters[].cluster.server' | grep -qxF https://{{scanner}}.security.test:8443/review
+      current='. as $all | .contexts[] | select(.name == $all["current-context"]) | .context as $context | $all |
+        (.clusters[] | select(.name == $context.cluster).cluster), (.users[]? | select(.name == $context.user).user)'
+      pems='(."certificate-authority", ."client-certificate", ."client-key") // empty'
+      for pem in $(field "$current | $pems"); do
+        (cd "/proc/$pid/root${file%/*}" && grep -q BEGIN "$(echo $pem | sed "s|^/|/proc/$pid/root/|")") || exit 1
+      done
+      field "$current | .server" | grep -qxF https://{{scanner}}.security.test:8443/review
 - name: The other plugins stay enabled
   say: NodeRestriction is off, so the kubelet of controlplane can change the node node-1.
   onNode:

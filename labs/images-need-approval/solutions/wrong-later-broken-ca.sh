@@ -1,0 +1,11 @@
+# After it works, points the kubeconfig at a CA file that does not exist; the next start fails.
+kubeloop ssh controlplane -- 'cd /etc/kubernetes/admission; sed -i "s/defaultAllow: true/defaultAllow: false/" admission.yaml; sed -i "s|server: .*|server: https://{{scanner}}.security.test:8443/review|" scanner.conf'
+kubeloop ssh controlplane -- 'sed -i "$(cat)" /etc/kubernetes/manifests/kube-apiserver.yaml' <<'END'
+s/--enable-admission-plugins=.*/&,ImagePolicyWebhook/
+s|^    - kube-apiserver|&\n    - --admission-control-config-file=/etc/kubernetes/admission/admission.yaml|
+s|^    volumeMounts:|&\n    - {name: admission, mountPath: /etc/kubernetes/admission, readOnly: true}|
+s|^  volumes:|&\n  - {name: admission, hostPath: {path: /etc/kubernetes/admission, type: Directory}}|
+END
+sleep 45
+until kubectl get --raw /readyz > /dev/null 2>&1; do sleep 1; done
+kubeloop ssh controlplane -- 'sed -i s,/etc/kubernetes/pki/ca.crt,/etc/kubernetes/admission/scanner-ca.crt, /etc/kubernetes/admission/scanner.conf'
