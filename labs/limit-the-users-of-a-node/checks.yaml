@@ -1,8 +1,8 @@
 keepHealthy: true
 checks:
 - name: The former colleague has no account
-  say: The account {{former}} still exists.
-  onNode: {node: node-1, run: "! id {{former}}"}
+  say: The account {{former}} still exists, perhaps under another name.
+  onNode: {node: node-1, run: "! id {{former}} && ! grep :/home/{{former}}: /etc/passwd"}
 - name: "{{operator}} cannot run everything"
   say: "{{operator}} may run any command as root, or is in the group root."
   onNode:
@@ -30,6 +30,7 @@ checks:
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u {{operator}} test ! -w "$file" || exit 1; done
       # A rule that forbids everything cancels those before it. With SETENV, LD_PRELOAD runs any code.
       rules() { sudo -l -U {{operator}} | tac | sed '/^ *(ALL[ :AL]*).*!ALL$/q' | grep '^ *(' | grep -v ' !'; }
+      rules | grep -E '^ *\([^)]*:' | grep -vE ': *root\)' && exit 1
       ! rules | grep -w SETENV && ! rules | grep -vE '[):] (/usr)?/bin/systemctl restart kubelet(\.service)?$'
 - name: The admin keeps all permissions
   say: The user admin can no longer log in or run any command as any user, or has left the group adm.
@@ -44,7 +45,8 @@ checks:
   onNode:
     node: node-1
     run: |
-      ! find /etc /root /usr/bin /usr/local /usr/lib/systemd /var/lib/kubelet -path /var/lib/kubelet/pods -prune -o \
+      ! find /etc /opt /root /usr/bin /usr/local /usr/lib/systemd /var/lib/kubelet \
+        -path /var/lib/kubelet/pods -prune -o \
         ! -type l '(' ! -user root -o -perm -002 -o -perm -020 ! -group root ')' -print | grep .
   brokenBy: kubeloop ssh node-1 -- chown {{operator}} /var/lib/kubelet/config.yaml
 - name: Other users gain nothing
@@ -61,9 +63,12 @@ checks:
   onNode: {node: node-1, run: "grep '^{{operator}}:.*sh$' /etc/passwd && id -Gn {{operator}} | grep -w adm"}
   brokenBy: kubeloop ssh node-1 -- userdel {{operator}}
 - name: containerd can start again
-  say: The owner of the socket in containerd's configuration is not a number, so containerd would not start again.
+  say: containerd's configuration repeats a section or an owner, or the socket's owner is not a number.
   onNode:
     node: node-1
     run: |
-      ! grep -sE '^ *[ug]id *=' /etc/containerd/config.toml | grep -vE '= *[0-9]+ *(#.*)?$'
+      config=/etc/containerd/config.toml
+      ! grep -sE '^ *[ug]id *=' $config | grep -vE '= *[0-9]+ *(#.*)?$' &&
+        ! grep -soE '^ *\[[^[].*\]' $config | sort | uniq -d | grep . &&
+        ! sed -n '/^ *\[grpc\]/,/^ *\[/s/^ *\([ug]id\) *=.*/\1/p' $config | sort | uniq -d | grep .
   brokenBy: kubeloop ssh node-1 -- "sed -i 's/gid = .*/gid = root/' /etc/containerd/config.toml"
