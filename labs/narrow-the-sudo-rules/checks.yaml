@@ -23,6 +23,7 @@ checks:
         for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do
           for unit in kubelet containerd; do sudo -l -U $user -u $other /usr/bin/systemctl restart $unit && exit 1; done
         done
+        sudo -l -U $user | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
         granted $user | grep -vxE "(/usr)?/bin/systemctl (restart $name(\.service)?|$regex)" && exit 1
         for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u $user test ! -w "$file" || exit 1; done
       done
@@ -57,6 +58,9 @@ checks:
       script=/usr/local/bin/save-logs
       test -x $script && sudo -l -U backup $script || exit 1
       for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do sudo -l -U backup -u $other $script && exit 1; done
+      sudo -l -U backup | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
+      # The script must not read code from a place where users can write.
+      grep -E '^[^#]*(/home/|/tmp/)' $script && exit 1
       granted backup | grep -vE "^$script( .*)?\$" && exit 1
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u backup test ! -w "$file" || exit 1; done
       for user in $(cut -d: -f1 /etc/passwd | grep -vxE 'root|admin'); do
