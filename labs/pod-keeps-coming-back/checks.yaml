@@ -8,11 +8,13 @@ checks:
     # A kubelet that still has the manifest starts a removed pod again at once.
     run: |
       is_gone() { ! crictl pods | grep -e '-node-1 ' | grep -qvE ' (time-sync|{{new}})-node-1 '; }
-      # A manifest for a namespace that does not exist runs no pod until somebody creates the namespace.
+      # The next start reads config.yaml, unless a flag overrides it.
       is_waiting() {
-        for file in "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/*; do
-          yq 'select(.metadata.name == "{{old}}") | .metadata.namespace' "$file" 2> /dev/null
-        done | grep -qvE '^(default|null|)$'
+        flag=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } 2> /dev/null |
+          sed -nE 's|^[^#]*--pod-manifest-path[= ]"?([-A-Za-z0-9_./]+).*|\1|p' | tail -n 1)
+        for file in "${flag:-$(yq .staticPodPath /var/lib/kubelet/config.yaml)}"/*; do
+          yq 'select(.kind == "Pod") | .metadata.name' "$file" 2> /dev/null
+        done | grep -qxE '"?{{old}}"?'
       }
       systemctl is-active kubelet && ! is_waiting && is_gone && sleep 0.5 && is_gone
 - name: The old pod runs nowhere else
