@@ -33,7 +33,8 @@ checks:
       deployment: {object: deployment/{{ns}}/{{app}}}
       pods: {objects: pods, namespace: {{ns}}}
     expr: >-
-      service.spec.ports.exists(p, p.port == 80 && (p.targetPort == 80 || type(p.targetPort) == string)) &&
+      service.spec.type != 'ExternalName' &&
+      service.spec.ports.exists(p, p.port == 80 && p.targetPort == 80 && p.protocol == 'TCP') &&
       service.spec.selector.all(key, value, deployment.spec.template.metadata.labels[key] == value) &&
       pods.filter(pod, !has(pod.metadata.deletionTimestamp) &&
           service.spec.selector.all(key, value, pod.metadata.?labels[?key].orValue('') == value))
