@@ -22,6 +22,11 @@ checks:
     allow: [metadata.labels, spec.strategy, spec.progressDeadlineSeconds, spec.minReadySeconds,
       spec.revisionHistoryLimit]
   brokenBy: kubectl scale deployment {{app}} --replicas=3
+- name: Both nodes take pods
+  say: A node has a taint that would keep the pods of later rollouts away.
+  objects: nodes
+  expr: objects.all(node, node.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule'))
+  brokenBy: kubectl taint node node-1 old=true:NoSchedule
 - name: One pod was always ready
   say: For a while, no pod was ready.
   history: {always: {noDowntime: {selector: app={{app}}, namespace: default}}}
