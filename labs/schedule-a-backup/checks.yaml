@@ -12,6 +12,7 @@ checks:
   # With a starting deadline below ten seconds, the controller may miss a run.
   expr: >-
     self.spec.?startingDeadlineSeconds.orValue(10) >= 10 &&
+    self.spec.jobTemplate.spec.?activeDeadlineSeconds.orValue(1) > 0 &&
     self.spec.jobTemplate.spec.template.spec.containers.all(c,
       c.image.matches('^(docker.io/)?(library/)?busybox:1.36$') &&
       (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('echo +.?saved'))
@@ -24,7 +25,7 @@ checks:
     [self.spec.jobTemplate.spec].all(job, job.?ttlSecondsAfterFinished.orValue({{kept}} * 86400) >= {{kept}} * 86400 &&
       job.?completions.orValue(job.?parallelism.orValue(1)) == 1)
 - name: The trial has completed
-  say: No Job trial that was created from the CronJob has completed with its present image and command, and stays.
+  say: No Job trial that was created from the CronJob has completed with its present pod spec, and stays.
   compare:
     with:
       cron: {object: cronjob/{{ns}}/backup}
@@ -34,8 +35,7 @@ checks:
       trial.spec.?ttlSecondsAfterFinished.orValue(86400) >= 86400 &&
       trial.metadata.annotations['cronjob.kubernetes.io/instantiate'] == 'manual' &&
       trial.metadata.?ownerReferences.orValue([]).all(owner, owner.name == 'backup') &&
-      size([trial, cron.spec.jobTemplate].map(job, job.spec.template.spec.containers.map(c,
-        [c.image] + c.?command.orValue([]) + c.?args.orValue([]))).distinct()) == 1
+      trial.spec.template.spec == cron.spec.jobTemplate.spec.template.spec
 - name: The trial ran the command
   say: No pod of the Job trial has printed "saved".
   logs: {namespace: {{ns}}, selector: job-name=trial, matches: '^(saved\s*)+$'}
