@@ -36,9 +36,13 @@ checks:
   object: "deployment/{{ns}}/{{app}}-canary"
   matches: {spec: {template: {metadata: {labels: {app: "{{app}}", tier: web}}}}}
 - name: The stable version has made room
-  say: The Deployment {{app}} does not ask for the number of replicas that it should have.
-  object: "deployment/{{ns}}/{{app}}"
-  expr: self.spec.replicas * 10 == 100 - {{percent}}
+  say: The Deployment {{app}} has the wrong number of replicas, or another workload waits for room in the quota.
+  compare:
+    with:
+      stable: {object: "deployment/{{ns}}/{{app}}"}
+      sets: {objects: replicasets, namespace: "{{ns}}"}
+    # A waiting pod could take the place of the next pod that is replaced.
+    expr: stable.spec.replicas * 10 == 100 - {{percent}} && sets.map(set, set.spec.replicas).sum() <= 10
 - name: Each Deployment selects only its own pods
   say: There is no Deployment {{app}}-canary, or one Deployment selects the pods of the other.
   object: "deployment/{{ns}}/{{app}}-canary"
@@ -67,16 +71,12 @@ checks:
   history: {always: {noDowntime: {service: "{{ns}}/{{app}}", minReady: 5}}}
   brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=0
 - name: The Service is unchanged
-  say: The Service was changed or deleted.
-  untouched: {object: "service/{{ns}}/{{app}}"}
+  say: The Service was changed or deleted, at least for a moment.
+  untouched: {object: "service/{{ns}}/{{app}}", always: true}
   brokenBy: kubectl -n {{ns}} set selector service {{app}} tier=web
 - name: The quota is unchanged
-  say: The quota was changed or deleted.
-  untouched: {object: "resourcequota/{{ns}}/pods"}
-  brokenBy: kubectl -n {{ns}} label quota pods changed=yes
-- name: The quota always held
-  say: At one moment, the quota was missing or had another limit.
-  history: {always: {object: "resourcequota/{{ns}}/pods", matches: {spec: {hard: {pods: "10"}}}}}
+  say: The quota was changed or deleted, at least for a moment.
+  untouched: {object: "resourcequota/{{ns}}/pods", always: true}
   brokenBy: kubectl -n {{ns}} delete quota pods
 - name: The stable version is unchanged
   say: More than the replicas of the Deployment {{app}} was changed.
