@@ -3,7 +3,7 @@ keepHealthy:
   except: [node/node-1]
 checks:
 - name: The pods were moved first
-  say: The pod of {{app}} has not moved to node-2, or moved only after the new kubelet of node-1 had started.
+  say: The pod of {{app}} has not moved to node-2, or moved only after the kubelet of node-1 had restarted.
   onNode:
     node: controlplane
     # Events show the order, and a move that was undone later. Once they have expired, only the present state counts.
@@ -21,8 +21,8 @@ checks:
       arrived=$(times_of Scheduled node-2 {{app}}- | head -n 1)
       if [ -z "$left" ] || [ -z "$arrived" ]; then runs_on node-2 && ! runs_on node-1; exit; fi
       kubectl get node node-1 | grep -q v1.34 && exit 0
-      installed=$(ssh node-1 date -r /usr/bin/kubelet +%Y%m%d%H%M%S)
-      restarted=$(times_of Starting node-1 node-1 | awk -v since=$installed '$1 >= since' | head -n 1)
+      since=$(ssh node-1 cat /var/lib/misc/downgraded)
+      restarted=$(times_of Starting node-1 node-1 | awk -v since=$since '$1 >= since' | head -n 1)
       [ "$left" -le "${restarted:-$left}" ] && [ "$arrived" -le "${restarted:-$arrived}" ]
 - name: The node has the configuration of the cluster
   say: >-
@@ -30,13 +30,14 @@ checks:
     configuration that the new kubeadm has written, or kubeadm's backup is missing.
   onNode:
     node: node-1
-    # The old configuration has a lower maxPods, and kubeadm keeps a backup of it.
+    # kubeadm writes the same configuration for both workers. The old one has a lower maxPods.
     run: |
       config=/var/lib/kubelet/config.yaml
       backup=/etc/kubernetes/tmp/kubeadm-kubelet-config/config.yaml
       kubeadm version -o short | grep -qx v1.35.0 && kubelet --version | grep -q 'v1.35.0$' &&
         [ -f $backup ] && ! [ /usr/bin/kubeadm -nt $backup ] &&
-        systemctl -q is-active kubelet && [ -f $config ] && ! grep -q '^maxPods: 90' $config &&
+        systemctl -q is-active kubelet && settings=$(yq -o json . $config | jq -S .) &&
+        [ "$settings" = "$(ssh node-2 yq -o json . $config | jq -S .)" ] &&
         kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node node-1 -o 'jsonpath={.status.capacity.pods}'
     equals: "110"
 - name: The node is back with the new kubelet

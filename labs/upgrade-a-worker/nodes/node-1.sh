@@ -6,3 +6,7 @@ echo 'maxPods: 90' >> /var/lib/kubelet/config.yaml
 systemctl restart kubelet
 # The Node shows the old version only when the restarted kubelet has reported.
 until ssh controlplane kubectl get node node-1 | grep -q v1.34; do sleep 0.1; done
+# The timestamps of Events have whole seconds.
+sleep 1
+mkdir -p /var/lib/misc
+date +%Y%m%d%H%M%S > /var/lib/misc/downgraded
