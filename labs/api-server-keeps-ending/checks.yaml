@@ -34,19 +34,24 @@ checks:
       ! tr '\0' ' ' < /proc/$(pidof -s kube-apiserver)/cmdline | grep -oE -e '--etcd-servers[= ][^ ]+' |
         cut -c 16- | tr , '\n' | grep -vE '^(https://)?(127.0.0.1|localhost|172.18.0.1|controlplane):2379/?$'
 - name: The fix is permanent
-  say: The API server does not respond, or the kubelet finds a second manifest for a component.
+  say: The API server does not respond, or the directory of the manifests holds a further file.
   onNode:
     node: controlplane
     run: |
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez &&
-        grep -ls control-plane /etc/kubernetes/manifests/* | wc -l
+        find /etc/kubernetes/manifests ! -type d ! -empty | wc -l
     equals: "4"
 - name: The kubelets run
   say: The kubelet of controlplane or node-1 is stopped.
   # Its node stays Ready for up to a minute, and its containers keep running.
   onNode: {node: controlplane, run: systemctl is-active kubelet && ssh node-1 systemctl is-active kubelet}
   brokenBy: kubeloop ssh controlplane -- systemctl stop kubelet
-- name: The manifest of etcd is unchanged
-  say: The manifest of etcd was changed or moved.
-  onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/etcd.sha256}
+- name: The other manifests are unchanged
+  say: The manifest of etcd, the scheduler or the controller manager was changed or moved.
+  onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/manifests.sha256}
   brokenBy: kubeloop ssh controlplane -- sed -i s/2381/2382/ /etc/kubernetes/manifests/etcd.yaml
+- name: The nodes keep their other settings
+  say: Another setting was changed on a node.
+  # Backups often go to /etc/kubernetes or /opt.
+  untouched: {filesOn: [controlplane, node-1], allow: [/etc/kubernetes, /opt, /etc/crictl.yaml]}
+  brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false > /etc/default/kubelet'

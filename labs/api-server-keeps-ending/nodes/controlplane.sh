@@ -1,5 +1,5 @@
 mkdir -p /var/lib/misc
-sha256sum /etc/kubernetes/manifests/etcd.yaml > /var/lib/misc/etcd.sha256
+sha256sum /etc/kubernetes/manifests/{etcd,kube-scheduler,kube-controller-manager}.yaml > /var/lib/misc/manifests.sha256
 sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/kube-apiserver.yaml |
   grep -v etcd-servers | tr '=' ' ' | sort -u > /var/lib/misc/apiserver.flags
 yq -o json . /etc/kubernetes/manifests/kube-apiserver.yaml |
