@@ -19,15 +19,24 @@ checks:
   onNode:
     node: controlplane
     run: |
-      # Also try each path that a configuration names.
-      named=$(grep -rls AuthenticationConfiguration /etc/kubernetes | xargs -r grep -ohE '/[-A-Za-z0-9_./]*' |
-        cut -c 2- | grep -vxE 'livez|readyz|healthz' | sort -u)
-      for path in $named '' version version/ api apis metrics openapi/v2 openapi/v3 livez/ping api/v1/pods openid/v1/jwks \
+      for path in '' version version/ api apis metrics openapi/v2 openapi/v3 livez/ping api/v1/pods openid/v1/jwks \
           readyz/ping healthz/ping readyz/etcd healthz/etcd api/v1 api/v1/nodes api/v1/namespaces \
           .well-known/openid-configuration api/v1/namespaces/kube-public/configmaps/cluster-info; do
         curl -sk -o /dev/null -w '%{http_code}\n' https://172.18.0.1:6443/$path
       done | sort -u
     equals: "401"
+- name: Exactly the three paths stay open after a restart
+  say: At its next start, the API server would not admit requests without credentials at exactly those three paths.
+  onNode:
+    node: controlplane
+    run: |
+      for path in $(yq '.spec.volumes[].hostPath.path' "$(grep -l -e --etcd-servers /etc/kubernetes/manifests/*)"); do
+        [ $path = null -o -e $path ] || exit 1
+      done
+      server=/proc/$(pidof -s kube-apiserver)
+      file=$(tr '\0=' '\n\n' < $server/cmdline | grep -x -A 1 -e --authentication-config | tail -n 1)
+      yq -o json .anonymous "$server/root$file" | jq -r 'select(.enabled) | [.conditions[].path] | unique | join(" ")'
+    equals: /healthz /livez /readyz
 - name: The kubelet of controlplane is restricted to its own node
   say: The kubelet of controlplane can change the node node-1 or its status, or cannot change its own.
   onNode:
@@ -85,3 +94,18 @@ checks:
         (wideBefore + localBefore).exists(old, old.roleRef == binding.roleRef &&
           old.metadata.?namespace == binding.metadata.?namespace && s in old.?subjects.orValue([]))))
   brokenBy: kubectl create clusterrolebinding one --clusterrole=view --user=monitor
+- name: No role has new permissions
+  say: A role gives its subjects new permissions.
+  compare:
+    with:
+      wide: {objects: clusterroles}
+      local: {objects: roles, namespace: "*"}
+      wideBefore: {objects: clusterroles, atStart: true}
+      localBefore: {objects: roles, namespace: "*", atStart: true}
+    expr: >-
+      (wide + local).all(role, (wideBefore + localBefore).all(old, old.metadata.uid != role.metadata.uid ||
+        old.?rules == role.?rules || role.?rules.orValue([]).all(rule,
+          old.rules.exists(had, rule.all(key, values, sets.contains(had[?key].orValue([]), values))))))
+  brokenBy: >-
+    kubectl patch clusterrole system:node-proxier --type=json
+    -p '[{"op": "add", "path": "/rules/0/verbs/-", "value": "delete"}]'
