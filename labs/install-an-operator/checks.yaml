@@ -14,6 +14,22 @@ checks:
   rolledOut: true
   matches: {spec: {template: {spec: {serviceAccountName: cache-operator}}}, status: {readyReplicas: {$gte: 1}}}
   count: {$gte: 1}
+- name: The operator reaches the API server
+  say: The operator's pod cannot list the caches in {{ns}}.
+  exec-in:
+    namespace: operators
+    selector: app=cache-operator
+    command: [kubectl, -n, "{{ns}}", get, caches, --request-timeout=3s]
+- name: The operator still works after a restart
+  say: The operator's next pod would have no credentials.
+  compare:
+    with:
+      account: {object: serviceaccount/operators/cache-operator}
+      deployments: {objects: deployments, namespace: operators}
+    expr: >-
+      deployments.map(d, d.spec.template.spec).exists(pod, pod.?serviceAccountName.orValue('') == 'cache-operator' &&
+        (pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
+          pod.?volumes.orValue([]).exists(v, has(v.projected) || has(v.secret))))
 - name: The operator can manage Deployments
   say: The operator's ServiceAccount cannot get, create and patch Deployments in {{ns}}.
   can:
@@ -41,18 +57,18 @@ checks:
   cannot: {serviceAccount: operators/cache-operator, verb: create, resource: deployments.apps, outside: "{{ns}}"}
   brokenBy: kubectl create rolebinding wide --clusterrole=cache-operator --serviceaccount=operators:cache-operator
 - name: The operator cannot borrow another account
-  say: The operator may run pods or create tokens in kube-system, and so act as the ServiceAccounts there.
+  say: The operator may run programs in kube-system, and so act as the ServiceAccounts there.
   cannot:
     serviceAccount: operators/cache-operator
     verb: [create, update, patch]
     resource: [pods, deployments.apps, replicasets.apps, statefulsets.apps, daemonsets.apps, jobs.batch, cronjobs.batch,
-               serviceaccounts/token]
+               pods/exec, pods/ephemeralcontainers]
     namespace: kube-system
   brokenBy: |
     kubectl -n kube-system create role pods --verb=create --resource=pods
     kubectl -n kube-system create rolebinding pods --role=pods --serviceaccount=operators:cache-operator
-- name: The operator reads no Secrets
-  say: A role of the operator has a rule for Secrets.
+- name: The operator gets no Secrets or tokens
+  say: A role of the operator lets it read Secrets, or create tokens for ServiceAccounts.
   compare:
     with:
       roles: {objects: roles, namespace: "*"}
@@ -63,8 +79,11 @@ checks:
       (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name.endsWith('cache-operator'))).all(b,
         !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
           role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
-          role.?rules.orValue([]).exists(rule, sets.intersects(rule.?resources.orValue([]), ['secrets', '*']) &&
-            sets.intersects(rule.apiGroups, ['', '*']) && sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']))))
+          role.?rules.orValue([]).exists(rule, sets.intersects(rule.?apiGroups.orValue([]), ['', '*']) &&
+            (sets.intersects(rule.resources, ['secrets', '*']) &&
+               sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']) ||
+             sets.intersects(rule.resources, ['serviceaccounts/token', '*/token', '*']) &&
+               sets.intersects(rule.verbs, ['create', '*'])))))
   brokenBy: >-
     kubectl -n {{ns}} create role one --verb get --resource secrets --resource-name web &&
     kubectl -n {{ns}} create rolebinding one --role one --serviceaccount operators:cache-operator
@@ -83,33 +102,19 @@ checks:
   explain: true
   canOnly: {serviceAccount: "operators/default", rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding all --clusterrole=cache-operator --group=system:serviceaccounts:operators
-- name: New RoleBindings name only the operator
-  say: A RoleBinding gives permissions to somebody other than the operator.
-  objects: rolebindings
-  namespace: "*"
-  selector: "!kubernetes.io/bootstrapping"
-  expr: &others >-
-    !self.?subjects.orValue([]).all(s, s.kind == 'User' && s.name == 'system:serviceaccount:operators:cache-operator' ||
-      s.kind == 'ServiceAccount' && s.name == 'cache-operator' &&
-        s.?namespace.orValue(self.metadata.?namespace.orValue('')) == 'operators')
-  count: 0
-  brokenBy: kubectl -n {{ns}} create rolebinding other --clusterrole=view --user=other
-- name: New ClusterRoleBindings name only the operator
-  say: A ClusterRoleBinding gives permissions to somebody other than the operator.
-  objects: clusterrolebindings
-  selector: "!kubernetes.io/bootstrapping"
-  expr: *others
-  count: 0
-  brokenBy: kubectl create clusterrolebinding other --clusterrole=view --user=other
-- name: The default bindings name nobody new
-  say: One of Kubernetes' own bindings now gives permissions to somebody other than the operator.
+- name: The bindings name nobody new but the operator
+  say: A binding gives new permissions to somebody other than the operator.
   compare:
     with:
-      bindings: {objects: rolebindings, namespace: "*", selector: kubernetes.io/bootstrapping}
-      clusterBindings: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping}
+      bindings: {objects: rolebindings, namespace: "*"}
+      clusterBindings: {objects: clusterrolebindings}
       before: {objects: rolebindings, namespace: "*", atStart: true}
       clusterBefore: {objects: clusterrolebindings, atStart: true}
     expr: >-
-      (bindings + clusterBindings).all(b, b.?subjects.orValue([]).all(s, s.name.endsWith('cache-operator') ||
-        (before + clusterBefore).exists(old, old.metadata.name == b.metadata.name && s in old.?subjects.orValue([]))))
+      (bindings + clusterBindings).all(b, b.?subjects.orValue([]).all(s,
+        s.kind == 'User' && s.name == 'system:serviceaccount:operators:cache-operator' ||
+        s.kind == 'ServiceAccount' && s.name == 'cache-operator' &&
+          s.?namespace.or(b.metadata.?namespace).orValue('') == 'operators' ||
+        (before + clusterBefore).exists(old, old.roleRef == b.roleRef &&
+          old.metadata.?namespace == b.metadata.?namespace && s in old.?subjects.orValue([]))))
   brokenBy: kubectl set subject clusterrolebinding cluster-admin --user=other
