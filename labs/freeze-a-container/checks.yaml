@@ -18,29 +18,31 @@ checks:
       curl -s localhost
     stdout: {matches: '^<!DOCTYPE html>[\s\S]*<title>Welcome to nginx!</title>[\s\S]*<h1>Welcome to nginx!</h1>'}
 - name: Root cannot make them writable again
-  say: The Deployment is not rolled out, or root could change its files through a volume or by mounting them again.
+  say: A pod with app={{app}} has another image, or root could change its files, also through a volume or a new mount.
   points: 2
+  compare:
+    with:
+      deployment: {object: "deployment/{{ns}}/{{app}}"}
+      pods: {objects: pods, namespace: "{{ns}}", selector: "app={{app}}"}
+    expr: >-
+      (pods.filter(p, !has(p.metadata.deletionTimestamp)) + [deployment.spec.template]).map(p, p.spec).all(pod,
+        pod.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.27$')) &&
+        pod.containers.filter(c, c.image.contains('nginx')).all(c,
+          c.securityContext.readOnlyRootFilesystem &&
+          !c.securityContext.?privileged.orValue(false) &&
+          !c.securityContext.?capabilities.?add.orValue([]).exists(a,
+            a.matches('(?i)^(ALL|(CAP_)?SYS_(ADMIN|MODULE))$')) &&
+          c.?volumeMounts.orValue([]).all(m, !m.mountPath.matches('^/(etc/nginx|usr|s?bin|lib|docker-entrypoint)') ||
+            pod.volumes.exists(v, v.name == m.name && (has(v.configMap) || has(v.secret) || has(v.projected))) ||
+            c.volumeMounts.all(other, other.name != m.name || other.?readOnly.orValue(false) ||
+              has(m.subPath) && has(other.subPath) && other.subPath != m.subPath))))
+- name: The change is rolled out
+  say: The Deployment is not rolled out with ready pods whose root is read-only.
   object: "deployment/{{ns}}/{{app}}"
   rolledOut: true
-  expr: >-
-    [self.spec.template.spec].all(pod, pod.containers.filter(c, c.image.contains('nginx')).all(c,
-      c.securityContext.readOnlyRootFilesystem &&
-      !c.securityContext.?privileged.orValue(false) &&
-      !c.securityContext.?capabilities.?add.orValue([]).exists(a, a.matches('(?i)^(ALL|(CAP_)?SYS_(ADMIN|MODULE))$')) &&
-      c.?volumeMounts.orValue([]).all(m, !m.mountPath.matches('^/(etc/nginx|usr|s?bin|lib|docker-entrypoint)') ||
-        pod.volumes.exists(v, v.name == m.name && (has(v.configMap) || has(v.secret) || has(v.projected))) ||
-        c.volumeMounts.all(other, other.name != m.name || other.?readOnly.orValue(false) ||
-          has(m.subPath) && has(other.subPath) && other.subPath != m.subPath))))
-- name: No writable server is left
-  say: There is no pod with app={{app}}, or one of them has another image, a privileged server or a writable root.
-  objects: pods
-  namespace: "{{ns}}"
-  selector: app={{app}}
-  expr: >-
-    size(objects) > 0 && objects.all(pod, has(pod.metadata.deletionTimestamp) ||
-      pod.spec.containers.exists(c, c.image.endsWith('nginx:1.27')) &&
-      pod.spec.containers.filter(c, c.image.contains('nginx')).all(c,
-        c.securityContext.readOnlyRootFilesystem && !c.securityContext.?privileged.orValue(false)))
+  matches:
+    spec: {template: {spec: {containers: [{securityContext: {readOnlyRootFilesystem: true}}]}}}
+    status: {readyReplicas: {$gte: 1}}
 - name: Image and command are the same
   say: The Deployment was deleted, or has another image or command.
   object: "deployment/{{ns}}/{{app}}"
