@@ -34,14 +34,12 @@ checks:
   untouched: {objects: nodes, except: [{{node}}]}
   brokenBy: kubectl label nodes --all --overwrite kubernetes.io/hostname={{node}}
 - name: The other nodes keep their settings
-  say: A setting of the kubelet or of containerd was changed on another node.
-  onNode:
-    node: node-1
-    run: |
-      for node in node-1 node-2 node-3; do
-        [ $node = {{node}} ] && continue
-        ssh $node sh < /var/lib/misc/settings.sh | cmp -s - /var/lib/misc/$node.settings || exit 1
-      done
+  say: A file was changed on another node.
+  untouched: {filesOn: [node-1, node-2, node-3], except: ["{{node}}"]}
   brokenBy: >-
     for node in node-1 node-2; do
     kubeloop ssh $node -- 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false > /etc/default/kubelet'; done
+- name: The node comes back after a reboot
+  say: The kubelet or containerd of {{node}} no longer starts at boot.
+  onNode: {node: "{{node}}", run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
+  brokenBy: kubeloop ssh {{node}} -- systemctl disable kubelet
