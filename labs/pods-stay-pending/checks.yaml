@@ -41,13 +41,8 @@ checks:
   untouched: {objects: nodes}
   brokenBy: kubectl label node fast-1 disktype=ssd
 - name: The nodes keep their settings
-  say: A setting of the kubelet or of containerd was changed on a node.
-  onNode:
-    node: fast-1
-    run: |
-      for node in fast-1 general-1; do
-        ssh $node sh < /var/lib/misc/settings.sh | cmp -s - /var/lib/misc/$node.settings || exit 1
-      done
+  say: A file was changed on a node.
+  untouched: {filesOn: [fast-1, general-1]}
   brokenBy: kubeloop ssh fast-1 -- 'echo KUBELET_EXTRA_ARGS=--node-labels=disktype=ssd > /etc/default/kubelet'
 - name: The pods keep their images
   say: A pod of a Deployment has another image.
