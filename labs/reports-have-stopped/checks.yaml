@@ -27,3 +27,12 @@ checks:
   say: Something else in the CronJob {{job}} was changed.
   untouched: {object: cronjob/{{ns}}/{{job}}, allow: [spec.jobTemplate.spec.activeDeadlineSeconds]}
   brokenBy: kubectl -n {{ns}} set image cronjob/{{job}} main=busybox:1.35
+- name: New Jobs are accepted
+  say: The API server would refuse the Job of the next run.
+  admits:
+    object:
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: "{{job}}-next", namespace: {{ns}}}
+      spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: "busybox:1.36"}]}}}
+  brokenBy: kubectl -n {{ns}} create quota jobs --hard=count/jobs.batch=0
