@@ -48,7 +48,7 @@ checks:
     ['api', 'pages'].all(name, self.spec.rules.exists(rule,
       rule.?http.?paths.orValue([]).exists(p, p.backend.service.name == name)))
 - name: There are no further routes
-  say: There is no Ingress, or one has another class, has a rule for another host, or sends a path to the wrong Service.
+  say: There is no Ingress, or one has another class, has a rule for another host, or sends a path to a wrong backend.
   objects: ingresses
   namespace: {{ns}}
   # Requests can try only a few hosts and paths.
@@ -57,9 +57,11 @@ checks:
       i.spec.?ingressClassName.or(i.metadata.?annotations[?'kubernetes.io/ingress.class']).orValue('nginx') == 'nginx' &&
       !i.metadata.?annotations[?'nginx.ingress.kubernetes.io/server-alias'].hasValue() &&
       i.spec.rules.all(rule, rule.host == '{{host}}.example.test' &&
-        rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'api'
-          ? p.path.matches('^/[(]?api($|[/()$[])')
-          : p.backend.service.name == 'pages' && !p.?path.orValue('').startsWith('/api/'))))
+        rule.?http.?paths.orValue([]).all(p, p.backend.service.?port.?name.orValue('http') == 'http' &&
+          (p.backend.service.name == 'api'
+            ? p.backend.service.port.?number.orValue({{port}}) == {{port}} && p.path.matches('^/[(]?api($|[/()$[])')
+            : p.backend.service.name == 'pages' && p.backend.service.port.?number.orValue(80) == 80 &&
+              !p.?path.orValue('').startsWith('/api/')))))
 - name: The Deployments are unchanged
   say: One of the Deployments was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}
