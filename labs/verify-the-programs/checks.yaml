@@ -24,3 +24,7 @@ checks:
         [ "$(cat /opt/download/$name)" = "$(echo "$name {{first}} {{second}}" | sha512sum | cut -c 1-128)" ] || exit 1
       done
   brokenBy: kubeloop ssh node-1 -- 'rm /opt/download/kube*'
+- name: The installed programs are kept
+  say: A program or service that is installed on the node was changed or deleted.
+  untouched: {filesOn: [node-1], allow: [/opt, /etc, /usr/local]}
+  brokenBy: kubeloop ssh node-1 -- rm /usr/bin/kubectl
