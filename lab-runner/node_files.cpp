@@ -30,11 +30,16 @@ FactsByPath facts_of_files(std::string_view list) {
   return files;
 }
 
-// "config.yaml.bak" beside "config.yaml". The kubelet loads such a copy of a manifest, so that one counts.
-bool is_backup_copy(const std::string& path, const FactsByPath& before) {
+// "config.yaml.bak" beside "config.yaml", or the same content elsewhere. A copy that a program would load is none.
+bool is_backup_copy(const std::string& path, std::string_view facts, const FactsByPath& before) {
+  constexpr std::size_t kDigestLength = 64;
+  constexpr std::string_view kDigestOfNothing = "e3b0c44298fc1c14";
+  if (path.contains("/manifests/") || path.ends_with(".conf")) return false;
   const auto end = path.find_last_of("./-~");
-  return end != std::string::npos && path[end] != '/' && before.contains(path.substr(0, end)) &&
-         !path.contains("/manifests/") && !path.ends_with(".conf");
+  if (path[end] != '/' && before.contains(path.substr(0, end))) return true;
+  if (facts.size() < kDigestLength || facts.starts_with(kDigestOfNothing) || path.contains(".d/")) return false;
+  const std::string_view digest = facts.substr(0, kDigestLength);
+  return std::ranges::any_of(before, [digest](const auto& one) { return one.second.starts_with(digest); });
 }
 
 }  // namespace
@@ -61,7 +66,8 @@ std::string node_files_problem(const NodeFilesCheck& check, const std::string& n
   }
   for (const auto& [path, facts] : now) {
     // A newly installed program changes nothing by itself.
-    if (before.contains(path) || is_allowed(path) || is_backup_copy(path, before) || path.contains("/bin/")) continue;
+    if (before.contains(path) || is_allowed(path) || path.contains("/bin/")) continue;
+    if (is_backup_copy(path, facts, before)) continue;
     return fmt::format("on {}, {} was added", node, path);
   }
   return "";

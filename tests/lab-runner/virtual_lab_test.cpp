@@ -144,7 +144,7 @@ TEST_CASE("a constraint protects the files of a node, but allows backups and wha
   const std::string script = R"x(
 try() { kubeloop ssh node-1 -- "$1"; kubeloop lab check | grep -o 'on node-1, [^)]*' || echo fine; }
 try 'cp /etc/hosts /etc/hosts.bak; mkdir /etc/free; touch /etc/free/a /tmp/a; systemctl restart kubelet'
-try 'echo >> /etc/hosts'
+try 'cp /etc/hosts /opt/saved; echo >> /etc/hosts'
 try 'cp /etc/hosts.bak /etc/hosts; touch /etc/new'
 try 'rm /etc/new /usr/bin/kubectl')x";
   std::string output;
