@@ -208,6 +208,11 @@ checks:
                   ? verb in ['get', 'list', 'watch'] || rule.level == 'RequestResponse'
                   : rule.level == 'Metadata' || rule.level == 'None' && ns != '{{ns}}' ||
                     rule.level == 'Request' && !(verb in ['create', 'update', 'patch'])))))))
+- name: The policy is the one that was tested
+  say: other-changes.sh has not run, or policy.yaml has changed since then.
+  compare:
+    with: {policy: {file: policy.yaml}, tested: {file: tested-policy.yaml}}
+    expr: policy == tested
 - name: The API server still uses a corrected policy
   say: audit.log has no proof yet, or the API server now records the body of a new Secret.
   answer:

@@ -1,3 +1,8 @@
+# Loads the policy, and keeps a copy of what was tested.
+kubeloop up --apiserver-flag audit-policy-file=policy.yaml || exit 1
+cp policy.yaml tested-policy.yaml
+kubectl -n {{ns}} get secret db > /dev/null
+
 # Makes each kind of change to a ConfigMap and a Secret of its own. Then it tries other kinds and another namespace.
 kubectl -n {{ns}} create configmap trial
 kubectl -n {{ns}} create configmap trial --from-literal=a=b --dry-run=client -o yaml | kubectl -n {{ns}} replace -f -
