@@ -28,9 +28,14 @@ checks:
       scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
       { echo "$commands"; grep -hsI . /dev/null $scripts; } | grep '^[^#]*swapoff' && exit 0
       for unit in swap.target swap.img.swap; do [ "$(readlink /etc/systemd/system/$unit)" = /dev/null ] && exit 0; done
+      unit=$(systemctl cat kubelet | grep -v '^ *[#;]')
+      flags=$(echo "$unit"; grep -hs '^[^#]' /dev/null $(echo "$unit" | sed -n 's/^EnvironmentFile=-*//p'))
+      flag() { echo "$flags" | grep -oE -e "--$1[= ]+[^ \"']+" | tail -n 1 | sed 's/.*[= ]//'; }
+      folder=$(flag config-dir)
+      { grep -hs . /dev/null $(flag config) ${folder:+$folder/*.conf}; echo "$flags"; } |
+        grep -E '^[^#]*(failSwapOn|--fail-swap-on)' | tail -n 1 | grep -E '(failSwapOn"?: *|fail-swap-on=)false' && exit 0
       for file in $(awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ {print $1}' /etc/fstab); do
-        [ ! -e $file ] || grep -rqsE '^[^#]*(failSwapOn"?: *|fail-swap-on=)false' /var/lib/kubelet/config.yaml \
-          /var/lib/kubelet/kubeadm-flags.env /etc /usr/lib/systemd/system || exit 1
+        [ ! -e $file ] || exit 1
       done
 - name: The pods have their range
   say: root's kubectl on controlplane does not act as the administrator, or the pod range is not {{pods}}.0.0/16.
