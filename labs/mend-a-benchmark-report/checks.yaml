@@ -88,16 +88,22 @@ checks:
     node: controlplane
     run: |
       findings='anonymous-auth|authorization-mode|read-only-port|config|config-dir'
-      flags() { grep -v '^ *#' | grep -oE -e '--[a-z][a-z-]*' | grep -vxE -e "--($findings)" | sort -u; }
+      flags() {
+        grep -v '^ *#' | tr -d "\"'" | grep -oE -e '--[a-z][a-z-]*([= ][^- $][^ ]*)?' | tr ' ' = |
+          grep -vE -e "^--($findings)(=|\$)" | sort -u
+      }
       settings() {
-        ssh $node "yq -o json . $1" | jq "del($free)" |
+        ssh $node "for file in $1; do yq -o json . \$file; done" 2> /dev/null |
+          jq -s "reduce .[] as \$file ({}; . * \$file) | del($free)" |
           jq -S 'with_entries(select(.value | IN((null, false, 0, "", "0s", {}, [])) | not))'
       }
       for node in controlplane node-1 node-2; do
         free=.kind
         [ $node != {{worker}} ] || free='.authentication.anonymous, .authorization.mode, .readOnlyPort'
-        [ "$(settings /var/lib/kubelet/config.yaml)" = "$(settings /var/lib/misc/config.yaml)" ] || exit 1
         now=$(ssh $node 'systemctl cat kubelet; grep -hs . /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet')
+        folder=$(echo "$now" | grep -v '^ *#' | grep -oE -e "--config-dir[= ][^ \"']+" | tail -n 1 | cut -c 14-)
+        files="/var/lib/kubelet/config.yaml ${folder:+$folder/*.conf}"
+        [ "$(settings "$files")" = "$(settings /var/lib/misc/config.yaml)" ] || exit 1
         [ "$(echo "$now" | flags)" = "$(ssh $node cat /var/lib/misc/kubelet.flags | flags)" ] || exit 1
       done
   brokenBy: kubeloop ssh controlplane -- sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml
