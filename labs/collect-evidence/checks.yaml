@@ -14,7 +14,7 @@ checks:
   answer: {file: busy.txt, matches: "^({{ns}}/)?([Pp]ods?[/ ])?{{busy}}$"}
 - name: The pods are unchanged
   say: A pod was changed or deleted.
-  untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers]}
+  untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers], always: true}
   brokenBy: kubectl -n {{ns}} delete pod importer --wait=false
 - name: The pods are the original ones
   say: A pod was deleted, replaced, restarted or annotated.
