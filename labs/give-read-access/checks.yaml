@@ -49,21 +49,20 @@ checks:
   explain: true
   canOnly: {user: "system:anonymous", rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding strangers --clusterrole view --group system:unauthenticated
-- name: New RoleBindings name only {{user}}
-  say: A RoleBinding gives permissions to somebody other than {{user}}.
-  objects: rolebindings
-  namespace: "*"
-  selector: "!kubernetes.io/bootstrapping"
-  expr: &others self.?subjects.orValue([]).exists(s, s.kind != 'User' || s.name != '{{user}}')
-  count: 0
+- name: Bindings have no new subject but {{user}}
+  say: A binding gives new permissions to somebody other than {{user}}.
+  compare:
+    with:
+      wide: {objects: clusterrolebindings}
+      local: {objects: rolebindings, namespace: "*"}
+      wideBefore: {objects: clusterrolebindings, atStart: true}
+      localBefore: {objects: rolebindings, namespace: "*", atStart: true}
+    expr: >-
+      (wide + local).all(binding, binding.?subjects.orValue([]).all(s, s.kind == 'User' && s.name == '{{user}}' ||
+        (wideBefore + localBefore).exists(old, old.metadata.name == binding.metadata.name &&
+          old.metadata.?namespace == binding.metadata.?namespace && old.roleRef == binding.roleRef &&
+          s in old.?subjects.orValue([]))))
   brokenBy: kubectl -n {{ns}} create rolebinding other --clusterrole=view --user=other
-- name: New ClusterRoleBindings name only {{user}}
-  say: A ClusterRoleBinding gives permissions to somebody other than {{user}}.
-  objects: clusterrolebindings
-  selector: "!kubernetes.io/bootstrapping"
-  expr: *others
-  count: 0
-  brokenBy: kubectl create clusterrolebinding other --clusterrole=view --user=other
 - name: The built-in ClusterRoles are unchanged
   say: A built-in ClusterRole was changed or deleted.
   untouched: {objects: clusterroles}
@@ -72,3 +71,11 @@ checks:
   say: A built-in ClusterRoleBinding was changed or deleted.
   untouched: {objects: clusterrolebindings}
   brokenBy: kubectl delete clusterrolebinding system:monitoring
+- name: The built-in Roles are unchanged
+  say: A built-in Role was changed or deleted.
+  untouched: {objects: roles, namespace: "*"}
+  brokenBy: kubectl -n kube-system delete role extension-apiserver-authentication-reader
+- name: The built-in RoleBindings are unchanged
+  say: A built-in RoleBinding was changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*"}
+  brokenBy: kubectl -n kube-system delete rolebinding system::extension-apiserver-authentication-reader
