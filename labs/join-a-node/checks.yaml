@@ -29,6 +29,7 @@ checks:
     node: node-2
     run: |
       for unit in kubelet containerd; do systemctl is-enabled $unit && systemctl is-active $unit || exit 1; done
+      { systemctl cat kubelet; cat /etc/default/kubelet; } | grep -e '^[^#]*--kubeconfig' || exit 1
       test -s "$(yq .authentication.x509.clientCAFile /var/lib/kubelet/config.yaml)"
 - name: All tokens expire
   say: There is a bootstrap token that never expires.
