@@ -25,7 +25,8 @@ checks:
       flags="$unit $(lines $(echo "$unit" | sed -n 's/^EnvironmentFile=-*//p'))"
       flag() { echo "$flags" | grep -oE -e "--$1[= ]+[^ \"']+" | tail -n 1 | sed 's/.*[= ]//'; }
       folder=$(flag config-dir)
-      next=$(echo "$(lines $(flag config) ${folder:+$folder/*.conf})" "$flags" | grep -o 'VersionTLS1.' | tail -n 1)
+      next=$(echo "$(lines $(flag config) ${folder:+$folder/*.conf})" "$flags" |
+        grep -oE '(tlsMinVersion|--tls-min-version)[^a-zA-Z]+VersionTLS1.' | grep -o 'VersionTLS1.' | tail -n 1)
       printf '%s %s %s;' $(try --tlsv1.3) $(try --tls-max 1.2) ${next:-default}
       END
       done
