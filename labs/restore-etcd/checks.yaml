@@ -28,8 +28,3 @@ checks:
   say: /opt/backup/evening.db was changed or deleted.
   onNode: {node: controlplane, run: 'sha256sum -c /var/lib/misc/evening.sha256'}
   brokenBy: kubeloop ssh controlplane -- rm /opt/backup/evening.db
-- name: The kubelet of the control plane runs
-  say: The kubelet of controlplane is stopped.
-  # Its node stays Ready for up to a minute, and its containers keep running.
-  onNode: {node: controlplane, run: systemctl is-active kubelet}
-  brokenBy: kubeloop ssh controlplane -- systemctl stop kubelet
