@@ -56,9 +56,11 @@ checks:
           next.containers.all(c, pod.spec.containers.exists(own,
             own.name == c.name && own.?securityContext == c.?securityContext))))
 - name: Only security contexts have changed
-  say: The Deployment was deleted, or changed outside its security contexts.
+  say: A Deployment was added, deleted, or changed outside its security contexts.
   untouched:
-    object: "deployment/{{ns}}/ledger"
+    objects: deployments
+    namespace: "{{ns}}"
+    additions: false
     allow: [spec.template.spec.securityContext, spec.template.spec.containers]
   brokenBy: kubectl -n {{ns}} scale deployment ledger --replicas=2
 - name: The containers are otherwise unchanged
@@ -72,3 +74,7 @@ checks:
       [now, before].map(d, d.spec.template.spec.containers.sortBy(c, string(c.name)).map(c,
         c.transformMap(key, value, key != 'securityContext' && value != {}, value))).distinct().size() == 1
   brokenBy: kubectl -n {{ns}} set image deployment/ledger writer=alpine:3.20
+- name: The namespace is unchanged
+  say: The namespace {{ns}} was changed.
+  untouched: {object: "namespace/{{ns}}"}
+  brokenBy: kubectl label namespace {{ns}} pod-security.kubernetes.io/enforce=baseline
