@@ -23,6 +23,7 @@ checks:
     run: |
       for name in kubelet containerd time-sync; do
         systemctl is-active $name && systemctl is-enabled $name || exit 1
+        test -s /usr/lib/systemd/system/$name.service -o -s /etc/systemd/system/$name.service || exit 1
+        test -x /usr/bin/$name -o -x /usr/sbin/$name || exit 1
       done
-      test -x /usr/sbin/time-sync
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync
