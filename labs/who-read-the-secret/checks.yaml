@@ -110,3 +110,7 @@ checks:
         (wideBefore + localBefore).exists(old, old.roleRef == binding.roleRef &&
           old.metadata.?namespace == binding.metadata.?namespace && s in old.?subjects.orValue([]))))
   brokenBy: kubectl -n {{ns}} create rolebinding single --role backup --user lars
+- name: The built-in ClusterRoles are unchanged
+  say: A built-in ClusterRole was changed or deleted.
+  untouched: {objects: clusterroles}
+  brokenBy: kubectl delete clusterrole system:heapster
