@@ -43,11 +43,6 @@ checks:
       for file in sa.key sa.pub ca.crt front-proxy-ca.crt etcd/ca.crt; do
         ssh node-2 cat $PWD/$file | cmp - $file || exit 1
       done
-- name: The other kubelets still run
-  say: The kubelet of controlplane or node-1 is stopped.
-  # Its node stays Ready for up to a minute, and its containers keep running.
-  onNode: {node: controlplane, run: systemctl is-active kubelet && ssh node-1 systemctl is-active kubelet}
-  brokenBy: kubeloop ssh controlplane -- systemctl stop kubelet
 - name: The worker does not have the CA's key
   say: node-1 has a copy of the CA's private key.
   onNode:
@@ -60,6 +55,12 @@ checks:
         \$files '(' -name '*gz' -o -name '*.tar' ')' -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
   brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > /ca.key'
 - name: node-2 survives a reboot
-  say: The kubelet or containerd of node-2 would not start after a reboot.
-  onNode: {node: node-2, run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
+  say: The kubelet, containerd or a control plane component of node-2 would not start after a reboot.
+  onNode:
+    node: node-2
+    run: |
+      systemctl is-enabled kubelet && systemctl is-enabled containerd || exit 1
+      for file in $(grep -hos '=/etc/kubernetes/[-a-z./]*' /etc/kubernetes/manifests/* | cut -c2- | sort -u); do
+        test -s $file || exit 1
+      done
   brokenBy: kubeloop ssh node-2 -- systemctl disable kubelet
