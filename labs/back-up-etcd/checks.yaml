@@ -6,6 +6,8 @@ checks:
   onNode:
     node: controlplane
     run: |
+      # A link into a directory that is emptied at boot is no backup.
+      case $(readlink -f /opt/backup/{{name}}.db) in /tmp/* | /run/* | /dev/*) exit 1 ;; esac
       trial=$(mktemp -d); trap 'rm -r $trial' EXIT
       etcdutl snapshot restore /opt/backup/{{name}}.db --data-dir $trial/data
 - name: You know its revision
