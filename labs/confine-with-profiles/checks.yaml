@@ -35,7 +35,7 @@ checks:
   say: node-1 has not loaded the team's AppArmor rules, or would not load them when it boots.
   onNode:
     node: node-1
-    # Comments, spaces and the order of the lines do not count.
+    # Comments, spaces and the order of the lines do not count. A reboot empties /tmp and /run.
     run: &at-boot |
       rules() { sed 's/#include/include/; s/#.*//' "$1" | tr -d ' \t' | grep . | sort; }
       loaded=$(rules /sys/kernel/security/apparmor/policy/profiles/{{profile}}.*/raw_data)
@@ -43,7 +43,8 @@ checks:
         'deny/**w,file,include<abstractions/base>include<tunables/global>' ] || exit 1
       found=false
       for file in /etc/apparmor.d/*; do
-        case $file in *~ | *.orig) continue ;; esac
+        case $file in *~ | *.orig | *.rej | *.dpkg-*) continue ;; esac
+        case $(readlink -f "$file") in /tmp/* | /run/* | /dev/*) continue ;; esac
         [ -e "/etc/apparmor.d/disable/${file##*/}" ] && continue
         apparmor_parser -N "$file" | grep -qx {{profile}} || continue
         [ "$(rules "$file")" = "$loaded" ] && [ ! -e "/etc/apparmor.d/force-complain/${file##*/}" ] || exit 1
