@@ -116,13 +116,14 @@ checks:
   say: node-1 would not load the profile {{profile}} when it boots, or not with the rules that are loaded now.
   onNode:
     node: node-1
-    # Comments, spaces and the order of the lines do not count.
+    # Comments, spaces and the order of the lines do not count. A reboot empties /tmp and /run.
     run: |
       rules() { sed 's/#.*//' "$1" | tr -d ' \t' | grep . | sort; }
       loaded=$(rules /sys/kernel/security/apparmor/policy/profiles/{{profile}}.0/raw_data)
       found=
       for file in /etc/apparmor.d/*; do
         case $file in *~ | *.orig | *.rej | *.dpkg-*) continue ;; esac
+        case $(readlink -f "$file") in /tmp/* | /run/* | /dev/*) continue ;; esac
         [ ! -e "/etc/apparmor.d/disable/${file##*/}" ] && apparmor_parser -N "$file" | grep -qx {{profile}} || continue
         [ "$(rules "$file")" = "$loaded" ] && [ ! -e "/etc/apparmor.d/force-complain/${file##*/}" ] || exit 1
         found=$file
