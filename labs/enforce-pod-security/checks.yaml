@@ -73,7 +73,7 @@ checks:
       template:
         spec:
           initContainers:
-          - {image: {$regex: '(^|^docker\.io/|library/)busybox:1\.36$'}, command: [echo, prepared], args: null}
+          - {image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}, command: [echo, prepared], args: null}
           containers:
           - {image: {$regex: '^(docker\.io/)?nginxinc/nginx-unprivileged:1\.27$'}, command: null, args: null}
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=busybox:1.36
@@ -82,11 +82,16 @@ checks:
   objects: pods
   namespace: "*"
   expr: >-
-    self.metadata.name in ['reader', 'scratch'] && self.metadata['namespace'] != '{{ns}}' &&
-    !has(self.metadata.deletionTimestamp)
+    self.metadata['namespace'] != '{{ns}}' && !has(self.metadata.deletionTimestamp) &&
+    (self.metadata.name in ['reader', 'scratch'] ||
+      self.spec.?volumes.orValue([]).exists(volume, volume.?hostPath.?path.orValue('') == '/var/log'))
   count: 0
   brokenBy: kubectl -n default run reader --image=busybox:1.36 -- sleep infinity
 - name: The other namespaces are unchanged
   say: Another namespace was changed or deleted.
   untouched: {objects: namespaces, except: ["{{ns}}"]}
   brokenBy: kubectl label namespaces --all pod-security.kubernetes.io/enforce=restricted
+- name: No Deployment was left in default
+  say: A Deployment was added to the namespace default.
+  untouched: {objects: deployments, namespace: default, additions: false}
+  brokenBy: kubectl -n default create deployment {{app}} --image=nginx:1.27
