@@ -30,7 +30,7 @@ checks:
     node: node-1
     # A check cannot reboot the node, so it puts together the flags and the configuration of the next start.
     run: |
-      systemctl is-enabled kubelet | grep -x enabled || exit 1
+      systemctl is-enabled kubelet | grep -x enabled && systemctl is-enabled containerd || exit 1
       joined() { grep -vE '^ *(#|$)' | tr -d '\\' | awk '{ printf "%s%s", (/^ *(\[|[A-Za-z_]+=)/ ? "\n" : " "), $0 }'; echo; }
       unit() { systemctl cat kubelet | joined | sed -n "s/^$1=-\?//p"; }
       files=$(unit EnvironmentFile | sed 's/^$/reset/' | tr '\n' ' ' | sed 's/.*reset//')
@@ -75,20 +75,19 @@ checks:
       done
   brokenBy: |
     kubeloop ssh node-1 -- 'sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
-- name: The kubelet of node-2 is unchanged
-  say: The configuration file or the flags of the kubelet of node-2 were changed.
+- name: The kubelet keeps its identity
+  say: The kubelet of node-1 signs in as an administrator.
   onNode:
-    node: node-2
-    run: &unchanged |
-      { yq -o json . /var/lib/kubelet/config.yaml | jq -S .
-        { systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } |
-          grep -v '^ *#' | grep -oE -e '--[^ "]+' | sort -u
-      } | cmp - /var/lib/misc/kubelet.settings
+    node: node-1
+    run: |
+      ! kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=3s auth can-i '*' '*' -A
+  brokenBy: >-
+    kubeloop ssh controlplane -- cat /etc/kubernetes/admin.conf |
+    kubeloop ssh node-1 -- 'cat > /etc/kubernetes/kubelet.conf'
+- name: The other nodes keep their files
+  say: A file on controlplane or node-2 was added, changed or deleted.
+  untouched: {filesOn: [controlplane, node-2]}
   brokenBy: kubeloop ssh node-2 -- 'echo KUBELET_EXTRA_ARGS=--max-pods={{pods}} > /etc/default/kubelet'
-- name: The kubelet of controlplane is unchanged
-  say: The configuration file or the flags of the kubelet of controlplane were changed.
-  onNode: {node: controlplane, run: *unchanged}
-  brokenBy: kubeloop ssh controlplane -- sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml
 - name: The Node was kept
   say: The Node node-1 was deleted.
   history: {kept: node/node-1}
