@@ -1,12 +1,15 @@
 keepHealthy: true
 checks:
-- name: The workers are packed
+- name: The workers run with the profile
   say: The three workers do not all run with the profile that packs pods.
   objects: pods
   selector: app=workers
   condition: Ready
   matches: {spec: {schedulerName: bin-packing}}
   count: 3
+- name: The workers are packed
+  say: The workers run on more than one node.
+  placement: {selector: app=workers, sameNode: true}
 - name: New workers are packed too
   say: The Deployment workers does not give its pods the profile that packs them.
   object: deployment/default/workers

@@ -17,6 +17,7 @@ spec:
             plugins: {score: {disabled: [{name: "*"}], enabled: [{name: NodeResourcesFit}]}}
             pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated}}}]
   steps:
+  # Six workers fit on one node, so that replacements land beside the pods that are still terminating.
   - apply:
       apiVersion: apps/v1
       kind: Deployment
@@ -27,7 +28,7 @@ spec:
         template:
           metadata: {labels: {app: workers}}
           spec:
-            containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: "1"}}}]
+            containers: [{name: main, image: "nginx:1.27", resources: {requests: {cpu: 600m}}}]
   - sleep: 3m
   - apply:
       apiVersion: apps/v1
