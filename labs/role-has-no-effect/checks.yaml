@@ -31,16 +31,25 @@ checks:
   say: A binding names a service account other than the tool's.
   compare:
     with:
-      local: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
-      global: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
+      local: {objects: rolebindings, namespace: "*"}
+      global: {objects: clusterrolebindings}
+      oldLocal: {objects: rolebindings, namespace: "*", atStart: true}
+      oldGlobal: {objects: clusterrolebindings, atStart: true}
     # The account default/scaler is left to the previous constraint, because the first binding has no effect.
     expr: >-
       (local + global).all(b, b.?subjects.orValue([])
+        .filter(s, !(oldLocal + oldGlobal).exists(old, old.metadata.uid == b.metadata.uid && s in old.?subjects.orValue([])))
         .map(s, s.kind != 'ServiceAccount' ? s.name :
           'system:serviceaccount:' + (has(s.namespace) ? s.namespace : b.metadata.namespace) + ':' + s.name)
         .all(name, !name.startsWith('system:serviceaccount') ||
           name in ['system:serviceaccount:{{ns}}:scaler', 'system:serviceaccount:default:scaler']))
   brokenBy: kubectl -n {{ns}} create rolebinding further --role scaler --serviceaccount default:default
+- name: The built-in roles are unchanged
+  say: A built-in ClusterRole was changed, which affects the accounts that have it.
+  untouched: {objects: clusterroles, selector: kubernetes.io/bootstrapping, except: [admin, edit, view]}
+  brokenBy: >-
+    kubectl patch clusterrole system:controller:job-controller --type=json
+    -p '[{op: add, path: /rules/-, value: {apiGroups: [apps], resources: [deployments], verbs: [get]}}]'
 - name: It reads no Secrets
   say: The account scaler can read Secrets.
   cannot: {serviceAccount: "{{ns}}/scaler", verb: [get, list, watch], resource: secrets, namespace: "{{ns}}"}
