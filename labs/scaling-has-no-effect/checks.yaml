@@ -33,6 +33,15 @@ checks:
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'
+- name: The control plane can start again
+  say: A file that a control plane component mounts is missing or empty.
+  onNode:
+    node: controlplane
+    run: |
+      for manifest in /etc/kubernetes/manifests/*; do
+        for file in $(yq '.spec.volumes[].hostPath.path' $manifest | grep '^/.*conf$'); do test -s $file || exit 1; done
+      done
+  brokenBy: kubeloop ssh controlplane -- rm /etc/kubernetes/scheduler.conf
 - name: No component mounts the administrator's key
   say: A manifest of the control plane mounts the administrator's credentials, or a copy of them.
   onNode:
@@ -62,8 +71,14 @@ checks:
   say: The kubelet of controlplane signs in as a user who may do everything.
   onNode:
     node: controlplane
+    # This tries the kubeconfig of the running kubelet, and that of its next start.
     run: &limited |
-      ! kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=3s auth can-i '*' '*' -A
+      path() { grep -v '^ *#' | grep -oE -e "--kubeconfig[= ]+[^ \"']+" | tail -n 1 | sed 's/^--kubeconfig[= ]*//'; }
+      now=$(tr '\0' ' ' < /proc/$(pidof kubelet)/cmdline | path)
+      next=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } | path)
+      for file in $(printf '%s\n' $now $next | sort -u); do
+        if kubectl --kubeconfig $file --request-timeout=3s auth can-i '*' '*' -A; then exit 1; fi
+      done
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/kubelet.conf
 - name: The kubelet of node-1 is no administrator
   say: The kubelet of node-1 signs in as a user who may do everything.
