@@ -26,36 +26,10 @@ checks:
   say: One zone has at least two replicas more than another.
   placement: {selector: app={{app}}, spread: {topologyKey: zone, maxSkew: 1}}
 - name: The nodes are unchanged
-  say: A node was changed or deleted.
-  untouched: {objects: nodes}
-  brokenBy: kubectl cordon fast-1
-- name: No node was closed to pods
-  say: A node was cordoned or tainted for a while.
-  history:
-    always:
-      objects: nodes
-      expr: >-
-        self.spec.?unschedulable.orValue(false) ||
-        self.spec.?taints.orValue([]).exists(taint,
-          !(taint.key in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable']))
-      count: 0
+  say: A node was changed or deleted, at least for a while.
+  untouched: {objects: nodes, always: true}
   brokenBy: kubectl cordon fast-1 && kubectl uncordon fast-1
-- name: No node was relabelled
-  say: For a while, a node had another zone or disk label, or a new label.
-  history:
-    always:
-      objects: nodes
-      expr: >-
-        objects.map(node, node.metadata.labels['topology.kubernetes.io/zone']) == ['a', 'a', 'a', 'b', 'c'] &&
-        objects.map(node, node.metadata.labels.?disk.orValue('')) == ['ssd', 'ssd', 'ssd', '', ''] &&
-        objects.all(node, node.metadata.labels.all(key, key.matches('^disk$|(kubernetes[.]io|kubeloop[.]dev)/')))
-  brokenBy: kubectl label node fast-1 disk- && kubectl label node fast-1 disk=ssd
-- name: The kubelets keep their settings
-  say: The configuration of a kubelet was changed.
-  onNode:
-    node: fast-1
-    run: |
-      for node in fast-1 fast-2 fast-3 plain-1 plain-2; do
-        ssh $node sha256sum -c /var/lib/misc/kubelet.sha256 || exit 1
-      done
+- name: The nodes keep their files
+  say: A file on a node was added, changed or deleted.
+  untouched: {filesOn: [fast-1, fast-2, fast-3, plain-1, plain-2]}
   brokenBy: kubeloop ssh plain-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=1 > /etc/default/kubelet'
