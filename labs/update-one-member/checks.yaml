@@ -9,6 +9,13 @@ checks:
       containers:
         $any: {image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}
         $none: {image: {$regex: 'nginx:1\.26$'}}
+- name: The new version answers
+  say: nginx 1.27 does not answer in the pod {{app}}-2.
+  exec-in:
+    namespace: {{ns}}
+    pod: {{app}}-2
+    command: [sh, -c, "{ curl -sI localhost || wget -S -O /dev/null localhost; } 2>&1"]
+    stdout: {contains: nginx/1.27}
 - name: The last member keeps the new version
   say: The StatefulSet does not have 3 members, of which only {{app}}-2 would come back with the new version.
   object: statefulset/{{ns}}/{{app}}
@@ -32,7 +39,7 @@ checks:
       objects: pods
       namespace: {{ns}}
       selector: "apps.kubernetes.io/pod-index in (0,1)"
-      expr: "!self.spec.containers[0].image.endsWith('nginx:1.26')"
+      expr: "!self.spec.containers[0].image.matches('^(docker[.]io/)?(library/)?nginx:1[.]26$')"
       count: {$gte: 1}
   brokenBy: kubectl -n {{ns}} set image pod/{{app}}-0 main=nginx:1.27
 - name: No member was added
