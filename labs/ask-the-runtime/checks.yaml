@@ -17,12 +17,18 @@ checks:
         systemctl cat kubelet | grep -qE '^(Wants|Requires|BindsTo)=.*containerd' || exit 1
       flags=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } | grep -v '^ *#')
       flag() { echo "$flags" | grep -oE -e "--$1[= ][^ \"']+" | tail -n 1 | sed "s/^--$1.//"; }
+      [ -s "$(flag kubeconfig)" ] || exit 1
+      # A flag that the running kubelet has not seen may stop the next one.
+      for name in $(echo "$flags" | grep -oE -e '--[a-z][a-z-]*' | grep -vx -e --container-runtime-endpoint); do
+        pgrep -a kubelet | grep -qE -e "$name([= ]|$)" || exit 1
+      done
       socket=$(flag container-runtime-endpoint)
       if [ -z "$socket" ]; then
         socket=$(cat "$(flag config)" "$(flag config-dir)"/*.conf | grep '^[^#]*containerRuntimeEndpoint' | tail -n 1)
       fi
       # Without a value, the kubelet takes containerd's socket.
-      echo "${socket%%#*}" | tr -d "\"', " | grep -E '/run/containerd/containerd.sock$|^$|Endpoint:$'
+      echo "${socket%%#*}" | tr -d "\"', " |
+        grep -E '(^|Endpoint:)((unix:(//)?)?(/var)?/run/containerd/containerd.sock)?$'
 - name: You found the container ID
   say: /root/container.txt on node-2 does not hold the ID of the container worker.
   onNode:
@@ -37,9 +43,11 @@ checks:
   say: The pod orders was deleted.
   history: {kept: "pod/{{ns}}/orders"}
   brokenBy: kubectl -n {{ns}} delete pod orders
-- name: The network configuration was kept
-  say: A file in /etc/cni/net.d of node-2 was added, changed or removed.
-  onNode: {node: node-2, run: sha256sum /etc/cni/net.d/* | cmp - /var/lib/misc/cni.sha256}
+- name: The other configuration was kept
+  say: A configuration file of node-2 was added, changed or removed that is not for the kubelet, crictl or systemd.
+  untouched:
+    filesOn: [node-2]
+    allow: [/var/lib/kubelet, /etc/kubernetes, /etc/default/kubelet, /etc/crictl.yaml, /etc/systemd, /usr/lib/systemd]
   brokenBy: kubeloop ssh node-2 -- rm /etc/cni/net.d/05-site.conflist
 - name: The kubelet keeps its other settings
   say: A setting that was not broken has changed in the kubelet's configuration file on node-2.

@@ -1,5 +1,4 @@
 mkdir -p /var/lib/misc
-sha256sum /etc/cni/net.d/* > /var/lib/misc/cni.sha256
 yq -o json . /var/lib/kubelet/config.yaml > /var/lib/misc/kubelet.json
 sed -i s,/run/containerd/containerd.sock,/run/cri-dockerd.sock, /var/lib/kubelet/config.yaml
 systemctl disable --now containerd
