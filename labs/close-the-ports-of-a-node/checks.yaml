@@ -7,7 +7,8 @@ checks:
     run: |
       will_run=$(ls /etc/systemd/system/*.wants | grep '[.]service$'
         systemctl is-active vendor-support | grep -qxE 'active|activating' && echo vendor-support)
-      for unit in $will_run; do
+      needed=$(for unit in $will_run; do systemctl cat $unit; done | grep -E '^(Wants|Requires|BindsTo)=' | cut -d = -f 2)
+      for unit in $will_run $needed; do
         systemctl cat $unit | grep '^ *ExecStart *=' | tail -n 1 | grep -w nc && exit 1
       done
       ! ss -ltnp | grep -E ':{{old}} |"nc"'
@@ -59,5 +60,9 @@ checks:
   brokenBy: kubectl -n {{ns}} delete service cache
 - name: The disks are still watched
   say: The service disk-health does not run, or would not start at boot.
-  onNode: {node: node-1, run: systemctl is-active disk-health && systemctl is-enabled disk-health}
+  onNode:
+    node: node-1
+    run: |
+      systemctl is-active disk-health && systemctl is-enabled disk-health &&
+        systemctl cat disk-health | grep '^ExecStart=' | tail -n 1 | grep -q '[=/]sleep infinity$'
   brokenBy: kubeloop ssh node-1 -- systemctl stop disk-health
