@@ -22,11 +22,11 @@ checks:
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=nginx:1.27
 - name: The volume is unchanged
   say: The PersistentVolume was changed or deleted.
-  untouched: {objects: persistentvolumes}
+  untouched: {objects: persistentvolumes, always: true}
   brokenBy: kubectl patch $(kubectl get pv -o name) -p '{"spec":{"accessModes":["ReadWriteMany"]}}'
 - name: The claim is unchanged
   say: The PersistentVolumeClaim was changed or deleted.
-  untouched: {object: pvc/{{ns}}/data}
+  untouched: {object: pvc/{{ns}}/data, always: true}
   brokenBy: kubectl -n {{ns}} delete pvc data --wait=false
 - name: The other node takes new pods
   say: node-2 has a taint that keeps the pod of the next rollout away.
