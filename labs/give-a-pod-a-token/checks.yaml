@@ -41,7 +41,15 @@ checks:
     namespace: "{{ns}}"
     selector: app=inventory
     container: exporter
-    command: [sh, -c, "! cat /var/run/secrets/kubernetes.io/serviceaccount/token && ! cat /var/run/inventory/token"]
+    # Each token begins with these letters, also a copy in another volume.
+    command:
+    - sh
+    - -c
+    - |
+      for path in /var/run /tmp $(cut -d ' ' -f 2 /proc/mounts | grep -vE '^/(proc|sys|dev|$)'); do
+        if grep -rqs eyJhbGciOi "$path"; then exit 1; fi
+      done
+      ! cat /var/run/secrets/kubernetes.io/serviceaccount/token && ! cat /var/run/inventory/token
 - name: No token is mounted in the exporter
   say: A volume gives the container exporter a token, or the pod is not ready.
   objects: pods
