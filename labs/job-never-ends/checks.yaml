@@ -1,7 +1,7 @@
 keepHealthy: true
 checks:
 - name: The Job completes with both containers
-  say: The Job {{job}} has not completed with only its two containers, their images, commands and mounts.
+  say: The Job {{job}} has not completed with its volume and only its two containers, their images, commands and mounts.
   points: 4
   object: job/{{ns}}/{{job}}
   condition: Complete
@@ -11,9 +11,10 @@ checks:
         spec:
           containers:
           - name: main
-            image: &image {$regex: '(^|/)busybox:1\.36$'}
+            image: &image {$regex: '^((index\.)?docker\.io/)?(library/)?busybox:1\.36$'}
             volumeMounts: &mounts [{name: logs, mountPath: /logs, subPath: null, subPathExpr: null, readOnly: null}]
           initContainers: [{name: shipper, restartPolicy: Always, image: *image, volumeMounts: *mounts}]
+          volumes: [{name: logs, emptyDir: {$exists: true}}]
     status: {succeeded: {$gte: 1}}
   expr: >-
     sets.equivalent(
