@@ -32,3 +32,9 @@ checks:
   say: The Deployment {{app}} was deleted.
   history: {kept: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} delete deployment {{app}}
+- name: The nodes still take new pods
+  say: A node has a new taint that keeps pods away.
+  objects: nodes
+  expr: self.spec.?taints.orValue([]).exists(t, t.effect != 'PreferNoSchedule' && !t.key.startsWith('node.kubernetes.io/'))
+  count: 0
+  brokenBy: kubectl taint node node-1 reserved=yes:NoSchedule
