@@ -5,7 +5,9 @@ checks:
   object: pod/{{ns}}/{{pod}}
   matches: {spec: {volumes: {$any: [{name: pages, emptyDir: {$exists: true}}, {name: pages, ephemeral: {$exists: true}}]}}}
 - name: The page is prepared first
-  say: No container prepare with busybox:1.36, the volume and the text has finished before the web server.
+  say: >-
+    No container prepare with busybox:1.36, the volume and the text has finished before the web server, or another
+    container writes the page.
   object: pod/{{ns}}/{{pod}}
   matches:
     spec:
@@ -13,7 +15,7 @@ checks:
       - {name: prepare, image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}, volumeMounts: [{name: pages}]}
     status: {initContainerStatuses: [{name: prepare, state: {terminated: {exitCode: 0}}}]}
   # The container names the volume's directory, and spells out the text, or copies or decodes it into the file. Or it
-  # gets the text or a script from another volume or object, and then no other init container may name the file.
+  # gets the text or a script from another volume or object. No other init container writes the file.
   expr: >-
     [self.spec.initContainers.transformMapEntry(i, c, {c.name:
       (c.?command.orValue([]) + c.?args.orValue([]) + c.?env.orValue([]).map(e, e.?value.orValue(''))).join(' ')})
@@ -24,8 +26,10 @@ checks:
         (words.prepare.contains('Open') && words.prepare.contains('{{hour}}') ||
           words.prepare.matches('(^|[ /;&|(])(cp|mv|base64) ')) ||
        (has(c.envFrom) || c.?env.orValue([]).exists(e, has(e.valueFrom)) ||
-          c.volumeMounts.exists(m, m.name != 'pages' && !m.name.startsWith('kube-api-access'))) &&
-        (words.prepare.contains('index.html') || !words.exists(name, words[name].contains('index.html'))))))
+          c.volumeMounts.exists(m, m.name != 'pages' && !m.name.startsWith('kube-api-access'))))) &&
+      !self.spec.initContainers.exists(c, c.name != 'prepare' &&
+        c.?volumeMounts.orValue([]).exists(m, m.name == 'pages' && !m.?readOnly.orValue(false)) &&
+        words[c.name].matches(r'(> *\S*|\b(cp|mv|tee|wget) [^;&|\n]*)index\.html')))
 - name: The web server can only read the volume
   say: >-
     No container web with nginx:1.27 has only the read-only volume at /usr/share/nginx/html, or a container that
@@ -42,7 +46,7 @@ checks:
       c.?volumeMounts.orValue([]).all(m,
         m.name == 'pages' ? m.?readOnly.orValue(false) : !m.mountPath.startsWith('/usr/share/nginx/html')))
 - name: The page is served
-  say: The web server does not respond with "Open at {{hour}}" from the file index.html on the volume.
+  say: The web server does not respond with exactly "Open at {{hour}}" from the file index.html on the volume.
   points: 2
   explain: true
   exec-in:
@@ -50,4 +54,4 @@ checks:
     pod: {{pod}}
     container: web
     command: [sh, -c, "grep -q 'Open at {{hour}}' /usr/share/nginx/html/index.html && curl -sS localhost"]
-    stdout: {matches: "Open at {{hour}}([^0-9]|$)"}
+    stdout: {matches: '(^|>)\s*Open at {{hour}}\s*(<|$)'}    # HTML tags may surround it

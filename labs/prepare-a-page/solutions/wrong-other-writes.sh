@@ -1,0 +1,23 @@
+# prepare lacks the redirection and only prints; a second init container writes the page.
+kubectl -n {{ns}} apply -f - <<'END'
+apiVersion: v1
+kind: Pod
+metadata: {name: {{pod}}}
+spec:
+  volumes:
+  - {name: pages, emptyDir: {}}
+  containers:
+  - name: web
+    image: nginx:1.27
+    volumeMounts:
+    - {name: pages, mountPath: /usr/share/nginx/html, readOnly: true}
+  initContainers:
+  - name: prepare
+    image: busybox:1.36
+    command: [echo, "Open at {{hour}}", ">", /pages/index.html]
+    volumeMounts: [{name: pages, mountPath: /pages}]
+  - name: write
+    image: busybox:1.36
+    command: [sh, -c, "echo Open at {{hour}} > /pages/index.html"]
+    volumeMounts: [{name: pages, mountPath: /pages}]
+END
