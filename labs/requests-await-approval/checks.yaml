@@ -38,43 +38,17 @@ checks:
   brokenBy: kubectl get csr -o json | kubectl replace --force -f - && kubectl certificate deny ada ben dev
 - name: The requests were kept
   say: One of the four requests was deleted or replaced.
-  compare:
-    with: {requests: {objects: csr}, before: {objects: csr, atStart: true}}
-    expr: before.all(old, requests.exists(request, request.metadata.uid == old.metadata.uid))
+  untouched: {objects: csr, allow: [metadata.labels], always: true}
   brokenBy: kubectl get csr ben -o json | kubectl replace --force -f -
 - name: The ClusterRoleBindings are unchanged
-  say: A ClusterRoleBinding was changed or deleted.
-  untouched: {objects: clusterrolebindings}
+  say: A ClusterRoleBinding was added, changed or deleted.
+  untouched: {objects: clusterrolebindings, additions: false, always: true}
   brokenBy: kubectl delete clusterrolebinding monitoring
 - name: The RoleBindings are unchanged
-  say: A RoleBinding was changed or deleted.
-  untouched: {objects: rolebindings, namespace: "*"}
+  say: A RoleBinding was added, changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*", additions: false, always: true}
   brokenBy: kubectl -n {{ns}} set subject rolebinding interns --group berlin
 - name: The ClusterRoles are unchanged
   say: A ClusterRole was changed or deleted.
-  untouched: {objects: clusterroles}
+  untouched: {objects: clusterroles, always: true}
   brokenBy: kubectl delete clusterrole view
-- name: The RoleBindings were always the same
-  say: At one moment, a RoleBinding was added, changed or deleted.
-  history:
-    always:
-      objects: rolebindings
-      namespace: "*"
-      selector: "!kubernetes.io/bootstrapping"
-      expr: objects.map(binding, binding.subjects.map(s, s.name)) == [['interns']]
-  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole admin --group interns
-- name: The ClusterRoleBindings were always the same
-  say: At one moment, a ClusterRoleBinding was added, changed or deleted.
-  history:
-    always:
-      objects: clusterrolebindings
-      selector: "!kubernetes.io/bootstrapping"
-      expr: objects.map(binding, binding.subjects.map(s, s.name)) == [['dashboards']]
-  brokenBy: kubectl create clusterrolebinding more --clusterrole view --group interns
-- name: The controller manager always had its binding
-  say: At one moment, the ClusterRoleBinding system:kube-controller-manager was changed or deleted.
-  history:
-    always:
-      object: clusterrolebinding/system:kube-controller-manager
-      expr: self.subjects.map(s, s.name) == ['system:kube-controller-manager']
-  brokenBy: kubectl set subject clusterrolebinding system:kube-controller-manager --group interns
