@@ -27,13 +27,14 @@ checks:
       sandbox: {object: runtimeclass/sandbox}
       runner: {object: "deployment/{{ns}}/runner"}
       pods: {objects: pods, namespace: "{{ns}}", selector: "app=runner,pod-template-hash"}
-    # A pod keeps its handler when the class is replaced. The times have whole seconds.
+    # A pod keeps its handler when the class is replaced, also if its containers restart. The times have whole seconds.
     expr: >-
       runner.spec.template.spec.runtimeClassName == 'sandbox' &&
       pods.filter(pod, pod.spec.?runtimeClassName.orValue('') == 'sandbox' && !has(pod.metadata.deletionTimestamp) &&
-        pod.status.?containerStatuses.orValue([]).exists(c, c.ready &&
-          (pod.metadata.creationTimestamp >= sandbox.metadata.creationTimestamp ||
-            c.state.running.startedAt > sandbox.metadata.creationTimestamp))).size() == 2
+        pod.status.?containerStatuses.orValue([]).exists(c, c.ready) &&
+        (pod.metadata.creationTimestamp >= sandbox.metadata.creationTimestamp ||
+          pod.status.conditions.exists(c, c.type == 'PodReadyToStartContainers' &&
+            c.lastTransitionTime > sandbox.metadata.creationTimestamp))).size() == 2
 - name: Only the runtime class has changed
   say: The Deployment was deleted, or changed in more than its runtime class.
   untouched: {object: "deployment/{{ns}}/runner", allow: [spec.template.spec.runtimeClassName]}
@@ -42,9 +43,7 @@ checks:
   say: A node without gVisor was changed or deleted.
   untouched: {objects: nodes, except: ["{{node}}"]}
   brokenBy: kubectl label node node-1 sandbox=true
-- name: containerd's configuration is unchanged
-  say: /etc/containerd/config.toml was changed on a node.
-  onNode:
-    node: node-1
-    run: for node in node-1 node-2 node-3; do ssh $node sha256sum -c /var/lib/misc/containerd.sha256 || exit 1; done
+- name: The nodes' files are unchanged
+  say: A configuration file of a node was added, changed or removed.
+  untouched: {filesOn: [node-1, node-2, node-3]}
   brokenBy: kubeloop ssh {{node}} -- sed -i s/runsc.v1/runc.v2/ /etc/containerd/config.toml
