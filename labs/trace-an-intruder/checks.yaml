@@ -89,6 +89,16 @@ checks:
   say: A pod was deleted, or changed in more than its labels.
   untouched: {objects: pods, namespace: "{{ns}}", allow: [metadata.labels, spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} delete pod -l quarantine=true
+- name: No fresh pod was deleted
+  say: A pod that a Deployment had made was deleted.
+  history:
+    always:
+      objects: pods
+      namespace: "{{ns}}"
+      selector: pod-template-hash
+      matches: {metadata: {deletionTimestamp: {$exists: true}}}
+      count: 0
+  brokenBy: kubectl -n {{ns}} delete pod -l 'app={{victim}},!quarantine'
 - name: No pod was restarted
   say: The container of a pod was restarted.
   objects: pods
@@ -100,7 +110,7 @@ checks:
     kubeloop ssh "$node" -- 'crictl stop $(crictl ps -q --name app)'
 - name: The Deployments are unchanged
   say: A Deployment was changed or deleted.
-  untouched: {objects: deployments, namespace: "{{ns}}"}
+  untouched: {objects: deployments, namespace: "{{ns}}", always: true}
   brokenBy: kubectl -n {{ns}} scale deployment {{victim}} --replicas=2
 - name: No Deployment was restarted
   say: A Deployment was restarted, which replaces its pod.
@@ -111,9 +121,9 @@ checks:
   brokenBy: kubectl -n {{ns}} rollout restart deployment {{victim}}
 - name: The Services are unchanged
   say: A Service was changed or deleted.
-  untouched: {objects: services, namespace: "{{ns}}"}
+  untouched: {objects: services, namespace: "{{ns}}", always: true}
   brokenBy: kubectl -n {{ns}} delete service quarantined
 - name: The ConfigMap is unchanged
   say: The ConfigMap server, whose files the pods mount, was changed or deleted.
-  untouched: {object: "configmap/{{ns}}/server"}
+  untouched: {object: "configmap/{{ns}}/server", always: true}
   brokenBy: kubectl -n {{ns}} patch configmap server -p '{"data":{"server.sh":"sleep infinity"}}'
