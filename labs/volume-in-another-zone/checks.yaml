@@ -40,36 +40,20 @@ checks:
   brokenBy: kubectl set image deployment/{{app}} main=nginx:1.27
 - name: The volume is unchanged
   say: The PersistentVolume disk-1 was changed or deleted.
-  untouched: {object: pv/disk-1}
+  untouched: {object: pv/disk-1, always: true}
   brokenBy: kubectl delete pv disk-1 --wait=false
 - name: The PVC is unchanged
   say: The PVC data was changed or deleted.
-  untouched: {object: persistentvolumeclaim/default/data}
+  untouched: {object: persistentvolumeclaim/default/data, always: true}
   brokenBy: kubectl label pvc data moved=yes
-- name: The volume was never changed
-  say: For a while, the PersistentVolume disk-1 was changed or deleted.
-  history: {always: {object: pv/disk-1, unchanged: &fields [metadata.uid, metadata.labels, spec]}}
-  brokenBy: kubectl label pv disk-1 moved=yes && kubectl label pv disk-1 moved-
-- name: The PVC was never changed
-  say: For a while, the PVC data was changed or deleted.
-  history: {always: {object: persistentvolumeclaim/default/data, unchanged: *fields}}
-  brokenBy: kubectl label pvc data moved=yes && kubectl label pvc data moved-
 - name: The nodes are unchanged
   say: A node was changed or deleted.
-  untouched: {objects: nodes}
-  brokenBy: kubectl cordon west-1
-- name: The nodes always had their labels and taints
-  say: For a while, a node was cordoned, or had other labels or taints.
-  history:
-    always:
-      objects: nodes
-      expr: >-
-        objects.all(node, !node.spec.?unschedulable.orValue(false) &&
-          node.metadata.labels.all(key, key.matches('kubernetes.io/(arch|os|hostname|zone)$')) &&
-          node.metadata.name.startsWith(node.metadata.labels['topology.kubernetes.io/zone']) &&
-          node.spec.?taints.orValue([]).filter(taint, !taint.key.startsWith('node.kubernetes.io/')) ==
-            (node.metadata.name == 'east-1' ? [{'key': 'dedicated', 'value': 'databases', 'effect': 'NoSchedule'}] : []))
+  untouched: {objects: nodes, always: true}
   brokenBy: kubectl taint node east-1 dedicated- && kubectl taint node east-1 dedicated=databases:NoSchedule
+- name: The nodes' files are unchanged
+  say: A configuration file of a node was added, changed or removed.
+  untouched: {filesOn: [west-1, west-2, east-1]}
+  brokenBy: kubeloop ssh east-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 > /etc/default/kubelet'
 - name: Other taints still keep the pod away
   say: The pod of {{app}} also tolerates or bypasses taints that it does not need to.
   object: deployment/default/{{app}}
