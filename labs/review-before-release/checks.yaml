@@ -1,31 +1,36 @@
 keepHealthy: true
 checks:
 - name: The base images have fixed versions
-  say: The two stages of the Dockerfile do not both begin with an approved image.
-  answer:
-    file: Dockerfile
-    matches: "(^|\n)(FROM|from) +(--[^ ]+ +)?(docker\\.io/)?(library/)?golang:1\\.24[ @\n](.*\n)?\
-      (FROM|from) +(--[^ ]+ +)?(docker\\.io/)?(library/)?alpine:3\\.21[ @\n]"
-    lacks: "\n[^#\n]*:latest|(^|\n)(FROM|from) .*\n(FROM|from) .*\n(FROM|from) "
-- name: The image holds no password
-  say: The Dockerfile has a password, or passes one into the build or the image.
-  answer:
-    file: Dockerfile
-    lacks: "{{password}}|(^|\n)((ARG|arg) |[^#\n]*--mount=)[^ \n]*(PASS|[Pp]ass|PWD|type=secret)|\
-      \n(ARG|arg) [^\n]*PASSWORD|\n((ENV|env) +DB_PASSWORD +|[^#\n]*PASSWORD[A-Z_]*=)[\"']?[^\"' \n]"
+  say: The Dockerfile cannot be parsed, or does not have two stages that begin with the approved images.
+  compare:
+    with: &dockerfile
+      stages: {dockerfile: Dockerfile}
+    expr: >-
+      size(stages) == 2 && ['golang:1.24', 'alpine:3.21'].all(i, image,
+        stages[i].image.matches('^(docker.io/)?(library/)?' + image + '(@|$)'))
+- name: The Dockerfile holds no password
+  say: The Dockerfile has the password, or passes one into the build.
+  answer: {file: Dockerfile, lacks: "{{password}}|(^|\n)([^#\n]*type=secret|(ARG|arg) [^\n]*(PASS|[Pp]ass|PWD))"}
+- name: The image gets no password
+  say: The Dockerfile cannot be parsed, sets a password, or takes one from a file.
+  compare:
+    with: *dockerfile
+    expr: >-
+      stages.all(stage, stage.steps.all(s,
+        !s.text.matches(r'PASSWORD\w*=["\x27]?[^"\x27\s]|^DB_PASSWORD +["\x27]?[^"\x27\s]') &&
+        !(s.instruction in ['copy', 'add'] && s.text.matches(r'(?i)[.]env|passw(ord)?\b|secret'))))
 - name: The image runs as the right user
-  say: The user of the finished image is not {{uid}}, or a step that needs root runs without it.
-  answer:
-    file: Dockerfile
-    # A name needs the line that creates the user. No line after it begins with USER or FROM.
-    matches: "(\n(USER|user) +\"?{{uid}}|\
-      \n[^#\n]*adduser [^&;\n]*{{uid}}[^&;\n]* \"?([a-z_][-a-z0-9_]*)[\" ;&\n](.*\n)?(USER|user) +\"?\\3|\
-      \n[^#\n]*adduser ([^&;\n]* )?([a-z_][-a-z0-9_]*) [^&;\n]*{{uid}}.*\n(USER|user) +\"?\\7|\
-      \n[^#\n]*adduser [^\n]*{{uid}}.*\n(USER|user) +\"?app)\
-      (:[a-z0-9]+)?\"?(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*$"
-    # A command for root follows the switch to another user, without a USER line in between.
-    lacks: "\n(USER|user) +\"?[1-9a-qs-z][^\n]*(\n([^UuFf\n]|[Uu][^Ss]|[Ff][^Rr])[^\n]*)*\
-      \n[^#\n]*(apk +[^\n]*add|adduser|addgroup|chown|update-ca-certificates)( |\n|$)"
+  say: The Dockerfile cannot be parsed, or the user of the finished image is not {{uid}}, or does not exist.
+  compare:
+    with: *dockerfile
+    # The user and the group are numbers, or names that the last stage has.
+    expr: >-
+      [stages[1].steps.map(s, s.commands).flatten()].all(commands, stages[1].user.split(':').all(part, name, part == 0
+        ? name == '{{uid}}' || commands.exists(c, c[0] in ['adduser', 'useradd'] &&
+            c.join(' ').matches(r' (-[A-Za-z]*u|--uid)[ =]?{{uid}}\b') &&
+            c.exists(i, word, i > 0 && word == name && !(c[i - 1] in ['-G', '-g', '--ingroup', '--gecos'])))
+        : name.matches('^([0-9]+|root|users|nobody|nogroup)$') ||
+            commands.exists(c, c[0].matches('add(user|group)|(user|group)add') && name in c)))
 - name: The manifest holds no password
   say: deployment.yaml has the password, or a Secret.
   answer: {file: deployment.yaml, lacks: "{{password}}|(^|\n)[^#\n]*kind\"?: *[\"']?Secret"}
@@ -82,51 +87,105 @@ checks:
   object: deployment/default/{{app}}
   rolledOut: true
   matches: {status: {readyReplicas: {$gte: 1}}}
-- name: The image is built as before
-  say: The Dockerfile no longer builds the program in a first stage, or no longer copies it from there.
-  answer:
-    file: Dockerfile
-    matches: "golang:1\\.24.*\n(COPY|copy|ADD|add) .*\n[^#\n]*go build.*\n(FROM|from) .*\n[^#\n]*--from=[^\n]*({{app}}|/out)"
-  brokenBy: echo FROM alpine:3.21 > Dockerfile
 - name: The Dockerfile can be parsed
   say: A line of the Dockerfile is not an instruction, or a backslash is missing or left over.
-  answer:
-    file: Dockerfile
-    # Comments and instructions, which may have continuation lines or a here-document.
-    matches: "^((#[^\n]*|(FROM|from|RUN|run|COPY|copy|ADD|add|ENV|env|ARG|arg|USER|user|WORKDIR|workdir|EXPOSE|expose|\
-      ENTRYPOINT|entrypoint|CMD|cmd|LABEL|label|VOLUME|HEALTHCHECK|SHELL|STOPSIGNAL|MAINTAINER)[ \t]\
-      ([^\n]*[\\\\]\n(#[^\n]*\n|\n)*)*[^\n]*(<<.*\n(EO[A-Z]|END))?)?(\n|$))*$"
-    lacks: "(^|\n)[^#\n]*[\\\\]\n+(FROM|RUN|COPY|ENV|USER|EXPOSE|ENTRYPOINT) "
+  compare:
+    with: *dockerfile
+    expr: >-
+      stages.all(stage, stage.steps.all(s,
+        !s.words.exists(word, word.matches('^(FROM|RUN|COPY|ENV|USER|WORKDIR|EXPOSE|ENTRYPOINT)$'))))
   brokenBy: echo '&& true' >> Dockerfile
-- name: The commands of the last stage can succeed
-  say: The last stage of the Dockerfile creates its user twice, or installs a package in a way that Alpine does not know.
-  answer:
-    file: Dockerfile
-    lacks: "(FROM|from) [^\n]*alpine:(.*\n[^#\n]*adduser [^\n]*{{uid}}.*\n[^#\n]*adduser [^|\n]*{{uid}}[^|\n]*(\n|$)|\
-      .*\n[^#\n]*(apt|apt-get|apk|yum|dnf) ([^&;\n]* )?install )"
+- name: Each command exists in its stage
+  say: A RUN line of the Dockerfile has a command that the image of its stage lacks.
+  compare:
+    with: *dockerfile
+    # golang is Debian, and alpine has apk and BusyBox, whose adduser asks for a password unless told not to.
+    expr: >-
+      stages.all(stage, [stage.steps.map(s, s.commands).flatten().map(c, c.join(' ') + ' ')].all(lines, lines.all(i, line,
+        line.matches(r'^(set|export|cd|echo|printf|true|test|\[|id|ls|cat|grep|sed|touch|mkdir|cp|mv|rm|ln|install) ') ||
+        line.matches('^(chmod|chown|chgrp|addgroup) ') || (stage.image.contains('golang')
+          ? line.matches('^(go|git|strip|apt|apt-get|useradd|groupadd|update-ca-certificates) |^adduser --')
+          : line.matches('^apk (.* )?(add|del|update|upgrade|cache) |^adduser (.* )?(-[A-Z]*[DS]|--disabled-p|--system)') ||
+            lines.slice(0, i).exists(before, before.startsWith('apk ') &&
+              (before.contains(' ca-certificates ') && line.startsWith('update-ca-certificates ') ||
+                before.contains(' shadow ') && line.matches('^(user|group)add ')))))))
   brokenBy: echo 'RUN apt-get install ca-certificates' >> Dockerfile
-- name: The first stage can be found
-  say: The last stage of the Dockerfile copies from a stage that does not exist.
-  answer:
-    file: Dockerfile
-    # By its number, or by the name that follows AS.
-    matches: "\n[^#\n]*--from=0 |golang:1\\.24[^\n]* (AS|as) +([^ \n]+) *\n(.*\n)?[^#\n]*--from=\\2 "
+- name: Each command has the user that it needs
+  say: A RUN line of the Dockerfile needs root, and runs as another user.
+  compare:
+    with: *dockerfile
+    expr: >-
+      stages.all(stage, stage.steps.all(s, s.user.matches('^(root|0)(:|$)') || s.commands.all(c, c.join(' ').matches(
+        '^(set|cd|echo|true|test|id|ls|cat|grep)( [^>]*)?$|^(mkdir|touch)( -p)?( /(tmp|home/[^/ ]+)/[^ ]+)+$'))))
+  brokenBy: printf 'USER {{uid}}\nRUN apk update\n' >> Dockerfile
+- name: The user can be created
+  say: The last stage of the Dockerfile creates its user twice, or in a group that does not exist.
+  compare:
+    with: *dockerfile
+    expr: >-
+      [stages[1].steps.map(s, !s.text.contains('||'), s.commands).flatten()].all(commands,
+        commands.all(i, c, c[0] != 'adduser' ||
+          !commands.slice(0, i).exists(before, before[0] == 'adduser' &&
+            (before.last() == c.last() || '{{uid}}' in before && '{{uid}}' in c)) &&
+          c.all(at, word, !(word in ['-G', '--ingroup']) || c[at + 1] in ['root', 'users', 'nobody', 'nogroup'] ||
+            stages[1].steps.exists(s, s.commands.exists(other, other[0] == 'addgroup' && c[at + 1] in other)))))
+  brokenBy: echo 'RUN adduser -D -u {{uid}} app' >> Dockerfile
+- name: The first stage builds the program
+  say: The first stage of the Dockerfile no longer builds the program from its source, so that it runs on Alpine.
+  compare:
+    with: *dockerfile
+    expr: >-
+      stages[0].steps.exists(s, s.text.matches('CGO_ENABLED[= ]"?0')) &&
+      stages[0].steps.exists(i, build, build.text.contains('go build') &&
+        stages[0].steps.slice(0, i).exists(s, s.instruction in ['copy', 'add'] && s.words[0] in ['.', './', '*.go']))
+  brokenBy: sed -i.orig '/^COPY \. /d' Dockerfile
+- name: The last stage copies what was built
+  say: The last stage of the Dockerfile copies something that the first stage does not have.
+  compare:
+    with: *dockerfile
+    # A source is a file of the image golang, or else the output of go build or its directory.
+    expr: >-
+      stages[1].steps.filter(s, s.instruction in ['copy', 'add']).all(s,
+        s.instruction == 'copy' && s.flags.from.lowerAscii() in ['0', string(stages[0].name)] &&
+        s.words.slice(0, size(s.words) - 1).all(source, source.matches('^/(etc|usr/share)/') ||
+          stages[0].steps.exists(build, build.commands.exists(c, c[0] == 'go' && '-o' in c &&
+            [c[c.indexOf('-o') + 1].replace('./', '')].all(output,
+              ((output.startsWith('/') ? '' :
+                stages[0].steps.map(w, w.instruction == 'workdir', w.words[0]).last().orValue('/go') + '/') + output + '/')
+              .startsWith((source + '/').replace('//', '/')))))))
   brokenBy: sed -i.orig 's/ AS build//' Dockerfile
 - name: The image starts the program
-  say: The last stage of the Dockerfile no longer starts the program.
-  answer:
-    file: Dockerfile
-    matches: "(^|\n)(FROM|from) .*\n(FROM|from) .*\n(ENTRYPOINT|entrypoint|CMD|cmd) .*{{app}}"
-  brokenBy: echo FROM alpine:3.21 > Dockerfile
+  say: The last stage of the Dockerfile no longer starts the program from where it has copied it.
+  compare:
+    with: *dockerfile
+    # The program is named by its path, or found in PATH or in the working directory.
+    expr: >-
+      [['cmd', 'entrypoint'].map(kind, stages[1].steps.filter(s, s.instruction == kind)).flatten().last().value()]
+      .map(start, start.words.filter(word, word != 'exec')[0]).all(program,
+        stages[1].steps.exists(s, s.instruction == 'copy' && !s.words[0].matches('^/(etc|usr/share)/') &&
+          [s.words[1].matches('(/|/s?bin|^[.])$') ? (s.words[1] + '/{{app}}').replace('//', '/') : s.words[1]].all(path,
+            path == program || path == './' + program || './' + path == program ||
+            path.matches('^(/usr(/local)?)?/s?bin/' + program + '$') ||
+            stages[1].steps.exists(w, w.instruction == 'workdir' &&
+              [string(path), string(program)].map(p, p.startsWith('/') ? p : w.words[0] + '/' + p.replace('./', '')).distinct().size() == 1))))
+  brokenBy: sed -i.orig /ENTRYPOINT/d Dockerfile
 - name: The image keeps its CA certificates
   say: The last stage of the Dockerfile no longer installs the CA certificates.
-  answer: {file: Dockerfile, matches: "(^|\n)(FROM|from) .*\n(FROM|from) .*\n[^#\n]*(ca-certificates|/etc/ssl/certs)"}
-  brokenBy: echo FROM alpine:3.21 > Dockerfile
+  compare:
+    with: *dockerfile
+    expr: >-
+      [stages[1].steps.map(s, s.commands).flatten().map(c, c.join(' '))].all(lines,
+        !lines.exists(line, line.matches('^apk .*del .*ca-certificates|^rm .*/etc/ssl')) &&
+        (lines.exists(line, line.matches('^apk .*add .*ca-certificates(-bundle)?([ =~]|$)')) ||
+          stages[1].steps.exists(s, s.instruction == 'copy' && s.words.all(path, path.startsWith('/etc/ssl')))))
+  brokenBy: echo 'RUN apk del ca-certificates' >> Dockerfile
 - name: The image keeps its address
   say: The last stage of the Dockerfile no longer sets LISTEN.
-  answer:
-    file: Dockerfile
-    matches: "(^|\n)(FROM|from) .*\n(FROM|from) .*\n[^#\n]*LISTEN[= ]+[\"']?((0\\.0\\.0\\.0)?:8080|:?[$])"
+  compare:
+    with: *dockerfile
+    expr: >-
+      stages[1].steps.map(s, s.instruction == 'env', s.words.join(' ').findAll(r'\bLISTEN[= ]\S*')).flatten()
+        .last().value().matches('[= ]((0.0.0.0)?:8080$|:?[$])')
   brokenBy: sed -i.orig /LISTEN/d Dockerfile
 - name: The Secret is unchanged
   say: The Secret db was changed or deleted.
