@@ -5,9 +5,13 @@ checks:
   object: configmap/{{ns}}/settings
   matches: {data: {LOG_LEVEL: {{level}}}}
 - name: The Secret has the password
-  say: There is no Secret login with the key password.
+  say: There is no Secret login with exactly the password, without a line break, under the key password.
   object: secret/{{ns}}/login
-  matches: {data: {password: {$exists: true}}}
+  # A running container may still have an older value. CEL lacks Base64, so this encodes "tulip-" and the four digits.
+  expr: >-
+    ['{{pin}}'.split('').map(digit, int(digit))].all(d, self.data.password == 'dHVsaXAt' +
+      'MNO'.charAt(d[0] / 4) + 'DTjz'.charAt(d[0] % 4) + 'AEIMQUYcgk'.charAt(d[1]) + 'wxyz012345'.charAt(d[2]) +
+      'MNO'.charAt(d[3] / 4) + 'AQgw'.charAt(d[3] % 4) + '==')
 - name: The Deployment refers to the ConfigMap and the Secret
   say: The Deployment is not rolled out, or does not take LOG_LEVEL from the ConfigMap and the file from the Secret's key.
   points: 2
@@ -18,7 +22,7 @@ checks:
       (c.?envFrom.orValue([]).exists(e, e.?configMapRef.?name.orValue('') == 'settings') ||
         c.?env.orValue([]).exists(e, e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'settings')) &&
       c.?env.orValue([]).all(e, e.name != 'LOG_LEVEL' || e.?value.orValue('').startsWith('$(') ||
-        e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'settings') &&
+        e.valueFrom.configMapKeyRef.name == 'settings' && e.valueFrom.configMapKeyRef.key == 'LOG_LEVEL') &&
       c.volumeMounts.exists(m, m.mountPath.matches('^/etc/login(/|/password)?$') &&
         pod.volumes.exists(v, v.name == m.name && ([v] + v.?projected.?sources.orValue([])).exists(s,
           s.?secret.?secretName.or(s.?secret.?name).orValue('') == 'login' &&
