@@ -58,6 +58,10 @@ checks:
     right: Its taint lowers its score.
     wrong: [Its taint forbids the pod., The scheduler did not look at it., It lost a random draw.]
 - name: The nodes are unchanged
-  say: A node was changed or deleted.
-  untouched: {objects: nodes}
+  say: A node was changed, added or deleted, perhaps only for a moment.
+  untouched: {objects: nodes, additions: false, always: true}
   brokenBy: kubectl cordon plain-1
+- name: The files of the nodes are unchanged
+  say: A file on a node was changed.
+  untouched: {filesOn: ["{{pool}}-1", "{{pool}}-2", spare-1, plain-1]}
+  brokenBy: kubeloop ssh plain-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 >> /etc/default/kubelet'
