@@ -25,21 +25,27 @@ checks:
   say: The command of a readiness probe succeeds even if the server does not answer.
   object: deployment/{{ns}}/{{app}}
   # If other commands follow the request, the script must end with a test, or have another way to fail.
+  # A command in the background fails nothing, and outside bash, &> puts it there too.
   expr: >-
     self.spec.template.spec.containers.map(c, c.?readinessProbe.?exec.?command.orValue([]).join(' ').trim()).all(script,
-      !script.matches(r'(?s)(curl|wget) .*(;|[^\\&|]\n|[|][|]).') ||
-      script.matches(r'(curl|wget|grep|test|\[) [^;|\n]*;?$|exit( +"?[1-9$]|$)|false|(set|sh) -[a-z]*e'))
+      (!script.matches(script.contains('bash') ? r'[^&>|]&(\s|$)' : r'[^&>]&(\s|>|$)') || script.contains('wait $')) &&
+      (!script.matches(r'(?s)(curl|wget) .*(;|[^\\&|]\n|[|][|]).') ||
+        script.matches(r'(curl|wget|grep|test|\[) [^;|\n]*;?$|exit( +"?[1-9$]|$)|false|(set|sh) -[a-z]*e')))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web,
       readinessProbe: {httpGet: null, exec: {command: [sh, -c, "curl localhost; date"]}}}]}}}'
-- name: No healthy pod is restarted
-  say: A liveness probe asks for a page that the server does not have.
+- name: No healthy pod fails a probe
+  say: A probe asks for a page or a port that the server of a new pod does not have.
   object: deployment/{{ns}}/{{app}}
   expr: >-
-    self.spec.template.spec.containers.all(c, c.?livenessProbe.?httpGet.?path.orValue('/').split('?')[0] in
-      ['/', '/index.html', '/50x.html'] ||
-      has(c.volumeMounts) || has(c.lifecycle) || has(c.command) || has(c.args))
+    self.spec.template.spec.containers.all(c, ['command', 'args', 'lifecycle', 'volumeMounts'].exists(field, field in c) ||
+      c.?livenessProbe.?httpGet.?path.orValue('/').split('?')[0] in ['/', '/index.html', '/50x.html'] &&
+      [c.?livenessProbe.?httpGet.?port.or(c.?livenessProbe.?tcpSocket.?port).orValue(80)].all(port,
+        port == 80 || c.name != 'web' ||
+        c.?ports.orValue([]).exists(p, p.?name.orValue('') == port && p.containerPort == 80)) &&
+      ['livenessProbe', 'readinessProbe'].all(probe,
+        !c[?probe].?exec.?command.orValue([]).join(' ').matches('(wget|curl.* (-[a-zA-Z]*f|--fail)).*/{{path}}')))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80, path: /missing}}}]}}}'
@@ -64,7 +70,7 @@ checks:
     namespace: {{ns}}
     selector: app={{app}}
     command: [curl, -fsS, -m, "2", "http://{{app}}/"]
-    stdout: {contains: Welcome to nginx}
+    stdout: {matches: '^<!DOCTYPE html>[\s\S]*<h1>Welcome to nginx!</h1>\s*</body>\s*</html>\s*$'}
 - name: The Service is unchanged
   say: The Service {{app}} was changed or deleted.
   untouched: {object: service/{{ns}}/{{app}}}
