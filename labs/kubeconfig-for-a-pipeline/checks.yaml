@@ -67,13 +67,15 @@ checks:
   canOnly: {serviceAccount: "{{ns}}/default", rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding all --clusterrole edit --group system:serviceaccounts
 - name: Other ServiceAccounts get no permissions
-  say: A new binding names a ServiceAccount other than deployer in {{ns}}, or a group of them.
+  say: A binding newly names a ServiceAccount other than deployer in {{ns}}, or a group of them.
   compare:
     with:
-      bindings: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
+      bindings: {objects: rolebindings, namespace: "*"}
+      before: {objects: rolebindings, namespace: "*", atStart: true}
       clusterBindings: {objects: clusterrolebindings, selector: "!kubernetes.io/bootstrapping"}
     expr: >-
-      (bindings + clusterBindings).all(b, b.?subjects.orValue([]).all(s, s.kind == 'ServiceAccount'
+      (bindings.filter(b, !before.exists(old, old.metadata.uid == b.metadata.uid && old.?subjects == b.?subjects)) +
+        clusterBindings).all(b, b.?subjects.orValue([]).all(s, s.kind == 'ServiceAccount'
         ? s.name == 'deployer' && s[?'namespace'].or(b.metadata[?'namespace']).orValue('') == '{{ns}}'
         : s.name == 'system:serviceaccount:{{ns}}:deployer' || !s.name.startsWith('system:serviceaccount')))
   brokenBy: kubectl -n {{ns}} create rolebinding other --role release --serviceaccount default:default
