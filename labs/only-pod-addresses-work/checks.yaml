@@ -10,14 +10,22 @@ checks:
       proxy: {object: daemonset/kube-system/kube-proxy}
       before: {object: daemonset/kube-system/kube-proxy, atStart: true}
       files: {object: configmap/kube-system/kube-proxy}
+      oldFiles: {object: configmap/kube-system/kube-proxy, atStart: true}
+      accounts: {objects: serviceaccounts, namespace: kube-system}
     # The command names a file, which names another. With other volumes, they may come from somewhere else.
     expr: >-
       proxy.status.observedGeneration == proxy.metadata.generation &&
       proxy.status.numberReady == 3 && proxy.status.updatedNumberScheduled == 3 &&
+      accounts.exists(account, account.metadata.name == proxy.spec.template.spec.serviceAccountName) &&
       (proxy.spec.template.spec.volumes != before.spec.template.spec.volumes ||
+        files.data.exists(key, text, text.contains(oldFiles.data['kubeconfig.conf'].find('https://[a-z0-9.:-]+'))) &&
         proxy.spec.template.spec.containers.all(c, (c.?command.orValue([]) + c.?args.orValue([])).join(' ')
           .findAll('/var/lib/kube-proxy/[^ ]+').map(path, path.split('/')[4]).all(key, key in files.data &&
             files.data[key].findAll('/var/lib/kube-proxy/[a-zA-Z0-9._-]+').all(path, path.split('/')[4] in files.data))))
+- name: Later Services will work too
+  say: A component of the cluster may no longer watch Services and their endpoints.
+  can: {serviceAccount: kube-system/kube-proxy, verb: [list, watch], resource: [services, endpointslices]}
+  brokenBy: kubectl delete clusterrolebinding kubeadm:node-proxier
 - name: The DaemonSets in {{ns}} are unchanged
   say: One of the DaemonSets in {{ns}} was changed or deleted.
   untouched: {objects: daemonsets, namespace: {{ns}}}
