@@ -32,9 +32,9 @@ checks:
   say: The Deployment orders was deleted, or changed in more than an affected image.
   untouched: {object: "deployment/{{ns}}/orders", allow: [spec.template.spec.containers.0.image]}
   brokenBy: kubectl -n {{ns}} scale deployment orders --replicas=2
-- name: Nothing else in mailer has changed
-  say: The Deployment mailer was deleted, or changed in more than an affected image.
-  untouched: {object: "deployment/{{ns}}/mailer"}
+- name: The other Deployments are unchanged
+  say: A Deployment without an affected image was changed, deleted or added.
+  untouched: {objects: deployments, namespace: "*", except: [shop, orders], additions: false}
   brokenBy: kubectl -n {{ns}} set image deployment/mailer app=acme/mailer:5.3
 - name: The pods keep their other images
   say: An image that is not affected was changed in a pod.
@@ -48,9 +48,13 @@ checks:
   brokenBy: kubectl -n {{ns}} set image pods -l app=mailer app=acme/mailer:5.3
 - name: No Deployment was added
   say: There is a new Deployment.
-  compare:
-    with:
-      before: {objects: deployments, namespace: "*", atStart: true}
-      now: {objects: deployments, namespace: "*"}
-    expr: size(now) <= size(before)
-  brokenBy: kubectl -n {{ns}} create deployment proxy --image=acme/proxy:1.6
+  untouched: {objects: deployments, namespace: "*", allow: [metadata, spec], additions: false}
+  brokenBy: kubectl create deployment orders --image=acme/orders:2.2
+- name: The Services are unchanged
+  say: A Service was changed, added or deleted.
+  untouched: {objects: services, namespace: "*", additions: false}
+  brokenBy: kubectl -n {{ns}} expose deployment shop --port=80
+- name: The nodes are unchanged
+  say: A node was changed or deleted.
+  untouched: {objects: nodes}
+  brokenBy: kubectl label nodes --all patched=yes
