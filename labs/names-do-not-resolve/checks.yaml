@@ -35,7 +35,6 @@ checks:
         service.spec.selector.all(key, value, d.spec.template.metadata.labels[?key].orValue('') == value) &&
         d.spec.template.spec.?volumes.orValue([]).all(v, !has(v.configMap) || configMaps.exists(config,
           config.metadata.name == v.configMap.name &&
-          !config.?data.?Corefile.orValue('').matches(r'(?m)^\s*{{typo}}\s') &&
           (!config.?data.?Corefile.hasValue() || ['forward', 'kubernetes'].all(plugin,
             config.data.Corefile.matches(r'(?m)^\s*(import|' + plugin + r')\b'))) &&
           (!config.?data.?Corefile.hasValue() || d.spec.template.spec.containers.all(c, ['health', 'ready'].all(plugin,
@@ -43,6 +42,33 @@ checks:
             ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe,
               c[?probe].?httpGet.?path.orValue('') != '/' + plugin)))))))
         .map(d, d.status.?updatedReplicas.or(d.status.?updatedNumberScheduled).orValue(0)).sum() >= 2
+- name: Future name servers can load their configuration
+  say: The stored Corefile has a syntax error, or does not serve the cluster's names and all others on port 53.
+  compare:
+    with:
+      deployments: {objects: deployments, namespace: kube-system}
+      daemonSets: {objects: daemonsets, namespace: kube-system}
+      configMaps: {objects: configmaps, namespace: kube-system}
+    # Each line directly inside a server block names a plugin.
+    expr: >-
+      (deployments + daemonSets).map(d, d.spec.template.spec.?volumes.orValue([])).flatten().all(volume,
+        configMaps.filter(config, config.metadata.name == volume.?configMap.?name.orValue('') &&
+          config.?data.?Corefile.hasValue()).all(config,
+          config.data.Corefile.matches(r'(?m)^\s*(dns://)?[.](:53)?\s') &&
+          config.data.Corefile.matches(r'(?m)^[^#\n]*cluster[.]local\b') &&
+          [config.data.Corefile.split('\n').map(line, line.split('#')[0].trim())].all(lines,
+            size(lines.join().split('{')) == size(lines.join().split('}')) && lines.all(i, line,
+              [lines.slice(0, i).join()].all(above, size(above.split('{')) - size(above.split('}')) != 1) ||
+              line in ['', '}'] || (
+              ' acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec dnstap' +
+              ' erratic errors etcd file forward geoip grpc header health hosts import k8s_external kubernetes' +
+              ' loadbalance local log loop metadata minimal multisocket nomad nsid on pprof prometheus quic ready' +
+              ' reload rewrite root route53 secondary sign template timeouts tls trace transfer tsig view whoami '
+              ).contains(' ' + line.find('[^ \t{]*') + ' ')))))
+- name: The name servers may read Services
+  say: CoreDNS may no longer watch Services and their endpoints.
+  can: {serviceAccount: kube-system/coredns, verb: [list, watch], resource: [services, endpointslices]}
+  brokenBy: kubectl delete clusterrolebinding system:coredns
 - name: The pod client was kept
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
