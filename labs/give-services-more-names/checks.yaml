@@ -32,7 +32,7 @@ checks:
   namespace: kube-system
   # A list that passes the check above has to name kube-dns or its namespace. The dots may be escaped.
   expr: >-
-    self.?data.orValue({}).exists(key, text, text.matches('{{domain}}'.replace('.', r'\W+')) &&
+    self.?data.orValue({}).exists(key, text, text.matches(r'(?m)^[^#\n]*' + '{{domain}}'.replace('.', r'\W+')) &&
       !text.matches(r'(?m)^[^#\n]*kube-(dns|system)'))
   count: {$gte: 1}
 - name: The name {{alias}} leads to the Service web
@@ -84,8 +84,28 @@ checks:
   say: The port for metrics of the Service kube-dns no longer responds.
   reaches: {pod: client, namespace: {{ns}}, to: "kube-dns.kube-system:9153"}
   brokenBy: kubectl -n kube-system delete service kube-dns --ignore-not-found
-- name: CoreDNS still serves its probes
-  say: CoreDNS has lost a probe, or its stored configuration lacks the plugin that responds to one.
+- name: CoreDNS can load its stored configuration
+  say: The stored Corefile has an unknown directive, or a brace too many or too few.
+  compare:
+    with:
+      coredns: {object: deployment/kube-system/coredns}
+      configMaps: {objects: configmaps, namespace: kube-system}
+    # Each line directly inside a server block names a plugin.
+    expr: >-
+      coredns.spec.template.spec.volumes.map(v, has(v.configMap), v.configMap.name).all(name,
+        configMaps.filter(config, config.metadata.name == name && has(config.data.Corefile)).all(config,
+          [config.data.Corefile.split('\n').map(line, line.split('#')[0].trim())].all(lines,
+            size(lines.join().split('{')) == size(lines.join().split('}')) && lines.all(i, line,
+              [lines.slice(0, i).join()].all(above, size(above.split('{')) - size(above.split('}')) != 1) ||
+              line in ['', '}'] || (
+              ' acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec dnstap' +
+              ' erratic errors etcd file forward geoip grpc header health hosts import k8s_external kubernetes' +
+              ' loadbalance local log loop metadata minimal multisocket nomad nsid on pprof prometheus quic ready' +
+              ' reload rewrite root route53 secondary sign template timeouts tls trace transfer tsig view whoami '
+              ).contains(' ' + line.find('[^ \t{]*') + ' ')))))
+  brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed 's/ loadbalance/ balance/' | kubectl replace -f -
+- name: CoreDNS keeps its probes and plugins
+  say: CoreDNS has lost a probe, or its stored configuration lacks something for a probe, the metrics or the usual names.
   compare:
     with:
       coredns: {object: deployment/kube-system/coredns}
@@ -94,9 +114,10 @@ checks:
     expr: >-
       [coredns.spec.template.spec].all(pod,
         pod.containers.exists(c, has(c.livenessProbe) && has(c.readinessProbe)) &&
-        ['health', 'ready'].all(plugin, configMaps.exists(config,
+        ['health', 'ready', 'prometheus', 'forward', 'pods', r'kubernetes [^#\n]*cluster[.]local|kubernetes *(\{|$)']
+        .all(plugin, configMaps.exists(config,
           pod.volumes.exists(v, v.?configMap.?name.orValue('') == config.metadata.name) &&
-          config.?data.orValue({}).exists(key, text, text.matches(r'(?m)^\s*' + plugin + r'\b')))))
+          config.?data.orValue({}).exists(key, text, text.matches(r'(?m)^\s*(' + plugin + r')(\W|$)')))))
   brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *health$/d' | kubectl replace -f -
 - name: The pod client is unchanged
   say: The pod client was changed or deleted.
