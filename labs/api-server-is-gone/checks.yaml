@@ -40,8 +40,12 @@ checks:
       curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez &&
         grep -ls registry.k8s.io/ /etc/kubernetes/manifests/* | wc -l
     equals: "4"
-- name: The kubelet of the control plane runs
-  say: The kubelet of controlplane is stopped.
-  # Its node stays Ready for up to a minute, and its containers keep running.
-  onNode: {node: controlplane, run: systemctl is-active kubelet}
-  brokenBy: kubeloop ssh controlplane -- systemctl stop kubelet
+- name: Kubelets have no new roles
+  say: A binding gives kubelets more than their nodes need.
+  canOnly:
+    user: "system:node:node-1"
+    groups: ["system:nodes"]
+    rules:    # what kubeadm grants
+    - {verb: create, resource: certificatesigningrequests/selfnodeclient}
+    - {verb: get, resource: configmaps, name: [kubelet-config, kubeadm-config], namespace: kube-system}
+  brokenBy: kubectl create clusterrolebinding nodes --clusterrole=view --group=system:nodes
