@@ -18,14 +18,10 @@ checks:
   say: No pod of {{app}} finds the old /data/book.
   points: 3
   exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [cat, /data/book], stdout: {contains: "entry {{number}}"}}
-- name: The volume was kept
-  say: The volume with the data was deleted.
-  history: {never: {object: pv/share, matches: {metadata: {deletionTimestamp: {$exists: true}}}}}
+- name: The volumes were kept
+  say: A PersistentVolume was deleted.
+  untouched: {objects: pv, allow: [spec, metadata.labels], always: true}
   brokenBy: kubectl delete pv share --wait=false
-- name: The other volume was kept
-  say: The volume spare was deleted.
-  history: {kept: pv/spare}
-  brokenBy: kubectl delete pv spare --wait=false
 - name: The application is unchanged
   say: The Deployment {{app}} was deleted, or changed in more than the name of its PVC and its update strategy.
   untouched:
