@@ -59,6 +59,9 @@ checks:
   say: The API server does not refuse a queue that has no spec.
   refuses:
     object: {apiVersion: messaging.example.com/v1, kind: Queue, metadata: {name: trial, namespace: "{{ns}}"}}
+- name: Null as the spec is refused
+  say: The API server does not refuse a queue whose spec is null.
+  refuses: {object: {<<: *queue, spec: null}}
 - name: The schema lists no other values
   say: There is no CRD, or its schema lists a further delivery, or leaves out a number of partitions.
   object: crd/queues.messaging.example.com
@@ -138,3 +141,10 @@ checks:
   say: One of the default RoleBindings was changed or deleted.
   untouched: {objects: rolebindings, namespace: "*", selector: kubernetes.io/bootstrapping=rbac-defaults}
   brokenBy: kubectl -n kube-system set subject rolebinding system::extension-apiserver-authentication-reader --user=other
+- name: The roles of others are unchanged
+  say: A ClusterRole that is bound to somebody else was changed or deleted.
+  # Nobody is bound to the exceptions.
+  untouched:
+    objects: clusterroles
+    except: [admin, edit, view, "system:aggregate-to-admin", "system:aggregate-to-edit", "system:aggregate-to-view"]
+  brokenBy: kubectl delete clusterrole system:kube-dns
