@@ -19,7 +19,9 @@ checks:
   points: 2
   object: hpa/{{ns}}/{{app}}
   matches: {spec: {behavior: {scaleDown: {stabilizationWindowSeconds: {{window}}}}}}
-  expr: self.spec.behavior.scaleDown.?selectPolicy.orValue('') != 'Disabled'
+  expr: >-
+    self.spec.behavior.scaleDown.?selectPolicy.orValue('') != 'Disabled' &&
+    quantity(self.spec.behavior.scaleDown.?tolerance.orValue('0')).isLessThan(quantity('1'))
 - name: It has added pods
   say: The HPA has not scaled the Deployment up yet. It needs a few seconds.
   object: hpa/{{ns}}/{{app}}
@@ -29,6 +31,10 @@ checks:
   expr: >-
     (self.status.desiredReplicas >= 3 || self.status.conditions.exists(c, c.reason == 'ScaleUpLimit')) &&
     self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled'
+- name: The new pods run
+  say: The Deployment {{app}} has fewer than 2 ready pods.
+  object: deployment/{{ns}}/{{app}}
+  matches: {status: {readyReplicas: {$gte: 2}}}
 - name: The pod template is unchanged
   say: The Deployment was deleted or paused, or its pod template was changed.
   untouched:
