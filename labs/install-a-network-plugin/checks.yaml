@@ -17,7 +17,8 @@ checks:
     [self.spec.template.spec].all(pod, pod.hostNetwork &&
       pod.containers.exists(c, c.image.startsWith('kubeloop.dev/network-plugin') && !has(c.command) &&
         c.volumeMounts.exists(m, !m.?readOnly.orValue(false) && pod.volumes.exists(v, v.name == m.name &&
-          v.?hostPath.?path.orValue('').matches('^/etc(/cni(/net.d)?)?/?$')))))
+          v.?hostPath.?path.orValue('').matches('^/etc(/cni(/net.d)?)?/?$') &&
+          m.mountPath.matches('^/host/etc(/cni(/net.d)?)?/?$')))))
 # Nodes report only every 10 s, and so are still Ready when the lab starts; the file is gone at once.
 - name: All nodes are ready
   say: At least one node has no network, is not ready, or is cordoned.
@@ -40,8 +41,20 @@ checks:
   object: node/controlplane
   matches: {spec: {taints: {$any: {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}}}}
   brokenBy: kubectl taint node controlplane node-role.kubernetes.io/control-plane-
-- name: The cluster keeps its DNS server
-  say: The Deployment coredns was deleted, or scaled to zero.
-  object: deployment/kube-system/coredns
-  matches: {spec: {replicas: {$gte: 1}}}
+- name: The nodes have no further taints
+  say: A node has a taint that Kubernetes did not give it.
+  objects: nodes
+  expr: >-
+    objects.all(node, node.spec.?taints.orValue([]).all(taint,
+      taint.key.matches('^node.kubernetes.io/(not-ready|unreachable|unschedulable)$') ||
+      [node.metadata.name, taint.key, taint.effect] ==
+        ['controlplane', 'node-role.kubernetes.io/control-plane', 'NoSchedule']))
+  brokenBy: kubectl taint node node-1 network=new:NoSchedule
+- name: CoreDNS is unchanged
+  say: The Deployment coredns was changed or deleted.
+  untouched: {object: deployment/kube-system/coredns}
   brokenBy: kubectl -n kube-system delete deployment coredns
+- name: The configuration of CoreDNS is unchanged
+  say: The ConfigMap coredns was changed or deleted.
+  untouched: {object: configmap/kube-system/coredns}
+  brokenBy: kubectl -n kube-system delete configmap coredns
