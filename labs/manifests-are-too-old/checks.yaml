@@ -8,7 +8,9 @@ checks:
       schedule: {$schedule: "30 3 * * *"}
       concurrencyPolicy: Allow
       jobTemplate:
-        spec: {template: {spec: {restartPolicy: Never, containers: [{image: {$regex: '(^|/)busybox:1\.36$'}}]}}}
+        spec:
+          template:
+            spec: {restartPolicy: Never, containers: [{image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}}]}
   expr: >-
     !self.spec.?suspend.orValue(false) && self.spec.?timeZone.orValue('UTC') in ['UTC', 'Etc/UTC'] &&
     !has(self.spec.startingDeadlineSeconds) &&
@@ -21,8 +23,11 @@ checks:
   object: "pdb/{{ns}}/{{app}}"
   matches: {spec: {minAvailable: 1}, status: {desiredHealthy: 1, expectedPods: {$gte: 2}}}
   expr: >-
-    self.spec.selector.?matchLabels.?app.orValue('') == '{{app}}' ||
-    self.spec.selector.matchExpressions.exists(e, e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}'])
+    self.spec.?unhealthyPodEvictionPolicy.orValue('') != 'AlwaysAllow' &&
+    [self.spec.selector.?matchLabels.orValue({}).map(key, key) +
+      self.spec.selector.?matchExpressions.orValue([]).map(e, e.key)].all(keys, keys.distinct() == ['app']) &&
+    (self.spec.selector.?matchLabels.?app.orValue('') == '{{app}}' ||
+      self.spec.selector.matchExpressions.exists(e, e.operator == 'In' && e.values == ['{{app}}']))
 - name: The HPA has its old limits
   say: There is no HPA {{app}} for 2 to 5 replicas at {{cpu}} % of CPU, without other metrics or another behavior.
   object: "hpa/{{ns}}/{{app}}"
@@ -34,6 +39,8 @@ checks:
   expr: >-
     size(self.spec.metrics) == 1 && {'scaleUp': 0, 'scaleDown': 300}.all(way, seconds,
       self.spec.?behavior[?way].?selectPolicy.orValue('Max') == 'Max' &&
+      self.spec.?behavior[?way].?policies.orValue([]).all(p,
+        p.periodSeconds == 15 && p.value == (p.type == 'Pods' ? 4 : 100)) &&
       self.spec.?behavior[?way].?stabilizationWindowSeconds.orValue(seconds) == seconds)
 - name: The HPA finds its target
   say: The HPA does not name the Deployment in a version that the cluster serves.
@@ -44,14 +51,15 @@ checks:
   points: 2
   reaches: {namespace: "{{ns}}", to: "http://{{app}}.example.test/help/index.html"}
 - name: The Ingress keeps its host, path and Service
-  say: There is no Ingress {{app}}, or it has another host, path or Service than before, uses TLS, or rewrites paths.
+  say: There is no Ingress {{app}}, or it has another host, path or Service than before, or treats requests differently.
   object: "ingress/{{ns}}/{{app}}"
   expr: >-
     !has(self.spec.defaultBackend) && !has(self.spec.tls) &&
     self.spec.rules.all(rule, rule.host == '{{app}}.example.test' &&
       rule.http.paths.exists(p, p.?path.orValue('/') == '/' && p.pathType != 'Exact') &&
       rule.http.paths.all(p, p.backend.service.name == '{{app}}')) &&
-    !self.metadata.?annotations.orValue({}).exists(key, key.endsWith('/rewrite-target'))
+    !self.metadata.?annotations.orValue({}).exists(key,
+      key.matches('/(rewrite-target|app-root|auth-(type|url)|.*-source-range)$'))
 - name: The file is up to date
   say: extras.yaml lacks one of the four objects, has an API version that was removed, or differs from the cluster.
   compare:
@@ -67,7 +75,7 @@ checks:
         docs.all(o, !o.apiVersion.contains('beta') && o.metadata.?namespace.orValue('{{ns}}') == '{{ns}}') &&
         docs.exists(o, o.apiVersion == 'batch/v1' && o.metadata.name == 'cleanup' &&
           o.spec.schedule == cron.spec.schedule && !o.spec.?suspend.orValue(false) &&
-          o.spec.?concurrencyPolicy.orValue('Allow') == 'Allow' &&
+          o.spec.?timeZone == cron.spec.?timeZone && o.spec.?concurrencyPolicy.orValue('Allow') == 'Allow' &&
           o.spec.jobTemplate.spec.template.spec.restartPolicy == 'Never' &&
           o.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args]) ==
             cron.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args])) &&
@@ -78,7 +86,8 @@ checks:
           (o.apiVersion == 'autoscaling/v2' && o.spec.metrics == hpa.spec.metrics ||
             o.apiVersion == 'autoscaling/v1' && o.spec.targetCPUUtilizationPercentage == {{cpu}})) &&
         docs.exists(o, o.apiVersion == 'networking.k8s.io/v1' && o.metadata.name == '{{app}}' &&
-          o.spec.rules == ingress.spec.rules && !has(o.spec.backend) && !has(o.spec.tls)))
+          o.spec.rules == ingress.spec.rules && o.spec.all(key, key in ['rules', 'ingressClassName']) &&
+          (!has(o.spec.ingressClassName) || o.spec.ingressClassName == ingress.spec.ingressClassName)))
 - name: The Service is unchanged
   say: The Service was changed or deleted.
   untouched: {object: "service/{{ns}}/{{app}}"}
