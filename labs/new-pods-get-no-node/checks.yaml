@@ -37,10 +37,19 @@ checks:
   brokenBy: >-
     kubeloop ssh controlplane --
     sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-controller-manager.yaml
-- name: The other files of the control plane are unchanged
-  say: A component's kubeconfig, a certificate or a setting of the kubelet was changed on controlplane.
-  onNode: {node: controlplane, run: sh /var/lib/misc/settings.sh | sha256sum | cmp -s - /var/lib/misc/settings.sha256}
+- name: The credentials of the control plane are unchanged
+  say: A kubeconfig, a certificate or a key was changed on controlplane.
+  onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/files.sha256}
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/scheduler.conf
+- name: The other settings of its node are unchanged
+  say: A setting of the kubelet or of the system was changed on controlplane.
+  # Backup copies of the manifest often go to these directories.
+  untouched: {filesOn: [controlplane], allow: [/etc/kubernetes, /opt]}
+  brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--v=2 > /etc/default/kubelet'
+- name: The control plane has no further component
+  say: A Deployment was added to kube-system, or deleted from it.
+  untouched: {objects: deployments, namespace: kube-system, allow: [spec, metadata.labels], additions: false}
+  brokenBy: kubectl -n kube-system create deployment second --image=nginx:1.27
 - name: The control plane node is unchanged
   say: The labels or taints of the node controlplane were changed.
   untouched: {object: node/controlplane}
