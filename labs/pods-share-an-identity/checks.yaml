@@ -9,7 +9,7 @@ checks:
   matches: {spec: {serviceAccountName: mailer, volumes: [{projected: {sources: [{serviceAccountToken: {$exists: true}}]}}]}}
   count: {$gte: 1}
 - name: The next pods of mailer have it too
-  say: The Deployment mailer does not use the ServiceAccount mailer, or its next pods would have no token.
+  say: The Deployment mailer does not use the ServiceAccount mailer, or its next pods would have no token for the API.
   compare:
     with:
       mailer: {object: "deployment/{{ns}}/mailer"}
@@ -17,7 +17,8 @@ checks:
     expr: >-
       [mailer.spec.template.spec].all(pod, pod.serviceAccountName == 'mailer' &&
         (pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
-          pod.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken)) &&
+          pod.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) &&
+              s.serviceAccountToken.?audience.orValue('').matches('^$|^https://kubernetes.default.svc')) &&
             pod.containers.exists(c, c.?volumeMounts.orValue([]).exists(m, m.name == v.name)))))
 - name: It may get its Secret
   say: The ServiceAccount mailer cannot get the Secret smtp.
@@ -54,6 +55,23 @@ checks:
         (!pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
           pod.containers.all(c, c.?volumeMounts.orValue([]).exists(m,
             m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount')))))
+- name: The web server gets no token from a Secret
+  say: The Deployment web uses a Secret that holds a token.
+  compare:
+    with:
+      web: {object: "deployment/{{ns}}/web"}
+      secrets: {objects: secrets, namespace: "{{ns}}"}
+    # In base64, every token starts with ZXlK.
+    expr: >-
+      [web.spec.template.spec].all(pod, !sets.intersects(
+        secrets.filter(s, s.?data.orValue({}).exists(key, value, value.startsWith('ZXlK'))).map(s, s.metadata.name),
+        pod.?volumes.orValue([]).map(v, [v.?secret.?secretName.orValue('')] +
+          v.?projected.?sources.orValue([]).map(s, s.?secret.?name.orValue(''))).flatten() +
+        pod.containers.map(c, c.?envFrom.orValue([]).map(e, e.?secretRef.?name.orValue('')) +
+          c.?env.orValue([]).map(e, e.?valueFrom.?secretKeyRef.?name.orValue(''))).flatten()))
+  brokenBy: |
+    kubectl -n {{ns}} create secret generic token --from-literal=token="$(kubectl -n {{ns}} create token default)"
+    kubectl -n {{ns}} set env deployment/web --from=secret/token
 - name: The mailer has no other permissions
   say: The ServiceAccount mailer can do more than read the Secret smtp of {{ns}}.
   explain: true
