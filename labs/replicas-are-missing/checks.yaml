@@ -38,26 +38,15 @@ checks:
     - The kubelet
     - The container runtime
 - name: The administrators' limits were never lifted
-  say: For a while, the ResourceQuota was changed or gone.
-  history:
-    always:
-      object: resourcequota/{{ns}}/team
-      matches: {spec: {hard: {requests.memory: 512Mi}}}
-      expr: size(self.spec.hard) == 1 && !has(self.metadata.labels)
+  say: The ResourceQuota was changed or deleted, at least for a while.
+  untouched: {object: resourcequota/{{ns}}/team, always: true}
   brokenBy: kubectl -n {{ns}} patch resourcequota team -p '{"spec":{"hard":{"requests.memory":"2Gi"}}}'
-- name: The administrators' objects are unchanged
-  say: The ResourceQuota was changed or deleted.
-  untouched: {object: resourcequota/{{ns}}/team}
-  brokenBy: kubectl -n {{ns}} delete resourcequota team
-- name: The service account was kept
-  say: The service account default was deleted.
-  history: {kept: serviceaccount/{{ns}}/default}
-  brokenBy: kubectl -n {{ns}} delete serviceaccount default
-- name: The ConfigMap was kept
-  say: The ConfigMap kube-root-ca.crt was deleted.
-  history: {kept: configmap/{{ns}}/kube-root-ca.crt}
-  brokenBy: kubectl -n {{ns}} delete configmap kube-root-ca.crt
 - name: The service account is unchanged
-  say: The service account default was changed.
-  untouched: {object: serviceaccount/{{ns}}/default}
+  say: The service account default was changed or deleted, at least for a while.
+  untouched: {object: serviceaccount/{{ns}}/default, always: true}
   brokenBy: kubectl -n {{ns}} label serviceaccount default team=web
+- name: The ConfigMap is unchanged
+  say: The ConfigMap kube-root-ca.crt was changed or deleted, at least for a while.
+  # The controller manager writes the certificate.
+  untouched: {object: configmap/{{ns}}/kube-root-ca.crt, allow: [data.ca.crt], always: true}
+  brokenBy: kubectl -n {{ns}} delete configmap kube-root-ca.crt
