@@ -91,6 +91,21 @@ checks:
         (m.path.type == 'RegularExpression' || m.path.value.matches('^/api(/|$)') == (b.name != 'pages')) &&
         (b.name != 'api-next' || m.headers.exists(h, h.name.lowerAscii() == 'x-channel' &&
           (h.value == '{{channel}}' || h.type == 'RegularExpression'))))))
+- name: The rules cover all requests
+  say: A Service gets only some of its paths or methods, or a longer path hides the rule for the header.
+  objects: httproutes
+  namespace: {{ns}}
+  # `to` has the matches that lead to each Service.
+  expr: >-
+    [{'pages': '^/$', 'api': '^/api/?$', 'api-next': '^/api/?$'}].all(paths,
+      [paths.transformMap(name, path, objects.map(route, route.spec.rules).flatten()
+        .filter(rule, rule.backendRefs.exists(b, b.name == name && b.weight > 0)).map(rule, rule.matches).flatten())
+      ].all(to,
+        paths.all(name, path, to[name].exists(m, !has(m.method) && size(m.?queryParams.orValue([])) == 0 &&
+          size(m.?headers.orValue([])) == (name == 'api-next' ? 1 : 0) &&
+          (m.path.type == 'RegularExpression' || m.path.type == 'PathPrefix' && m.path.value.matches(path)))) &&
+        to['api'].all(m, !has(m.method) && m.path.value in ['/api', '/api/'] || m.path.type == 'RegularExpression' ||
+          to['api-next'].exists(next, next.path == m.path && next.?method == m.?method))))
 - name: No Ingress is used
   say: There is an Ingress.
   objects: ingresses
