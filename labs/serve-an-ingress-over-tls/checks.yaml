@@ -43,10 +43,12 @@ checks:
       i.spec.rules.all(rule, rule.?host.orValue('') == '{{host}}.example.test'))
   brokenBy: kubectl -n {{ns}} create ingress all --class=nginx --rule='/*=pages:80'
 - name: The site keeps its paths and clients
-  say: An Ingress in {{ns}} changes paths, sends one elsewhere, or turns some clients away.
+  say: An Ingress in {{ns}} changes or loses paths, sends one elsewhere, or turns some clients away.
   objects: ingresses
   namespace: {{ns}}
   expr: >-
+    objects.exists(i, i.spec.?rules.orValue([]).exists(rule, rule.?http.?paths.orValue([]).exists(p,
+      p.pathType != 'Exact' && p.?path.orValue('/') in ['', '/', '/.*', '/(.*)']))) &&
     objects.all(i,
       i.spec.?rules.orValue([]).all(rule, rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'pages')) &&
       !i.metadata.?annotations.orValue({}).exists(key,
