@@ -66,25 +66,27 @@ checks:
   reaches: {namespace: "{{ns}}", to: "{{app}}:80"}
   brokenBy: >-
     kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
-- name: The blue version stays
-  say: The Deployment {{app}}-blue was changed or deleted.
-  untouched: {object: "deployment/{{ns}}/{{app}}-blue"}
-  brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=0
-- name: The blue version was always there
-  say: At one moment, the Deployment {{app}}-blue was deleted, scaled or rolled out anew.
+- name: The Service always led to the web server's port
+  say: At one moment, port 80 of the Service was gone, or led to a port on which no pod listens.
   history:
     always:
-      object: "deployment/{{ns}}/{{app}}-blue"
-      matches: {spec: {replicas: 3, template: {spec: {containers: [{image: "nginx:1.26"}]}}}}
-      expr: self.metadata.?annotations[?'deployment.kubernetes.io/revision'].orValue('1') == '1'
-  brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=2
+      object: "service/{{ns}}/{{app}}"
+      expr: self.spec.ports.exists(p, p.port == 80 && (p.targetPort == 80 || type(p.targetPort) == string))
+  brokenBy: >-
+    kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
+- name: The blue version stays
+  say: The Deployment {{app}}-blue was changed or deleted, at least for a while.
+  untouched: {object: "deployment/{{ns}}/{{app}}-blue", always: true}
+  brokenBy: kubectl -n {{ns}} scale deployment {{app}}-blue --replicas=0
 - name: The blue pods were not restarted
-  say: A pod of {{app}}-blue was deleted, replaced or restarted.
+  say: The Deployment {{app}}-blue was restarted, or one of its pods was deleted, replaced or restarted.
   compare:
     with:
       before: {objects: pods, namespace: "{{ns}}", atStart: true}
       now: {objects: pods, namespace: "{{ns}}", selector: colour=blue}
+      blue: {object: "deployment/{{ns}}/{{app}}-blue"}
     expr: >-
+      blue.metadata.annotations['deployment.kubernetes.io/revision'] == '1' &&
       before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
         has(pod.metadata.ownerReferences) && pod.status.containerStatuses.all(c, c.restartCount == 0)))
   brokenBy: kubectl -n {{ns}} delete pods -l colour=blue
