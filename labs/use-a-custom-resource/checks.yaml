@@ -3,7 +3,7 @@ checks:
 - name: The plan exists
   say: "There is no backup plan {{database}} in {{ns}} for the database {{database}}."
   object: "backupplan/{{ns}}/{{database}}"
-  expr: "self.spec.source.database == '{{database}}'"
+  expr: "self.spec.source.database == '{{database}}' && !has(self.metadata.deletionTimestamp)"
 - name: It runs daily and keeps enough
   say: "The plan does not run every day, or does not keep {{copies}} copies."
   object: "backupplan/{{ns}}/{{database}}"
@@ -13,8 +13,8 @@ checks:
   object: "backupplan/{{ns}}/{{database}}"
   matches: {spec: {target: cellar}}
 - name: The targets stay as they are
-  say: A backup target was changed or deleted.
-  untouched: {objects: backuptargets}
+  say: A backup target was added, changed or deleted.
+  untouched: {objects: backuptargets, additions: false}
   brokenBy: kubectl patch backuptarget attic --type merge -p '{"spec":{"encrypted":true}}'
 - name: The other plan stays as it is
   say: The plan wiki was changed or deleted.
