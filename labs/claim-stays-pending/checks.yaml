@@ -20,15 +20,11 @@ checks:
   untouched: {object: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=2
 - name: The volume is unchanged
-  say: The volume share was changed or deleted.
-  untouched: {object: pv/share, allow: [spec.claimRef]}
+  say: The volume share was changed or deleted, at least for a moment.
+  untouched: {object: pv/share, allow: [spec.claimRef], always: true}
   brokenBy: kubectl patch pv share -p '{"spec":{"capacity":{"storage":"10Gi"}}}'
 - name: Kubernetes made the binding
   say: The claimRef of the volume share was set by hand.
   object: pv/share
   expr: "!has(self.spec.claimRef) || 'pv.kubernetes.io/bound-by-controller' in self.metadata.annotations"
   brokenBy: kubectl annotate pv share pv.kubernetes.io/bound-by-controller-
-- name: The volume was kept
-  say: The volume share was deleted or replaced.
-  history: {kept: pv/share}
-  brokenBy: kubectl delete pv share --wait=false
