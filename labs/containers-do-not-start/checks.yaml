@@ -27,7 +27,7 @@ checks:
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.exists(c,
-      c.image.matches('(^|/)acme/api:3[.]2(@|$)') && !has(c.command) && !has(c.args) &&
+      c.image.matches('^(([a-z0-9-]+[.])?docker[.]io/)?acme/api:3[.]2(@|$)') && !has(c.command) && !has(c.args) &&
       [c.env.map(e, e.name).lastIndexOf('DB_HOST')].all(last,
         c.env.exists(i, e, (i == last || i < last && c.env[last].?value.orValue('') == '$(' + e.name + ')') &&
           !c.env.exists(j, later, i < j && j < last && later.name == e.name) &&
@@ -46,7 +46,15 @@ checks:
         crictl exec $container printenv DB_HOST 2> /dev/null
       done | sort -u
     equals: {{database}}
+- name: The pods have the right images
+  say: A pod of web or api does not have the image that the task describes.
+  objects: pods
+  namespace: {{ns}}
+  expr: >-
+    !has(self.metadata.deletionTimestamp) && self.metadata.?generateName.orValue('').matches('^(web|api)-[a-z0-9]+-$') &&
+    !self.spec.containers.exists(c, c.image.matches('(^|/)(nginx:1[.]27|acme/api:3[.]2)($|[.@-])'))
+  count: 0
 - name: The ConfigMap is unchanged
-  say: The ConfigMap settings was changed or deleted.
-  untouched: {object: configmap/{{ns}}/settings}
+  say: The ConfigMap settings was changed or deleted, at least for a moment.
+  untouched: {object: configmap/{{ns}}/settings, always: true}
   brokenBy: kubectl -n {{ns}} patch configmap settings -p '{"data":{"db-host":"x"}}'
