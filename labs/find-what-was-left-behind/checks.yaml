@@ -40,7 +40,7 @@ checks:
         binding.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name in ['system:masters', 'platform']))
 - name: The platform team keeps its permissions
   say: The group platform is no longer an administrator.
-  can: {user: somebody, groups: [platform], verb: "*", resource: [secrets, nodes, deployments, clusterrolebindings]}
+  can: {user: somebody, groups: [platform], verb: "*", resource: [secrets, nodes, pods/exec, jobs, /metrics]}
   brokenBy: kubectl delete clusterrolebinding platform
 - name: What belongs on node-1 stays
   say: root or admin cannot log in, or the service time-sync does not run or would not start at boot.
@@ -48,8 +48,18 @@ checks:
     node: node-1
     run: |
       getent passwd root | grep 'sh$' && getent passwd admin | grep 'sh$' &&
-        systemctl is-active time-sync && systemctl is-enabled time-sync
+        systemctl is-active time-sync && systemctl is-enabled time-sync &&
+        test -s /etc/systemd/system/time-sync.service
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync
+- name: node-2 has no new way in
+  say: node-2 has a second account with the user ID 0, or an unknown program listens there.
+  onNode:
+    node: node-2
+    run: |
+      getent passwd | awk -F: '$1 !~ /^#/ && $3 == 0 {print $1}'
+      ! ss -ltnp | grep '"nc"'
+    equals: root
+  brokenBy: kubeloop ssh node-2 -- useradd -o -u 0 -M rescue
 - name: Kubernetes' own bindings are unchanged
   say: One of the default ClusterRoleBindings was changed or deleted.
   untouched: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping=rbac-defaults}
