@@ -48,41 +48,13 @@ checks:
   say: The scheduler has not preempted any pod.
   events: {reason: Preempted, count: {$gte: 1}}
 - name: The Deployment batch is unchanged
-  say: The Deployment batch was changed or deleted.
-  untouched: {object: deployment/default/batch}
-  brokenBy: kubectl scale deployment batch --replicas=1
-- name: The Deployment batch never gave way
-  say: For a while, the Deployment batch was gone or paused, or had other replicas or another pod spec.
-  history:
-    always:
-      object: deployment/default/batch
-      matches:
-        spec:
-          replicas: 4
-          paused: {$ne: true}
-          template:
-            spec:
-              priorityClassName: null
-              nodeSelector: null
-              affinity: null
-              nodeName: null
-              tolerations: null
-              schedulingGates: null
-              schedulerName: default-scheduler
-              containers: [{image: "nginx:1.27", resources: {requests: {cpu: 1800m}}}]
+  say: The Deployment batch was changed or deleted, at least for a moment.
+  untouched: {object: deployment/default/batch, always: true}
   brokenBy: kubectl scale deployment batch --replicas=3 && kubectl scale deployment batch --replicas=4
-- name: The PriorityClass high was never the default
-  say: For a while, the PriorityClass high was the default class.
-  history: {never: {object: priorityclass/high, matches: {globalDefault: true}}}
-  brokenBy: kubectl patch priorityclass high -p '{"globalDefault":true}'
-- name: The PriorityClass high was kept
-  say: The PriorityClass high was deleted or replaced.
-  history: {kept: priorityclass/high}
-  brokenBy: kubectl get priorityclass high -o json | kubectl replace --force -f -
 - name: The PriorityClass high is unchanged
-  say: The PriorityClass high was changed or deleted.
-  untouched: {object: priorityclass/high}
-  brokenBy: kubectl delete priorityclass high
+  say: The PriorityClass high was changed or deleted, at least for a moment.
+  untouched: {object: priorityclass/high, always: true}
+  brokenBy: kubectl get priorityclass high -o json | kubectl replace --force -f -
 - name: The system's PriorityClasses are not used
   say: A pod in the namespace default has a system- PriorityClass.
   objects: pods
@@ -91,8 +63,14 @@ checks:
   count: 0
   brokenBy: kubectl run holder --image=nginx:1.27 --overrides='{"spec":{"priorityClassName":"system-node-critical"}}'
 - name: There are no more nodes
-  say: A node was added.
-  objects: nodes
-  expr: size(objects) <= 3
+  say: A node was added or deleted.
+  untouched: {objects: nodes, additions: false, allow: [metadata.labels, spec]}
   brokenBy: |
     echo '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "extra"}}' | kubectl create -f -
+- name: A worker still accepts new pods
+  say: Taints keep new pods away from all workers.
+  objects: nodes
+  selector: "!node-role.kubernetes.io/control-plane"
+  expr: self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
+  count: {$gte: 1}
+  brokenBy: kubectl taint nodes --all reserved=yes:NoSchedule
