@@ -21,9 +21,13 @@ checks:
           $allowsNode: {name: big-1, labels: {size: big}, taints: [{key: team, value: {{ns}}, effect: NoSchedule}]}
           $refusesNode: {name: general-1}
 - name: The nodes are unchanged
-  say: A node was changed or deleted.
-  untouched: {objects: nodes}
+  say: A node was changed or deleted, at least for a moment.
+  untouched: {objects: nodes, always: true}
   brokenBy: kubectl taint node big-1 team-
+- name: The files of the nodes are unchanged
+  say: A setting or program on a node was changed.
+  untouched: {filesOn: [general-1, big-1]}
+  brokenBy: kubeloop ssh big-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=5 > /etc/default/kubelet'
 - name: Only the scheduling constraints have changed
   say: The Deployment was deleted, or changed in more than its scheduling constraints.
   untouched:
