@@ -43,6 +43,18 @@ checks:
   expr: >-
     has(self.metadata.ownerReferences) && !has(self.metadata.deletionTimestamp) &&
     self.metadata.?labels.?app.orValue('') in ['web', '{{app}}'] &&
-    !(self.spec.containers[0].image in ['nginx:1.27', 'acme/{{app}}:1.8'])
+    self.spec.containers[0].image != (self.metadata.labels.app == 'web' ? 'nginx:1.27' : 'acme/{{app}}:1.8')
   count: 0
   brokenBy: kubectl -n {{ns}} set image pods -l app=web web=nginx:1.26
+- name: No pod gets too much
+  say: A pod of {{app}} has more than 1 CPU or 512Mi.
+  objects: pods
+  namespace: {{ns}}
+  selector: app={{app}}
+  matches:
+    metadata: {deletionTimestamp: null}
+    spec:
+      containers:
+      - resources: {$in: [{limits: {memory: {$gt: 512Mi}}}, {limits: {cpu: {$gt: 1}}}, {requests: {cpu: {$gt: 1}}}]}
+  count: 0
+  brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --limits=memory=1Gi
