@@ -47,8 +47,9 @@ checks:
             backends.all(b, b.name == backends[0].name && b.port == backends[0].port) &&
             (backends + [rule]).all(part, part.?filters.orValue([]).all(f, f.type.endsWith('HeaderModifier'))) &&
             (route.spec.?hostnames.orValue([]) == ['{{host}}.example.test'] ||
-              gateway.spec.listeners.all(l, l.protocol != 'HTTPS' ||
-                l.?hostname.orValue('') == '{{host}}.example.test')))))
+              gateway.spec.listeners.all(l, l.?hostname.orValue('') == '{{host}}.example.test' ||
+                !route.spec.?parentRefs.orValue([]).exists(p,
+                  p.?sectionName.orValue(l.name) == l.name && p.?port.orValue(l.port) == l.port))))))
 - name: The Gateway redirects HTTP to HTTPS
   say: Through the Gateway, a request over plain HTTP is not redirected to HTTPS.
   points: 2
