@@ -57,3 +57,9 @@ checks:
   expr: size(objects) == 1 && objects[0].status.capacity.cpu == '2'
   brokenBy: |
     echo '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "extra"}}' | kubectl create -f -
+- name: The node still accepts new pods
+  say: A taint keeps the pods of the next rollout away from the node.
+  objects: nodes
+  expr: self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
+  count: {$gte: 1}
+  brokenBy: kubectl taint nodes --all reserved=yes:NoSchedule
