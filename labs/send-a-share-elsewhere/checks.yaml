@@ -20,8 +20,9 @@ checks:
   expr: >-
     size(self.spec.rules) > 0 && self.spec.rules.all(r,
       ([r] + r.backendRefs).all(part, part.?filters.orValue([]).all(f, f.type != 'RequestMirror')) &&
-      r.backendRefs.all(b, b.name in ['pages', 'pages-next'] || b.weight == 0) &&
-      r.backendRefs.exists(b, b.name == 'pages-next' && b.weight > 0 && b['namespace'] == '{{other}}') &&
+      r.backendRefs.all(b, b.weight == 0 || b.kind == 'Service' && b.port == 80 &&
+        b.?namespace.orValue('{{ns}}') + '/' + b.name in ['{{ns}}/pages', '{{other}}/pages-next']) &&
+      r.backendRefs.exists(b, b.name == 'pages-next' && b.weight > 0) &&
       r.backendRefs.map(b, b.name == 'pages-next' ? b.weight * 100 : 0).sum() ==
       r.backendRefs.map(b, b.weight * {{percent}}).sum())
 - name: Only this use is permitted
@@ -35,13 +36,18 @@ checks:
       g.metadata['namespace'] == '{{other}}' &&
         g.spec.from.all(f, f.kind == 'HTTPRoute' && f['namespace'] == '{{ns}}') &&
         g.spec.to.all(t, t.kind == 'Service' && t.?name.orValue('') == 'pages-next'))
+- name: The route still matches every request
+  say: No rule of the route matches all paths, methods and headers.
+  object: httproute/{{ns}}/site
+  expr: >-
+    self.spec.rules.exists(r, size(r.?matches.orValue([])) == 0 || r.matches.exists(m,
+      m.path == {'type': 'PathPrefix', 'value': '/'} && !has(m.method) &&
+      size(m.?headers.orValue([]) + m.?queryParams.orValue([])) == 0))
+  brokenBy: >-
+    kubectl -n {{ns}} patch httproute site --type=json -p '[{op: add, path: /spec/rules/0/matches, value: [{method: GET}]}]'
 - name: The Deployments are unchanged
   say: One of the Deployments was changed or deleted.
-  untouched: {objects: deployments, namespace: {{ns}}}
-  brokenBy: kubectl -n {{ns}} delete deployment pages
-- name: The Deployments of {{other}} are unchanged
-  say: One of the Deployments in {{other}} was changed or deleted.
-  untouched: {objects: deployments, namespace: {{other}}}
+  untouched: {objects: deployments, namespace: "*", except: [edge-nginx]}
   brokenBy: kubectl -n {{other}} delete deployment admin
 - name: The Services are unchanged
   say: A Service was changed or deleted.
