@@ -20,7 +20,10 @@ checks:
   say: kubeadm has not upgraded the control plane, or its backups are gone.
   onNode:
     node: controlplane
-    run: ls /etc/kubernetes/tmp/kubeadm-backup-manifests-*/kube-{apiserver,controller-manager,scheduler}.yaml
+    run: |
+      for name in apiserver controller-manager scheduler; do
+        grep -q ':v1[.]35[.]0' /etc/kubernetes/tmp/kubeadm-backup-manifests-*/kube-$name.yaml || exit 1
+      done
 - name: The add-ons are upgraded
   say: kube-proxy is not at v{{version}}.
   object: daemonset/kube-system/kube-proxy
@@ -51,7 +54,13 @@ checks:
   say: The Node node-1 was deleted, or has other labels or taints.
   untouched: {object: node/node-1}
   brokenBy: kubectl taint node node-1 upgrade=pending:NoSchedule
-- name: controlplane survives a reboot
-  say: The kubelet or containerd of controlplane would not start after a reboot.
-  onNode: {node: controlplane, run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
+- name: The worker was never cordoned
+  say: For a while, node-1 was cordoned.
+  history: {never: {object: node/node-1, matches: {spec: {unschedulable: true}}}}
+  brokenBy: kubectl cordon node-1 && kubectl uncordon node-1
+- name: The services of controlplane run, also after a reboot
+  say: The kubelet of controlplane is stopped, or it or containerd would not start after a reboot.
+  onNode:
+    node: controlplane
+    run: systemctl is-active kubelet && systemctl is-enabled kubelet && systemctl is-enabled containerd
   brokenBy: kubeloop ssh controlplane -- systemctl disable kubelet
