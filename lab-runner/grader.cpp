@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <boost/asio/this_coro.hpp>
+#include <span>
 
 #include "clusters/launcher/cluster_health.hpp"
 #include "lab-runner/health_reader.hpp"
@@ -11,6 +12,7 @@
 #include "lab-runner/node_console.hpp"
 #include "lab-runner/node_files.hpp"
 #include "lab-runner/steps.hpp"
+#include "lab-runner/stored_corefile.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/cancellable.hpp"
@@ -194,7 +196,11 @@ class Grader {
         const auto now = co_await read_kind(*simulator::find_resource(one.objects.path));
         if (!now) co_return failure(now.error());
         value = compared_objects(one.objects, *now);
-        if (value && one.origin == kCorefile) value = compared_corefile(*value);
+        if (value && one.origin == kCorefile) {
+          const auto view = co_await read_kinds(kCorefileKinds);
+          if (!view) co_return failure(view.error());
+          value = read_stored_corefile(*value, *view);
+        }
       } else if (one.origin == kStart) {
         value = compared_objects(one.objects, start_);
       } else {
@@ -282,13 +288,10 @@ class Grader {
   }
 
   awaitable<Result<std::string>> problem(const PrivilegeCheck& check) {
-    ClusterView now;
-    for (const api::Resource& kind : rbac_kinds()) {
-      const auto read = co_await read_kind(kind);
-      if (!read) co_return failure(read.error());
-      for (const auto& [key, object] : read->objects(kind.plural)) now.put(kind.plural, object);
-    }
-    co_return privilege_problem(check, start_, now);
+    const auto& kinds = rbac_kinds();
+    const auto now = co_await read_kinds(kinds);
+    if (!now) co_return failure(now.error());
+    co_return privilege_problem(check, start_, *now);
   }
 
   awaitable<Result<std::string>> problem(const HistoryCheck& check) {
@@ -307,6 +310,16 @@ class Grader {
                       is_kubeadm_ ? "the store no longer has the history since the start"
                                   : "the lab's history is gone, after a very long run or a `snapshot restore`; "
                                     "`kubeloop lab reset` begins anew");
+  }
+
+  awaitable<Result<ClusterView>> read_kinds(std::span<const api::Resource> kinds) {
+    ClusterView view;
+    for (const api::Resource& kind : kinds) {
+      const auto read = co_await read_kind(kind);
+      if (!read) co_return failure(read.error());
+      for (const auto& [key, object] : read->objects(kind.plural)) view.put(kind.plural, object);
+    }
+    co_return view;
   }
 
   // The revision of the result is that of its newest object.

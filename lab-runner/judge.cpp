@@ -7,7 +7,6 @@
 #include <cmath>
 #include <set>
 
-#include "kubelet-sim/traffic/corefile.hpp"
 #include "lab-runner/dockerfile.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
@@ -207,25 +206,6 @@ Result<json> compared_objects(const ObjectChoice& choice, const ClusterView& vie
   if (choice.path.name.empty()) return list;
   if (!list.empty()) return std::move(list[0]);
   return failure(404, "NotFound", fmt::format("there is no {} {}", choice.path.kind, choice.path.name));
-}
-
-Result<json> compared_corefile(const json& config_map) {
-  const auto read = [&config_map](const std::string& path) -> std::optional<std::string> {
-    const json& text = api::member_of(api::member_of(config_map, "data"), path.substr(path.rfind('/') + 1));
-    return text.is_string() ? std::optional(text.get<std::string>()) : std::nullopt;
-  };
-  const std::string path = "/etc/coredns/Corefile";
-  const auto corefile = kubelet_sim::traffic::parse_corefile(read(path).value_or(""), path, read);
-  if (!corefile) return failure(422, "Invalid", corefile.error());
-  json blocks = json::array();
-  for (const auto& block : corefile->blocks) {
-    json servers = json::array();
-    for (const auto& forward : block.forwards) {
-      for (const auto& server : forward.servers) servers.push_back(server);
-    }
-    blocks.push_back({{"port", block.port}, {"kubernetes", block.kubernetes.has_value()}, {"forward", servers}});
-  }
-  return blocks;
 }
 
 Result<json> compared_documents(const ComparedValue& value, const std::string& text) {

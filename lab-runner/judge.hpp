@@ -25,8 +25,6 @@ std::string sign_in_problem(const SignInCheck& check, const nlohmann::json& user
 
 // The value of a variable of `compare`: one object, or a list. The error is the problem of the check.
 Result<nlohmann::json> compared_objects(const ObjectChoice& choice, const simulator::ClusterView& view);
-// The same for the server blocks of the Corefile in that ConfigMap.
-Result<nlohmann::json> compared_corefile(const nlohmann::json& config_map);
 // The same for the documents of a file or of Kustomize, or the stages of a Dockerfile.
 Result<nlohmann::json> compared_documents(const ComparedValue& value, const std::string& text);
 std::string comparison_problem(const CompareCheck& check, const std::vector<nlohmann::json>& values);

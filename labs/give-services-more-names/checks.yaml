@@ -85,24 +85,8 @@ checks:
   reaches: {pod: client, namespace: {{ns}}, to: "kube-dns.kube-system:9153"}
   brokenBy: kubectl -n kube-system delete service kube-dns --ignore-not-found
 - name: CoreDNS can load its stored configuration
-  say: The stored Corefile has an unknown directive, or a brace too many or too few.
-  compare:
-    with:
-      coredns: {object: deployment/kube-system/coredns}
-      configMaps: {objects: configmaps, namespace: kube-system}
-    # Each line directly inside a server block names a plugin.
-    expr: >-
-      coredns.spec.template.spec.volumes.map(v, has(v.configMap), v.configMap.name).all(name,
-        configMaps.filter(config, config.metadata.name == name && has(config.data.Corefile)).all(config,
-          [config.data.Corefile.split('\n').map(line, line.split('#')[0].trim())].all(lines,
-            size(lines.join().split('{')) == size(lines.join().split('}')) && lines.all(i, line,
-              [lines.slice(0, i).join()].all(above, size(above.split('{')) - size(above.split('}')) != 1) ||
-              line in ['', '}'] || (
-              ' acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec dnstap' +
-              ' erratic errors etcd file forward geoip grpc header health hosts import k8s_external kubernetes' +
-              ' loadbalance local log loop metadata minimal multisocket nomad nsid on pprof prometheus quic ready' +
-              ' reload rewrite root route53 secondary sign template timeouts tls trace transfer tsig view whoami '
-              ).contains(' ' + line.find('[^ \t{]*') + ' ')))))
+  say: A new pod of CoreDNS would fail to load the stored Corefile.
+  compare: {with: {blocks: {corefile: service/kube-system/kube-dns}}, expr: size(blocks) > 0}
   brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed 's/ loadbalance/ balance/' | kubectl replace -f -
 - name: CoreDNS keeps its probes and plugins
   say: CoreDNS has lost a probe, or its stored configuration lacks something for a probe, the metrics or the usual names.

@@ -45,26 +45,10 @@ checks:
 - name: Future name servers can load their configuration
   say: The stored Corefile has a syntax error, or does not serve the cluster's names and all others on port 53.
   compare:
-    with:
-      deployments: {objects: deployments, namespace: kube-system}
-      daemonSets: {objects: daemonsets, namespace: kube-system}
-      configMaps: {objects: configmaps, namespace: kube-system}
-    # Each line directly inside a server block names a plugin.
+    with: {blocks: {corefile: service/kube-system/kube-dns}}
     expr: >-
-      (deployments + daemonSets).map(d, d.spec.template.spec.?volumes.orValue([])).flatten().all(volume,
-        configMaps.filter(config, config.metadata.name == volume.?configMap.?name.orValue('') &&
-          config.?data.?Corefile.hasValue()).all(config,
-          config.data.Corefile.matches(r'(?m)^\s*(dns://)?[.](:53)?\s') &&
-          config.data.Corefile.matches(r'(?m)^[^#\n]*cluster[.]local\b') &&
-          [config.data.Corefile.split('\n').map(line, line.split('#')[0].trim())].all(lines,
-            size(lines.join().split('{')) == size(lines.join().split('}')) && lines.all(i, line,
-              [lines.slice(0, i).join()].all(above, size(above.split('{')) - size(above.split('}')) != 1) ||
-              line in ['', '}'] || (
-              ' acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec dnstap' +
-              ' erratic errors etcd file forward geoip grpc header health hosts import k8s_external kubernetes' +
-              ' loadbalance local log loop metadata minimal multisocket nomad nsid on pprof prometheus quic ready' +
-              ' reload rewrite root route53 secondary sign template timeouts tls trace transfer tsig view whoami '
-              ).contains(' ' + line.find('[^ \t{]*') + ' ')))))
+      blocks.exists(b, b.port == 53 && '.' in b.zones && b.forwards) &&
+      blocks.exists(b, b.port == 53 && b.kubernetes.exists(zone, zone in ['.', 'cluster.local.']))
 - name: The name servers may read Services
   say: CoreDNS may no longer watch Services and their endpoints.
   can: {serviceAccount: kube-system/coredns, verb: [list, watch], resource: [services, endpointslices]}

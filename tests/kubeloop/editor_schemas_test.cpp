@@ -113,7 +113,7 @@ TEST_CASE("the schema of checks.yaml agrees with its parser, and accepts all bui
         "history: {always: {object: pod/a, unchanged: [metadata.uid]}}", "signsIn: {kubeconfig: a, user: b}",
         "signsIn: {kubeconfig: a, user: b, otherGroups: false, csr: c}", "untouched: {filesOn: [a, b], except: [a]}",
         "untouched: {objects: pods, additions: false, always: true}",
-        "compare: {with: {a: {dockerfile: a}, b: {corefile: configmap/b}}, expr: a == b}",
+        "compare: {with: {a: {dockerfile: a}, b: {corefile: service/b}}, expr: a == b}",
         "compare: {with: {a: {object: pod/a, atStart: true}, b: {objects: pods, except: [a]}}, expr: a in b}",
         "compare: {with: {a: {file: a}, b: {kustomize: b}}, expr: a == b}"})
     trial.accepts(with(check));

@@ -12,6 +12,7 @@
 #include "lab-runner/exam_plan.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/judge.hpp"
+#include "lab-runner/stored_corefile.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 #include "tests/support/command.hpp"
@@ -181,11 +182,24 @@ TEST_CASE("untouched can forbid additions, and changes that were undone") {
   CHECK(history_problem(open, start, {{5, "pods", web_pod(), true}}).ends_with("was deleted"));
 }
 
-TEST_CASE("a compared Corefile must be one that CoreDNS can load") {
-  const auto of = [](const char* text) { return compared_corefile({{"data", {{"Corefile", text}}}}); };
-  CHECK(of(".:53 {\n forward . 10.0.0.1\n}\n").value().dump() ==
-        R"([{"forward":["10.0.0.1:53"],"kubernetes":false,"port":53}])");
-  CHECK(of(".:53 {\n logs\n}\n").error().message.contains("Unknown directive 'logs'"));
+TEST_CASE("a compared Corefile is the mounted one, and CoreDNS must be able to load it") {
+  const auto workload = nlohmann::json::parse(R"({"metadata": {"namespace": "a", "name": "dns"},
+      "spec": {"template": {"metadata": {"labels": {"app": "dns"}}, "spec": {
+      "containers": [{"args": ["-conf", "/etc/dns/Corefile"],
+                      "volumeMounts": [{"name": "v", "mountPath": "/etc/dns"}]}],
+      "volumes": [{"name": "v", "configMap": {"name": "b", "items": [{"key": "k", "path": "Corefile"}]}}]}}}})");
+  const auto of = [&workload](const char* key, const char* text) {
+    simulator::ClusterView view;
+    view.put("configmaps", {{"metadata", {{"namespace", "a"}, {"name", "b"}}}, {"data", {{key, text}}}});
+    view.put("deployments", workload);
+    return read_stored_corefile({{"metadata", {{"namespace", "a"}}}, {"spec", {{"selector", {{"app", "dns"}}}}}}, view);
+  };
+  const auto blocks = of("k", ".:53 {\n forward . /etc/resolv.conf\n}\n").value();
+  CHECK(blocks.at(0)["zones"].dump() == R"(["."])");
+  CHECK(blocks.at(0)["forwards"] == true);
+  CHECK(blocks.at(0)["kubernetes"].empty());
+  CHECK(of("k", ".:53 {\n logs\n}\n").error().message.contains("Unknown directive 'logs'"));
+  CHECK(of("Corefile", "").error().message == "no ConfigMap provides /etc/dns/Corefile");
 }
 
 TEST_CASE("weights give points, hints cost some, a broken constraint voids all, and a changed result is noticed") {
