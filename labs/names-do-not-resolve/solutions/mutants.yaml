@@ -1,0 +1,3 @@
+right:
+  drop-8430d7: The pods of CoreDNS have both labels, so either one selects them.
+  drop-cbd574: The pods of CoreDNS have both labels, so either one selects them.
