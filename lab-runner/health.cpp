@@ -31,6 +31,28 @@ constexpr std::size_t kMaxNamedBreakages = 5;
 constexpr api::Resource kStatefulSetKind{"apps", "v1", "statefulsets", "StatefulSet", true};
 constexpr api::Resource kDaemonSetKind{"apps", "v1", "daemonsets", "DaemonSet", true};
 
+struct NodeRule {
+  std::string_view test, breakage;
+};
+// Labs in progress have recorded the results by position, so a new rule goes to the end.
+constexpr NodeRule kNodeRules[] = {
+    {"systemctl -q is-active kubelet", "the kubelet of {} does not run"},
+    {"systemctl -q is-active containerd", "containerd of {} does not run"},
+    {"systemctl -q is-enabled kubelet && test -x /usr/bin/kubelet", "the kubelet of {} would not start after a reboot"},
+    {"systemctl -q is-enabled containerd && test -x /usr/bin/containerd",
+     "containerd of {} would not start after a reboot"},
+    {"grep -qsE '^[^#]*cluster(DNS|-dns)' /var/lib/kubelet/*.{yaml,env} /etc/default/kubelet /etc/kubernetes/*.d/*",
+     "the kubelet of {} has lost the address of the cluster's DNS"},
+};
+constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
+
+// Prints + or - for each rule.
+std::string health_probes() {
+  std::string script;
+  for (const NodeRule& rule : kNodeRules) script += fmt::format("{} && printf + || printf %s -\n", rule.test);
+  return script;
+}
+
 bool is_exempt(const HealthCheck& check, const api::Resource& kind, const json& object) {
   return std::ranges::any_of(check.except, [&](const simulator::ObjectPath& path) {
     if (simulator::find_resource(path)->plural != kind.plural) return false;
@@ -265,18 +287,25 @@ std::vector<std::string> nodes_to_ask(const HealthCheck& check, const ClusterVie
   return names;
 }
 
-std::string node_problem(const Lab& lab, const std::string& node, std::string_view answer) {
-  const auto states = split(answer, '\n');
-  if (states.size() < 3) return "";
-  if (states[0] != "active") return "the kubelet of " + node + " does not run";
-  std::string scripts = lab.nodes.contains(node) ? lab.nodes.at(node).script : "";
-  for (const Step& step : lab.steps) {
-    for (const NodeScript& script : step.scripts) scripts += script.node == node ? script.text : "";
+std::string script_to_record_health() {
+  return fmt::format("mkdir -p /var/lib/misc && {{\n{}}} > {}", health_probes(), kRecordedHealth);
+}
+
+std::string script_to_compare_health() {
+  return fmt::format("{}echo; cat {}", health_probes(), kRecordedHealth);
+}
+
+std::string node_health_problem(const Lab& lab, const std::string& node, std::string_view answer) {
+  const auto lines = split(answer, '\n');
+  // The script of a step may break more, after the node was recorded. So the first rule alone applies there.
+  const bool is_scripted = std::ranges::any_of(
+      lab.steps, [&node](const Step& step) { return std::ranges::count(step.scripts, node, &NodeScript::node) > 0; });
+  const std::string_view now = lines[0], before = lines.size() > 1 && !is_scripted ? lines[1] : "";
+  for (std::size_t i = 0; i < std::min(now.size(), std::size(kNodeRules)); ++i) {
+    const bool was_well = i == 0 || (i < before.size() && before[i] == '+');
+    if (was_well && now[i] == '-') return fmt::format(fmt::runtime(kNodeRules[i].breakage), node);
   }
-  if (scripts.contains("disable") || scripts.contains("mask") || scripts.contains(".wants")) return "";
-  const auto is_off = [](std::string_view state) { return state == "disabled" || state == "masked"; };
-  if (!is_off(states[1]) && !is_off(states[2])) return "";
-  return fmt::format("{} of {} would not start after a reboot", is_off(states[1]) ? "the kubelet" : "containerd", node);
+  return "";
 }
 
 std::string health_problem(const HealthCheck& check, const ClusterView& start, const ClusterView& now,

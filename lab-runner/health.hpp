@@ -27,14 +27,14 @@ inline constexpr std::size_t kMaxAskedNodes = 20;
 std::vector<std::string> nodes_to_ask(const HealthCheck& check, const simulator::ClusterView& start,
                                       const simulator::ClusterView& now);
 
-// What a node is asked, and what is wrong according to its answer; "" if nothing is. Services must stay enabled, unless
-// a script of the lab may have disabled one on that node.
-inline constexpr const char* kNodeHealthQuestion =
-    "systemctl is-active kubelet; systemctl is-enabled kubelet; systemctl is-enabled containerd";
-std::string node_problem(const Lab& lab, const std::string& node, std::string_view answer);
+// Scripts for a node's shell. The first notes on the node what is well there after the setup. The second asks again.
+std::string script_to_record_health();
+std::string script_to_compare_health();
+// What is wrong according to the answer of the second; "" if nothing is.
+std::string node_health_problem(const Lab& lab, const std::string& node, std::string_view answer);
 
 // Names what is broken; "" if nothing is. `now` has the protected kinds, the EndpointSlices and the present time.
-// `locked_out` lists the components that lack their vital permission, `on_nodes` the results of node_problem().
+// `locked_out` lists the components that lack their vital permission, `on_nodes` the results of node_health_problem().
 std::string health_problem(const HealthCheck& check, const simulator::ClusterView& start,
                            const simulator::ClusterView& now, const std::vector<std::string>& locked_out,
                            const std::vector<std::string>& on_nodes = {});

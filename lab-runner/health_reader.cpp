@@ -22,6 +22,18 @@ bool is_review_allowed(const std::string& response) {
 
 }  // namespace
 
+awaitable<void> record_node_health(LabCluster& cluster) {
+  const auto& checks = cluster.lab().checks;
+  const auto* check = checks.empty() ? nullptr : std::get_if<HealthCheck>(&checks.back().what);
+  if (!check) co_return;
+  const auto start = cluster.start_objects();
+  if (!start) co_return;
+  const CommandCall record{{"bash", "-c", script_to_record_health()}, "", kKubeletQuestionTimeout};
+  const auto nodes = nodes_to_ask(*check, **start, **start);
+  // Without a record, only the kubelet of that node is protected.
+  for (const std::string& node : nodes) std::ignore = co_await cluster.run_on_node(node, record);
+}
+
 awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::ApiClient& client,
                                                    const HealthCheck& check, const simulator::ClusterView& start) {
   simulator::ClusterView view;
@@ -43,12 +55,12 @@ awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::
     if (!is_review_allowed(*response)) locked_out.push_back(permission.component);
   }
   std::vector<std::string> on_nodes;
-  const CommandCall ask{{"sh", "-c", kNodeHealthQuestion}, "", kKubeletQuestionTimeout};
+  const CommandCall ask{{"bash", "-c", script_to_compare_health()}, "", kKubeletQuestionTimeout};
   const auto nodes = nodes_to_ask(check, start, view);
   for (const std::string& node : nodes) {
     // A node that cannot be asked is judged by its condition alone.
     const auto end = co_await cluster.run_on_node(node, ask);
-    std::string problem = end ? node_problem(cluster.lab(), node, end->out) : "";
+    std::string problem = end ? node_health_problem(cluster.lab(), node, end->out) : "";
     if (!problem.empty()) on_nodes.push_back(std::move(problem));
   }
   co_return health_problem(check, start, view, locked_out, on_nodes);

@@ -13,4 +13,7 @@ namespace kubeloop::lab {
 awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::ApiClient& client,
                                                    const HealthCheck& check, const simulator::ClusterView& start);
 
+// Notes on each protected node what is well there. Call it when the lab's scripts have run.
+awaitable<void> record_node_health(LabCluster& cluster);
+
 }  // namespace kubeloop::lab

@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "lab-runner/health_reader.hpp"
 #include "lab-runner/node_files.hpp"
 #include "scenario-runner/language/text_check.hpp"
 
@@ -58,6 +59,7 @@ awaitable<Result<void>> prepare_nodes(LabCluster& cluster) {
     const auto end = co_await run_in_console(cluster, node, "set -e; " + setup.script, kNodeScriptTimeout);
     if (auto ran = check_end(lab, node + ".sh", end); !ran) co_return ran;
   }
+  co_await record_node_health(cluster);
   const auto watched = nodes_with_watched_files(lab);
   for (const std::string& node : watched) {
     const auto end = co_await run_in_console(cluster, node, script_to_record_files(), kNodeScriptTimeout);

@@ -11,8 +11,8 @@ namespace kubeloop::lab {
 awaitable<Result<simulator::CommandEnd>> run_in_console(LabCluster& cluster, std::string node, std::string script,
                                                         Duration within);
 
-// For each node of nodes/, by their names: copies its files there, and runs its script. Then records the files
-// that constraints protect. An error names the file.
+// For each node of nodes/, by their names: copies its files there, and runs its script. Then records what
+// constraints protect there. An error names the file.
 awaitable<Result<void>> prepare_nodes(LabCluster& cluster);
 
 }  // namespace kubeloop::lab

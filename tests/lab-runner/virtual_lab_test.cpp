@@ -121,19 +121,23 @@ kubeloop lab check --watch > /dev/null; echo "code $?")";
   CHECK(output == "the kubelet of node-1 does not run\nReady\ncode 0\n");
 }
 
-TEST_CASE("keepHealthy notices a disabled service, unless the lab may have disabled it") {
+TEST_CASE("keepHealthy protects what was well on a node after the setup, and nothing else") {
   const SloppyLab lab;
   lab.write("checks.yaml", "keepHealthy: true\nchecks:\n- {name: a, say: b, object: configmap/default/sizes}\n");
-  const std::string script = R"(
-kubeloop ssh node-1 -- systemctl disable containerd &> /dev/null
-kubeloop lab check | grep -o 'containerd of node-1 would not start after a reboot')";
+  lab.write("nodes/node-1.sh", "systemctl disable kubelet\n");
+  const std::string script = R"x(
+try() { kubeloop ssh node-1 -- "$1" &> /dev/null; kubeloop lab check | grep -oE '\w+ of node-1 [^)]*' || echo fine; }
+try true
+try 'sed -i -e /clusterDNS/d -e /10.96.0.10/d /var/lib/kubelet/config.yaml'
+try 'systemctl disable containerd'
+try 'systemctl stop containerd')x";
   std::string output;
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
-  CHECK(output == "containerd of node-1 would not start after a reboot\n");
-  Lab disabling;
-  disabling.nodes["node-1"].script = "systemctl disable kubelet";
-  CHECK(node_problem(disabling, "node-1", "active\ndisabled\nenabled\n") == "");
-  CHECK(node_problem(disabling, "node-2", "active\ndisabled\nenabled\n").starts_with("the kubelet of node-2 would"));
+  CHECK(output ==
+        "fine\nkubelet of node-1 has lost the address of the cluster's DNS\n"
+        "containerd of node-1 would not start after a reboot\ncontainerd of node-1 does not run\n");
+  CHECK(node_health_problem(Lab(), "n", "+----\n") == "");
+  CHECK(node_health_problem(Lab(), "n", "-++++\n") == "the kubelet of n does not run");
 }
 
 TEST_CASE("a constraint protects the files of a node, but allows backups and what it names") {
