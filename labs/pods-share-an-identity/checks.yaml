@@ -88,3 +88,12 @@ checks:
   say: A built-in ClusterRole was changed or deleted.
   untouched: {objects: clusterroles}
   brokenBy: kubectl delete clusterrole edit
+- name: The applications are the same
+  say: The Deployment mailer or web no longer runs its application.
+  objects: deployments
+  namespace: "{{ns}}"
+  expr: >-
+    self.metadata.name in ['mailer', 'web'] &&
+    self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27$') && !has(c.command) && !has(c.args))
+  count: 2
+  brokenBy: kubectl -n {{ns}} set image deployment/web main=httpd:2.4
