@@ -75,3 +75,17 @@ checks:
   say: The Service db was changed or deleted.
   untouched: {object: service/{{ns}}/db, always: true}
   brokenBy: kubectl -n {{ns}} delete service db
+- name: Pods of other namespaces still accept connections
+  say: A NetworkPolicy restricts the incoming connections of a pod outside {{ns}}.
+  compare:
+    with:
+      policies: {objects: networkpolicies, namespace: "*"}
+      pods: {objects: pods, namespace: "*"}
+    expr: >-
+      policies.all(policy, policy.metadata.namespace == '{{ns}}' || !('Ingress' in policy.spec.policyTypes) ||
+        policy.spec.?ingress.orValue([]).exists(rule, !has(rule.from) && !has(rule.ports)) ||
+        !pods.exists(pod, pod.metadata.namespace == policy.metadata.namespace &&
+          policy.spec.podSelector.?matchLabels.orValue({}).all(key, value, pod.metadata.?labels[?key] == optional.of(value))))
+  brokenBy: |
+    echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"},
+      "spec": {"podSelector": {}}}' | kubectl -n sandbox create -f -
