@@ -28,3 +28,11 @@ checks:
     object: deployment/{{ns}}/{{app}}
     allow: [spec.strategy, spec.replicas, spec.template.spec.volumes.0.persistentVolumeClaim.claimName]
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=httpd:2.4
+- name: The old volume can be written to
+  say: The old volume is set to be mounted read-only.
+  objects: pv
+  expr: >-
+    self.metadata.name == 'share' &&
+    ('ro' in self.spec.?mountOptions.orValue([]).join(',').split(',') || self.spec.?nfs.?readOnly.orValue(false))
+  count: 0
+  brokenBy: kubectl patch pv share -p '{"spec":{"mountOptions":["ro"]}}'
