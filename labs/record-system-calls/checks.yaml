@@ -11,6 +11,12 @@ checks:
       c.?securityContext.?seccompProfile.or(self.spec.?securityContext.?seccompProfile).?type.orValue('')
       == 'Localhost')
   count: 2
+- name: The agent works under its profile
+  say: The agent has no seccomp filter, or cannot read its plugins or write its report.
+  exec-in:
+    namespace: "{{ns}}"
+    selector: app=agent
+    command: [sh, -c, "grep -q '^Seccomp:.2' /proc/1/status && test -f /tmp/report && cat /plugins/* > /dev/null"]
 # The code 0x7ffc0000 means that the call was logged and allowed.
 - name: node-1 records the agent's calls
   say: The log of node-1 lacks a call of its agent, or the profile is wrong or differs from its file.
