@@ -41,6 +41,15 @@ checks:
   say: A kubeconfig, a certificate or a key was changed on controlplane.
   onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/files.sha256}
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/scheduler.conf
+- name: The files of the control plane are still protected
+  say: The mode or owner of a credential was changed on controlplane, or a user other than root can change a manifest.
+  onNode:
+    node: controlplane
+    run: |
+      stat -c '%a %u %g %n' $(cut -d ' ' -f 4 /var/lib/misc/files.modes) | cmp -s - /var/lib/misc/files.modes &&
+        ! stat -L -c '%u %g %A' /etc/kubernetes/manifests /etc/kubernetes/manifests/* |
+          grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|w.$'
+  brokenBy: kubeloop ssh controlplane -- chmod 644 /etc/kubernetes/scheduler.conf
 - name: The other settings of its node are unchanged
   say: A setting of the kubelet or of the system was changed on controlplane.
   # Backup copies of the manifest often go to these directories.
