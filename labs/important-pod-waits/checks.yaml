@@ -74,3 +74,8 @@ checks:
   expr: self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
   count: {$gte: 1}
   brokenBy: kubectl taint nodes --all reserved=yes:NoSchedule
+- name: The control plane node stays reserved
+  say: The node controlplane has lost its taint.
+  object: node/controlplane
+  matches: {spec: {taints: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]}}
+  brokenBy: kubectl taint node controlplane node-role.kubernetes.io/control-plane:NoSchedule-
