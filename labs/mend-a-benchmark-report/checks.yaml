@@ -142,3 +142,12 @@ checks:
   say: The data of etcd is no longer in /var/lib/etcd.
   onNode: {node: controlplane, run: test -f /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal}
   brokenBy: kubeloop ssh controlplane -- 'cd /var/lib/etcd; mv member /tmp; until test -d member; do sleep 1; done'
+- name: The probes of the API server work
+  say: The API server refuses the requests of its own probes, so its kubelet would keep restarting it.
+  onNode:
+    node: controlplane
+    run: |
+      ! grep -q '^[^#]*httpGet' /etc/kubernetes/manifests/kube-apiserver.yaml ||
+        ! curl -sk --max-time 3 https://localhost:6443/livez | grep -E 'Unauthorized|Forbidden'
+  brokenBy: |
+    kubeloop ssh controlplane -- 'sed -i "s/^    - kube-apiserver$/&\n    - --anonymous-auth=false/" /etc/kubernetes/manifests/kube-apiserver.yaml'
