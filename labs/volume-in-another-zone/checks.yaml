@@ -11,6 +11,15 @@ checks:
   expr: >-
     self.spec.tolerations.all(t, t.?key.orValue('') == 'dedicated' ||
       t.?key.orValue('') in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] && has(t.tolerationSeconds))
+- name: Only one database uses the volume
+  say: No database runs with the PVC data, or more than one does.
+  objects: pods
+  condition: Ready
+  count: 1
+  # A pod that only inspects the volume has another image or command.
+  matches:
+    metadata: {deletionTimestamp: null}
+    spec: {volumes: [{persistentVolumeClaim: {claimName: data}}], containers: [{image: {$regex: redis}, command: null, args: null}]}
 - name: Its next pod can run there too
   say: The rules of the Deployment keep its next pod from the node of its volume.
   object: deployment/default/{{app}}
