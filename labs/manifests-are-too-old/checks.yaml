@@ -58,8 +58,20 @@ checks:
     self.spec.rules.all(rule, rule.host == '{{app}}.example.test' &&
       rule.http.paths.exists(p, p.?path.orValue('/') == '/' && p.pathType != 'Exact') &&
       rule.http.paths.all(p, p.backend.service.name == '{{app}}')) &&
-    !self.metadata.?annotations.orValue({}).exists(key,
-      key.matches('/(rewrite-target|app-root|auth-(type|url)|.*-source-range)$'))
+    !self.metadata.?annotations.orValue({}).exists(key, value,
+      key.matches('/(rewrite-target|app-root|auth-(type|url)|.*-source-range|(permanent|temporal)-redirect)$') ||
+      key.endsWith('/force-ssl-redirect') && value == 'true' || key.endsWith('/backend-protocol') && value != 'HTTP')
+- name: The objects are only in their namespace
+  say: One of the four objects is missing in {{ns}}, or has a copy in another namespace.
+  compare:
+    with:
+      crons: {objects: cronjobs, namespace: "*"}
+      pdbs: {objects: poddisruptionbudgets, namespace: "*"}
+      hpas: {objects: horizontalpodautoscalers, namespace: "*"}
+      ingresses: {objects: ingresses, namespace: "*"}
+    expr: >-
+      [crons, pdbs, hpas, ingresses].all(list,
+        list.filter(o, o.metadata.name in ['cleanup', '{{app}}']).map(o, o.metadata['namespace']) == ['{{ns}}'])
 - name: The file is up to date
   say: extras.yaml lacks one of the four objects, has an API version that was removed, or differs from the cluster.
   compare:
