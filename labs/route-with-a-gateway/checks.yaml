@@ -18,8 +18,9 @@ checks:
       echo $(curl -s -m 2 {{host}}.example.test/api) \
         $(curl -s -m 2 -H 'X-Channel: other' {{host}}.example.test/api/orders) \
         $(curl -s -m 2 -X PUT -H 'X-Channel: {{channel}}2' {{host}}.example.test/api/orders/7) \
-        $(curl -s -m 2 -H 'X-Channel: no-{{channel}}' {{host}}.example.test/api/)
-    stdout: {equals: api api api api}
+        $(curl -s -m 2 -H 'X-Channel: no-{{channel}}' {{host}}.example.test/api/) \
+        $(curl -s -m 2 '{{host}}.example.test/api/Order-Items/a_b~c,d:e@f+g=%20')
+    stdout: {equals: api api api api api}
 - name: The header leads to api-next
   say: A request below /api with the header is not answered by api-next.
   points: 2
@@ -32,8 +33,9 @@ checks:
     - |
       echo $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/api) \
         $(curl -s -m 2 -X POST -H 'X-Channel: {{channel}}' {{host}}.example.test/api/orders) \
-        $(curl -s -m 2 -X DELETE -H 'X-Channel: {{channel}}' {{host}}.example.test/api/v2/users/7.json)
-    stdout: {equals: api-next api-next api-next}
+        $(curl -s -m 2 -X DELETE -H 'X-Channel: {{channel}}' {{host}}.example.test/api/v2/users/7.json) \
+        $(curl -s -m 2 -H 'X-Channel: {{channel}}' '{{host}}.example.test/api/Order-Items/a_b~c,d:e@f+g=%20')
+    stdout: {equals: api-next api-next api-next api-next}
 - name: Other paths lead to pages
   say: A request for another path, with or without the header, is not answered by pages.
   points: 2
@@ -46,8 +48,9 @@ checks:
     - |
       echo $(curl -s -m 2 {{host}}.example.test/) $(curl -s -m 2 -X POST {{host}}.example.test/apiary) \
         $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/news/api) \
-        $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/apiary)
-    stdout: {equals: pages pages pages pages}
+        $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/apiary) \
+        $(curl -s -m 2 '{{host}}.example.test/Order-Items/a_b~c,d:e@f+g=%20')
+    stdout: {equals: pages pages pages pages pages}
 - name: The Gateway serves only this host
   say: The Gateway edge does not serve the host, or serves other hosts too.
   exec-in:
