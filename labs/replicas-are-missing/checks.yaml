@@ -16,18 +16,25 @@ checks:
 - name: Future pods will start too
   say: New pods of the Deployment would get less than 100Mi, or not all of them would appear, now or in a rollout.
   points: 2
-  object: deployment/{{ns}}/{{app}}
-  # Without a request, the limit is reserved. A rolling update must have room for a further pod, or remove one first.
-  expr: >-
-    !self.spec.?paused.orValue(false) && self.spec.replicas <= {{replicas}} &&
-    [self.spec.template.spec].map(pod, (pod.?resources.?requests.?memory.hasValue() ? [pod] : pod.containers)
-      .map(c, quantity(c.resources.?requests.?memory.or(c.resources.?limits.?memory).value()).asApproximateFloat())
-      .sum() / 1048576.0
-    ).all(mebi, mebi >= 100.0 && mebi * {{replicas}}.0 < 512.001 && (
-      self.spec.strategy.type == 'Recreate' || mebi * ({{replicas}}.0 + 1.0) < 512.001 ||
-      string(self.spec.strategy.rollingUpdate.maxSurge) in ['0', '0%'] ||
-      [string(self.spec.strategy.rollingUpdate.maxUnavailable)].all(most,
-        most.endsWith('%') ? int(most.replace('%', '')) * {{replicas}} >= 100 : most != '0')))
+  compare:
+    with:
+      app: {object: "deployment/{{ns}}/{{app}}"}
+      pods: {objects: pods, namespace: "{{ns}}"}
+    # Without a request, the limit is reserved. `mebi` is what a new pod reserves, and `room` is what other pods leave
+    # of the quota. A rolling update must have room for a further pod, or remove one first.
+    expr: >-
+      !app.spec.?paused.orValue(false) && app.spec.replicas <= {{replicas}} &&
+      [([app.spec.template] + pods.filter(p, p.metadata.?labels.?app.orValue('') != '{{app}}' &&
+          !has(p.metadata.deletionTimestamp) && p.status.phase in ['Pending', 'Running']))
+        .map(p, (p.spec.?resources.?requests.?memory.hasValue() ? [p.spec] : p.spec.containers)
+          .map(c, quantity(c.resources.?requests.?memory.or(c.resources.?limits.?memory).value()).asApproximateFloat())
+          .sum() / 1048576.0)
+      ].all(sizes, [sizes[0]].all(mebi, [512.001 - sizes.sum() + mebi].all(room,
+        mebi >= 100.0 && mebi * {{replicas}}.0 < room && (
+          app.spec.strategy.type == 'Recreate' || mebi * ({{replicas}}.0 + 1.0) < room ||
+          string(app.spec.strategy.rollingUpdate.maxSurge) in ['0', '0%'] ||
+          [string(app.spec.strategy.rollingUpdate.maxUnavailable)].all(most,
+            most.endsWith('%') ? int(most.replace('%', '')) * {{replicas}} >= 100 : most != '0')))))
 - name: You know what stopped the pods
   say: Your answer about the part of the cluster that stopped the pods is wrong or missing.
   question:
