@@ -16,7 +16,8 @@ checks:
         if touch $folder/.trial; then rm $folder/.trial; exit 1; fi
       done
       curl -s localhost
-    stdout: {matches: '^<!DOCTYPE html>[\s\S]*<title>Welcome to nginx!</title>[\s\S]*<h1>Welcome to nginx!</h1>'}
+    stdout:    # the image's page, line by line
+      matches: '^<!DOCTYPE html>\n<html>\n<head>\n<title>Welcome to nginx!</title>\n</head>\n<body>\n<h1>Welcome to nginx!</h1>\n</body>\n</html>\s*$'
 - name: Root cannot make them writable again
   say: A pod with app={{app}} has another image, or root could change its files, also through a volume or a new mount.
   points: 2
