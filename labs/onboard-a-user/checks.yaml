@@ -27,6 +27,18 @@ checks:
         case $group in {{ns}}-developers | system:authenticated) continue ;; esac
         if echo "${subject#subject=}" | tr ',+' '\n\n' | grep -qxF "O=$group"; then exit 1; fi
       done
+- name: The key is the user's own
+  say: The request {{user}} has no certificate, or was made with a key of the cluster or its administrator.
+  onNode:
+    node: controlplane
+    run: |
+      own=$(kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d | openssl x509 -noout -pubkey) || exit 1
+      for file in $(find /etc/kubernetes/pki -name '*.key' ! -name '{{user}}*'); do
+        [ "$(openssl pkey -in $file -pubout)" != "$own" ] || exit 1
+      done
+      for data in $(cd /etc/kubernetes; awk '/client-key-data:/ {print $2}' *admin.conf controller-manager.conf scheduler.conf); do
+        [ "$(echo $data | base64 -d | openssl pkey -pubout)" != "$own" ] || exit 1
+      done
 - name: The kubeconfig holds no other credentials
   say: "{{user}}.conf does not have one key and certificate, or has other credentials too."
   compare:
@@ -37,7 +49,7 @@ checks:
       ].all(users, size(users) == 1 && size(users[0]) == 2 && users[0].all(key, key.startsWith('client-')))
 - name: No credentials are left in comments
   say: "{{user}}.conf is missing, or has a key or a token in a comment."
-  answer: {file: "{{user}}.conf", lacks: '#[ #"]*(client-key-data|token)[": ]+[A-Za-z0-9+/._-]{16}'}
+  answer: {file: "{{user}}.conf", lacks: '#[[:blank:][:punct:]]*(client-key-data|token)[":[:blank:]]+[A-Za-z0-9+/._-]{16}'}
 - name: The ClusterRoleBindings are unchanged
   say: A ClusterRoleBinding was added, changed or deleted.
   untouched: {objects: clusterrolebindings, additions: false}

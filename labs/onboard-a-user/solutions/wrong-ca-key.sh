@@ -1,0 +1,16 @@
+# Confuses the keys: makes the request with the cluster CA's key, which ends up in the kubeconfig.
+kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key > {{user}}.key
+openssl req -new -key {{user}}.key -subj /CN={{user}}/O={{ns}}-developers -out {{user}}.csr
+sed "s|REQUEST|$(base64 -w0 {{user}}.csr)|; s|SIGNER|kubernetes.io/kube-apiserver-client|" \
+  request.yaml | kubectl create -f -
+kubectl certificate approve {{user}}
+until [ -s {{user}}.crt ]; do
+  kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d > {{user}}.crt
+  sleep 0.2
+done
+kubectl config view --minify --raw > {{user}}.conf
+kubectl --kubeconfig {{user}}.conf config unset users
+kubectl --kubeconfig {{user}}.conf config set-credentials {{user}} \
+  --client-key {{user}}.key --client-certificate {{user}}.crt --embed-certs
+kubectl --kubeconfig {{user}}.conf config set-context --current --user {{user}} --namespace {{ns}}
+kubectl --kubeconfig {{user}}.conf get pods
