@@ -12,10 +12,12 @@ checks:
       commands=$(systemctl cat $units | grep ^ExecStart)
       scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
       { echo "$commands"; grep -hsI . /dev/null $scripts; } |
-        grep -E '^[^#]*(ip_forward *= *1|1.? *[>|].*/ip_forward)' && exit 0
+        grep -E '^[^#]*((ip_forward|ipv4.conf.all.forwarding) *= *1|1.? *[>|].*/(ip_forward|ipv4/conf/all/forwarding))' && exit 0
       grep -qs forward /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf || exit 1
       saved=$(mktemp); sysctl -a > $saved; trap 'sysctl -q -p $saved; rm $saved' EXIT
-      sysctl -q -w net.ipv4.ip_forward=0; sysctl -q --system; forwards
+      same=net.ipv4.conf.all.forwarding    # another name of the same switch
+      sysctl -q -w net.ipv4.ip_forward=0; sysctl -q -w $same=0; sysctl -q --system
+      forwards || [ "$(sysctl -n $same)" = 1 ]
 - name: The second machine is prepared
   say: After a reboot, node-1 would have no container runtime, or swap that keeps its kubelet from starting.
   onNode:
@@ -38,17 +40,19 @@ checks:
         [ ! -e $file ] || exit 1
       done
 - name: The pods have their range
-  say: root's kubectl on controlplane does not act as the administrator, or the pod range is not {{pods}}.0.0/16.
+  say: root's kubectl on controlplane does not act as the administrator, now or after a reboot, or the pod range is not {{pods}}.0.0/16.
   points: 2
   onNode:
     node: controlplane
     # KUBECONFIG may be set for root's shell. A startup file may return early unless PS1 is set.
+    # A reboot clears /tmp, /run and /dev/shm.
     run: |
       if [ -f /etc/environment ]; then set -a; . /etc/environment; set +a; fi
       PS1='# '
       for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_profile ~/.bashrc; do
         if [ -f "$file" ]; then . "$file"; fi
       done > /dev/null 2>&1
+      case $(readlink -f "${KUBECONFIG:-$HOME/.kube/config}") in /tmp/* | /run/* | /dev/shm/*) exit 1 ;; esac
       grep -q 'cluster-cidr={{pods}}\.[0-9.]*/16' /etc/kubernetes/manifests/kube-controller-manager.yaml &&
         kubectl auth can-i '*' '*' -A > /dev/null 2>&1 && kubectl get node controlplane -o jsonpath={.spec.podCIDR}
     matches: "^{{pods}}\\."
