@@ -12,8 +12,10 @@ checks:
   object: daemonset/{{ns}}/{{app}}
   matches:
     spec: {template: {spec: {$allowsNode: {name: added-later}}}}
-    status: {numberReady: 3, updatedNumberScheduled: 3}
+    status: {numberReady: 3, updatedNumberScheduled: {$gte: 1}}
+  # With OnDelete, a working pod of an older template may stay.
   expr: >-
+    (self.status.updatedNumberScheduled == 3 || self.spec.updateStrategy.type == 'OnDelete') &&
     self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1[.]26$') &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
 - name: The nodes are unchanged
