@@ -52,7 +52,7 @@ checks:
       files='find / ( -path /proc -o -path /sys -o -path /dev -o -path /usr/bin -o -path /var/log ) -prune -o -type f'
       ! ssh node-1 "files='$files'
         \$files -exec grep -lsF -e '$part' {} +
-        \$files '(' -name '*gz' -o -name '*.tar' ')' -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
+        \$files -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
   brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > /ca.key'
 - name: node-2 survives a reboot
   say: The kubelet, containerd or a control plane component of node-2 would not start after a reboot.
