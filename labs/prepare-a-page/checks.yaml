@@ -15,12 +15,13 @@ checks:
       - {name: prepare, image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}, volumeMounts: [{name: pages}]}
     status: {initContainerStatuses: [{name: prepare, state: {terminated: {exitCode: 0}}}]}
   # The container names the volume's directory, and spells out the text, or copies or decodes it into the file. Or it
-  # gets the text or a script from another volume or object. No other init container writes the file.
+  # gets the text or a script from another volume or object. No other init container writes the file, but one may copy it.
   expr: >-
     [self.spec.initContainers.transformMapEntry(i, c, {c.name:
       (c.?command.orValue([]) + c.?args.orValue([]) + c.?env.orValue([]).map(e, e.?value.orValue(''))).join(' ')})
     ].all(words, self.spec.initContainers.exists(c, c.name == 'prepare' && c.?restartPolicy.orValue('') != 'Always' &&
       (words.prepare.contains('index.html') &&
+        words.prepare.findAll(r'> *\S+|\b(cp|mv|tee|wget|sed|dd|install) ').exists(w, !w.matches('^> *(/dev/|&)')) &&
         c.volumeMounts.exists(m, m.name == 'pages' &&
           m.mountPath.split('/').all(part, (words.prepare + c.?workingDir.orValue('')).contains(part))) &&
         (words.prepare.contains('Open') && words.prepare.contains('{{hour}}') ||
@@ -29,7 +30,8 @@ checks:
           c.volumeMounts.exists(m, m.name != 'pages' && !m.name.startsWith('kube-api-access'))))) &&
       !self.spec.initContainers.exists(c, c.name != 'prepare' &&
         c.?volumeMounts.orValue([]).exists(m, m.name == 'pages' && !m.?readOnly.orValue(false)) &&
-        words[c.name].matches(r'(> *\S*|\b(cp|mv|tee|wget) [^;&|\n]*)index\.html')))
+        words[c.name].findAll(r'(> *\S*|\b(cp|mv|tee|wget|sed( -\w+)* -i\S*) [^;&|\n]*)index\.html(( +\S+)?\.\w+)?')
+          .exists(w, !w.startsWith('cp ') || w.endsWith('index.html'))))
 - name: The web server can only read the volume
   say: >-
     No container web with nginx:1.27 has only the read-only volume at /usr/share/nginx/html, or a container that
