@@ -12,7 +12,7 @@ checks:
     - -ec
     - |
       grep -q '^{{profile}} (enforce)' /proc/1/attr/current
-      ls /data/input; date; id; uname; sleep 0; wc /etc/hosts; head /proc/1/status
+      ls /data/input; date; id; uname; sleep 0; wc /etc/hosts; head /proc/1/status /sys/fs/cgroup/memory.max
       find /etc -type f -exec cat {} + > /data/{{output}}/.trial
       cat /etc/passwd /data/input/orders /var/run/secrets/kubernetes.io/serviceaccount/namespace
       deep=/data/{{output}}/daily/.trial-$$/deep
@@ -77,8 +77,10 @@ checks:
         mkdir -p $root$directory && touch $root$directory/file || continue
         crictl exec "$id" sh -c "cat $directory/file && ! touch $directory/other" || exit 1
       done
-- name: No rule opens another path
-  say: A rule lets the container exporter write a file outside /data/{{output}}, or the profile is not loaded.
+- name: No rule opens or hides another path
+  say: >-
+    A rule lets the container exporter write a file outside /data/{{output}}, or hides one outside /data/keys, or the
+    profile is not loaded.
   onNode:
     node: node-1
     # This tries an example of each path in the rules, with the first and the last choice of {a,b}.
@@ -94,8 +96,11 @@ checks:
         while [ ! -e $root$path ]; do new=$root$path path=${path%/*}; done
         mkdir -p $root${file%/*}
         crictl exec "$id" sh -c ": >> $file"; refused=$?
+        [ -z "$new" ] || touch $root$file
+        hidden=
+        case $file in /data/keys/*) ;; *) [ ! -f $root$file ] || crictl exec "$id" head -c 1 $file || hidden=yes ;; esac
         [ -z "$new" ] || rm -rf $new
-        [ $refused != 0 ] || exit 1
+        [ $refused != 0 ] && [ -z "$hidden" ] || exit 1
       done
 - name: Programs stay under the profile
   say: The profile {{profile}} is not loaded, or lets a program leave it.
