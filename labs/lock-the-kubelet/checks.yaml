@@ -92,6 +92,18 @@ checks:
       client=/etc/kubernetes/pki/apiserver-kubelet-client
       curl -fsk -m 2 -o /dev/null --cert $client.crt --key $client.key https://172.18.0.2:10250/pods
   brokenBy: kubeloop ssh node-1 -- 'sed -i /clientCAFile/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+- name: The kubelet still serves logs and exec
+  say: The kubelet has turned off the handlers that kubectl logs and kubectl exec need, or refuses the API server.
+  onNode:
+    node: controlplane
+    run: |
+      client=/etc/kubernetes/pki/apiserver-kubelet-client
+      curl -fsk -m 2 --cert $client.crt --key $client.key https://172.18.0.2:10250/configz |
+        jq .kubeletconfig.enableDebuggingHandlers
+    equals: "true"
+  brokenBy: >-
+    kubeloop ssh node-1 --
+    'echo enableDebuggingHandlers: false >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
 - name: The pods are unchanged
   say: A pod was changed or deleted.
   untouched: {objects: pods, namespace: "{{ns}}", allow: [spec.ephemeralContainers]}
