@@ -70,6 +70,14 @@ checks:
   say: The ClusterRole of the group support was changed or deleted.
   untouched: {object: clusterrole/view}
   brokenBy: kubectl label clusterrole system:node rbac.authorization.k8s.io/aggregate-to-view=true
+- name: Users can still discover the API
+  say: Authenticated users can no longer discover the API, which kubectl needs.
+  can: {user: somebody, groups: ["system:authenticated"], verb: get, resource: [/api, /apis, /openapi/v3]}
+  brokenBy: kubectl delete clusterrolebinding system:discovery
+- name: Users can still ask what they may do
+  say: Authenticated users can no longer use kubectl auth can-i.
+  can: {user: somebody, groups: ["system:authenticated"], verb: create, resource: selfsubjectaccessreviews.authorization.k8s.io}
+  brokenBy: kubectl delete clusterrolebinding system:basic-user
 - name: Other users gain nothing
   say: Every authenticated user has new permissions.
   explain: true
@@ -109,3 +117,9 @@ checks:
   brokenBy: >-
     kubectl patch clusterrole system:node-proxier --type=json
     -p '[{"op": "add", "path": "/rules/0/verbs/-", "value": "delete"}]'
+- name: Bootstrap tokens are still accepted
+  say: The API server's manifest no longer enables bootstrap tokens, which new nodes need.
+  onNode:
+    node: controlplane
+    run: grep -E '^[^#]*--enable-bootstrap-token-auth(=true|[^=]|$)' /etc/kubernetes/manifests/*
+  brokenBy: kubeloop ssh controlplane -- sed -i /enable-bootstrap-token-auth/d /etc/kubernetes/manifests/kube-apiserver.yaml
