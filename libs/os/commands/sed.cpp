@@ -11,7 +11,7 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 struct SedAddress {
-  enum class Kind { kNone, kLine, kLast, kMatch, kStep } kind = Kind::kNone;
+  enum class Kind { kNone, kLine, kLast, kMatch, kStep, kFollowing } kind = Kind::kNone;
   std::int64_t line = 0, step = 0;
   std::optional<RegularExpression> expression;
 };
@@ -44,7 +44,7 @@ class SedParser {
       if (at_ >= text_.size()) break;
       SedCommand command;
       command.from = address();
-      if (take(',')) command.to = address();
+      if (take(',')) command.to = take('+') ? SedAddress{SedAddress::Kind::kFollowing, number()} : address();
       while (next() == ' ') ++at_;
       command.is_negated = take('!');
       while (next() == ' ') ++at_;
@@ -244,6 +244,7 @@ class SedRun {
   bool matches(const SedAddress& address) {
     switch (address.kind) {
       case SedAddress::Kind::kNone:
+      case SedAddress::Kind::kFollowing:
         return true;
       case SedAddress::Kind::kLine:
         return address.line == number_;
@@ -260,13 +261,16 @@ class SedRun {
 
   bool is_selected(SedCommand& command) {
     if (command.to.kind == SedAddress::Kind::kNone) return matches(command.from);
+    const bool is_relative = command.to.kind == SedAddress::Kind::kFollowing;
+    const bool ends_at_line = is_relative || command.to.kind == SedAddress::Kind::kLine;
     if (command.is_active) {
-      bool is_end = command.to.kind == SedAddress::Kind::kLine ? number_ >= command.to.line : matches(command.to);
+      bool is_end = ends_at_line ? number_ >= command.active_until : matches(command.to);
       command.is_active = !is_end;
-      return command.to.kind != SedAddress::Kind::kLine || number_ <= command.to.line;
+      return !ends_at_line || number_ <= command.active_until;
     }
     if (!matches(command.from)) return false;
-    command.is_active = command.to.kind != SedAddress::Kind::kLine || command.to.line > number_;
+    command.active_until = is_relative ? number_ + std::min<std::int64_t>(command.to.line, INT32_MAX) : command.to.line;
+    command.is_active = !ends_at_line || command.active_until > number_;
     return true;
   }
 
