@@ -14,4 +14,4 @@ spec:
     spec: {containers: [{name: web, image: "nginx:1.27"}]}
 END
 kubectl -n {{ns}} rollout status deployment {{app}}-canary --timeout=2m
-kubectl -n {{ns}} set image $(kubectl -n {{ns}} get pods -l track=stable -o name | head -n 1) web=nginx:1.27
+kubectl -n {{ns}} set image "$(kubectl -n {{ns}} get pods -l track=stable -o name | head -n 1)" web=nginx:1.27
