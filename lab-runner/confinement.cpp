@@ -221,7 +221,7 @@ void add_check_breaches(const Lab& lab, const std::string& text, std::vector<std
     if (is_path) check_path(pointer, value, false);
     if (!pointer.ends_with("/compare")) return true;
     for (const json& variable : api::member_of(value, "with")) {
-      check_path(pointer, api::member_of(variable, "file"), false);
+      for (const char* key : {"file", "dockerfile"}) check_path(pointer, api::member_of(variable, key), false);
       check_path(pointer, api::member_of(variable, "kustomize"), true);
     }
     return false;

@@ -21,7 +21,18 @@ constexpr std::string_view kDockerInstructions =
 struct DockerLine {
   std::size_t number = 0;
   std::string text, here_document;
+  bool is_unclosed = false;  // its here-document
 };
+
+// The word that ends the here-document of this instruction; "" if it has none.
+std::string end_of_here_document(const std::string& instruction) {
+  const std::string name = to_lower(instruction.substr(0, instruction.find(' ')));
+  if (name != "run" && name != "copy" && name != "add") return "";
+  for (const std::string& word : kubelet_sim::split_command(instruction)) {
+    if (word.starts_with("<<") && !word.starts_with("<<<") && !word.contains(' ')) return std::string(trim(word, "<-"));
+  }
+  return "";
+}
 
 std::vector<DockerLine> joined_docker_lines(std::string_view text) {
   std::vector<DockerLine> lines;
@@ -33,7 +44,7 @@ std::vector<DockerLine> joined_docker_lines(std::string_view text) {
     const std::string_view line = trim(raw);
     if (!awaited.empty()) {
       if (line == awaited) awaited.clear();
-      if (!awaited.empty()) lines.back().here_document.append(line).append("\n");
+      if (!awaited.empty() && !line.starts_with('#')) lines.back().here_document.append(line).append("\n");
       continue;
     }
     if (line.empty() || line.starts_with('#')) continue;
@@ -41,10 +52,9 @@ std::vector<DockerLine> joined_docker_lines(std::string_view text) {
     continues = line.ends_with('\\');
     std::string& all = lines.back().text;
     all.append(line.substr(0, line.size() - (continues ? 1 : 0))).append(" ");
-    const auto mark = all.find("<<");
-    if (continues || mark == std::string::npos) continue;
-    awaited = trim(std::string_view(all).substr(mark + 2, all.find(' ', mark) - mark - 2), "-\"'");
+    if (!continues) awaited = end_of_here_document(all);
   }
+  if (!awaited.empty()) lines.back().is_unclosed = true;
   return lines;
 }
 
@@ -95,6 +105,7 @@ Result<json> read_dockerfile(std::string_view text) {
     const std::string first = line.text.substr(0, line.text.find_first_of(" \t")), instruction = to_lower(first);
     if (first.empty() || !kDockerInstructions.contains(" " + instruction + " "))
       return invalid("unknown instruction: " + first);
+    if (line.is_unclosed) return invalid("the here-document does not end");
     json step = docker_step(instruction, std::string_view(line.text).substr(first.size()), line.here_document);
     const json words = step["words"];
     if (step["text"] == "") return invalid(first + " needs an argument");

@@ -111,6 +111,15 @@ std::string changed_setting(const UntouchedCheck& check, const json& before, con
          (right == present.end() || (left != old.end() && left->first < right->first) ? left : right)->first;
 }
 
+// Kubernetes adds and removes these by itself, for example while a kubelet restarts.
+json without_automatic_taints(json object) {
+  const json* taints = simulator::at(object, {"spec", "taints"});
+  if (!taints || !taints->is_array()) return object;
+  std::erase_if(object["spec"]["taints"].get_ref<json::array_t&>(),
+                [](const json& one) { return simulator::text_at(one, {"key"}).starts_with("node.kubernetes.io/"); });
+  return object;
+}
+
 std::string added_object(const ObjectChoice& choice, const ClusterView& start, const ClusterView& now) {
   const auto resource = simulator::find_resource(choice.path);
   for (const json* object : chosen_objects(choice, now)) {
@@ -226,6 +235,7 @@ std::string comparison_problem(const CompareCheck& check, const std::vector<json
 }
 
 Result<std::string> find_choice(const Question& question, const std::string& said) {
+  if (std::ranges::count(question.choices, said) > 0) return said;
   const auto plain = [](std::string_view text) { return to_lower(trim(text, " \t().")); };
   const std::string lower = plain(said);
   const auto& all = question.choices;
@@ -253,8 +263,9 @@ std::string history_problem(const UntouchedCheck& check, const ClusterView& star
                             const std::vector<PastChange>& changes) {
   for (const PastChange& change : changes) {
     ClusterView before, after;
-    if (const json* old = start.find(change.plural, simulator::key_of(change.object))) before.put(change.plural, *old);
-    if (!change.is_deletion) after.put(change.plural, change.object);
+    if (const json* old = start.find(change.plural, simulator::key_of(change.object)))
+      before.put(change.plural, without_automatic_taints(*old));
+    if (!change.is_deletion) after.put(change.plural, without_automatic_taints(change.object));
     if (check.allows_additions && chosen_objects(check.objects, before).empty()) continue;
     const std::string problem = untouched_problem(check, before, after);
     if (!problem.empty()) return "at one moment, " + problem;

@@ -1,7 +1,7 @@
 // Follows the first container's mounts to the keys of ConfigMaps, and gives them to the simulation's own parser.
 #include "lab-runner/stored_corefile.hpp"
 
-#include <utility>
+#include <map>
 
 #include "kubelet-sim/traffic/corefile.hpp"
 #include "libs/api/codec/json_member.hpp"
@@ -29,8 +29,13 @@ json with_final_dots(const kubelet_sim::traffic::Zones& zones) {
 
 struct MountedConfigMaps {
   std::optional<std::string> operator()(const std::string& path) const {
-    for (const json& mount : member_of(container, "volumeMounts")) {
-      const std::string place = api::text_at(mount, "mountPath"), folder = place.ends_with('/') ? place : place + "/";
+    // A mount hides those with shorter paths.
+    std::multimap<std::string, const json*, std::greater<>> mounts;
+    for (const json& mount : member_of(container, "volumeMounts"))
+      mounts.emplace(api::text_at(mount, "mountPath"), &mount);
+    for (const auto& [place, found] : mounts) {
+      const json& mount = *found;
+      const std::string folder = place.ends_with('/') ? place : place + "/";
       if (path != place && !path.starts_with(folder)) continue;
       const json volume = element_with(member_of(pod, "volumes"), "name", api::text_at(mount, "name"));
       const json& source = member_of(volume, "configMap");
@@ -55,8 +60,9 @@ Result<void> add_server_blocks(const json& workload, const simulator::ClusterVie
   std::string path = "/Corefile", previous;
   for (const char* list : {"command", "args"}) {
     for (const std::string word : member_of(container, list)) {
-      if (std::exchange(previous, word) == "-conf") path = word;
-      if (word.starts_with("-conf=")) path = word.substr(word.find('=') + 1);
+      if (previous == "-conf" || previous == "--conf") path = word;
+      if (word.starts_with("-conf=") || word.starts_with("--conf=")) path = word.substr(word.find('=') + 1);
+      previous = word;
     }
   }
   const MountedConfigMaps read{pod, container, view, simulator::namespace_of(workload)};

@@ -18,6 +18,7 @@ FROM alpine
 USER 7:7
 COPY --from=build --link /out /
 RUN <<EOF
+# don't cache
 apk add \
   curl
 EOF
@@ -42,6 +43,8 @@ TEST_CASE("a Dockerfile that Docker cannot parse is an error with its line") {
   CHECK(error_of("RUN b\n") == "line 1 of the Dockerfile: RUN comes before FROM");
   CHECK(error_of("FROM a b\n").ends_with("optionally AS NAME"));
   CHECK(error_of("FROM a\nUSER 1 \\\nEXPOSE 80\n").ends_with("USER takes one argument"));
+  CHECK(error_of("FROM a\nRUN <<END\nb\n").ends_with("the here-document does not end"));
+  CHECK(error_of("FROM a\nLABEL a=\"b <<c\"\nRUN echo $((1<<3))\nUSER\n").starts_with("line 4"));
   CHECK(error_of("FROM a\nCOPY\n").ends_with("COPY needs an argument"));
 }
 

@@ -179,6 +179,11 @@ TEST_CASE("untouched can forbid additions, and changes that were undone") {
   CHECK(history_problem(open, start, {{5, "pods", other}, {6, "pods", other, true}, {7, "pods", web_pod()}}) == "");
   CHECK(history_problem(closed, start, {{5, "pods", other}}) == "at one moment, Pod default/other was added");
   CHECK(history_problem(open, start, {{5, "pods", moved}, {6, "pods", web_pod()}}).ends_with("at spec.nodeName"));
+  const auto tainted = [&](const std::string& key) {
+    return history_problem(open, start, {{5, "pods", web_pod(R"({"spec": {"taints": [{"key": ")" + key + "\"}]}}")}});
+  };
+  CHECK(tainted("node.kubernetes.io/unreachable") == "");
+  CHECK(tainted("mine").ends_with("at spec.taints.0.key"));
   CHECK(history_problem(open, start, {{5, "pods", web_pod(), true}}).ends_with("was deleted"));
 }
 

@@ -144,18 +144,20 @@ TEST_CASE("a constraint protects the files of a node, but allows backups and wha
   const SloppyLab lab;
   lab.write("checks.yaml",
             "checks:\n- {name: a, say: b, object: configmap/default/sizes}\n"
-            "- {name: c, say: d, untouched: {filesOn: [node-1], allow: [/etc/free]}}\n");
+            "- {name: c, say: d, untouched: {filesOn: [node-1], allow: [/etc/free/]}}\n");
   const std::string script = R"x(
 try() { kubeloop ssh node-1 -- "$1"; kubeloop lab check | grep -o 'on node-1, [^)]*' || echo fine; }
 try 'cp /etc/hosts /etc/hosts.bak; mkdir /etc/free; touch /etc/free/a /tmp/a; systemctl restart kubelet'
-try 'cp /etc/hosts /opt/saved; echo >> /etc/hosts'
+try 'mkdir /opt/copy; cp /etc/hosts /opt/copy/a.conf'
+try 'echo ALL > /etc/hosts.deny'
+try 'rm /etc/hosts.deny; cp /etc/hosts /opt/saved; echo >> /etc/hosts'
 try 'cp /etc/hosts.bak /etc/hosts; touch /etc/new'
 try 'rm /etc/new /usr/bin/kubectl')x";
   std::string output;
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
   CHECK(output ==
-        "fine\non node-1, /etc/hosts was changed\non node-1, /etc/new was added\n"
-        "on node-1, /usr/bin/kubectl was deleted\n");
+        "fine\nfine\non node-1, /etc/hosts.deny was added\non node-1, /etc/hosts was changed\n"
+        "on node-1, /etc/new was added\non node-1, /usr/bin/kubectl was deleted\n");
 }
 
 TEST_CASE("the port of a stopped API server refuses connections") {
