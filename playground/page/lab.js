@@ -37,7 +37,8 @@ function labPanel(lab, learner) {
     h(
       'p.s-buttons.p-score',
       {'data-solved': lab.solved},
-      lab.points !== undefined && h('b', null, `${lab.solved ? 'Solved: ' : ''}${lab.points} of ${lab.maxPoints}`),
+      // It is there before the first grade too, so that the buttons do not move under the pointer.
+      h('b', null, lab.points !== undefined && `${lab.solved ? 'Solved: ' : ''}${lab.points} of ${lab.maxPoints}`),
       !lab.solved && button('check', '', 'Check now', {'data-key': 'check'}),
       !lab.solved && lab.solution === undefined && button('solution', '', 'Show solution', {'data-key': 'solution'}),
     ),

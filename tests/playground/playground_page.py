@@ -112,7 +112,8 @@ class Tab(Browser):
 
     def do(self, action, argument=None):
         selector = f"[data-do={action}]" + (f"[data-with='{argument}']" if argument is not None else "")
-        self.until(f"document.querySelector({json.dumps(selector)})")
+        # The first grade adds the list of checks, which moves the buttons below it.
+        self.until(f"document.querySelector({json.dumps(selector)}) && !document.querySelector('.p-score b:empty')")
         self.click(selector)
 
     def until_saved(self):
