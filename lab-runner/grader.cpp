@@ -177,8 +177,7 @@ class Grader {
     client::ApiClient grader = client_.as({std::string(simulator::kGraderActor)});
     const auto answer = co_await grader.raw("POST", root + path + "?dryRun=All&fieldValidation=Strict",
                                             "application/json", check.manifest.dump(), client::Cause());
-    const int code = answer ? 201 : answer.error().code;
-    if (code == 401 || code == 429 || code > 500) co_return failure(answer.error());  // says nothing about the object
+    if (!answer && !is_about_object(answer.error())) co_return failure(answer.error());
     co_return admission_problem(check, answer);
   }
 

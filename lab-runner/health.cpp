@@ -7,8 +7,10 @@
 
 #include <algorithm>
 
+#include "lab-runner/next_pods.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
+#include "libs/api/views/apps.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/object_state.hpp"
 
@@ -28,11 +30,9 @@ constexpr Duration kSchedulingTime = 10s;  // for which it may be unschedulable,
 constexpr std::int64_t kCrashLoopRestarts = 2;
 constexpr std::size_t kMaxNamedBreakages = 5;
 
-constexpr api::Resource kStatefulSetKind{"apps", "v1", "statefulsets", "StatefulSet", true};
-constexpr api::Resource kDaemonSetKind{"apps", "v1", "daemonsets", "DaemonSet", true};
-
 struct NodeRule {
   std::string_view test, breakage;
+  bool is_about_restarts = false;
 };
 // Labs in progress have recorded the results by position, so a new rule goes to the end.
 constexpr NodeRule kNodeRules[] = {
@@ -43,13 +43,18 @@ constexpr NodeRule kNodeRules[] = {
      "containerd of {} would not start after a reboot"},
     {"grep -qsE '^[^#]*cluster(DNS|-dns)' /var/lib/kubelet/*.{yaml,env} /etc/default/kubelet /etc/kubernetes/*.d/*",
      "the kubelet of {} has lost the address of the cluster's DNS"},
+    {"kubeloop-next-start > /dev/null; test $? != 2",
+     "a component on {} would fail at its next start, as kubeloop-next-start shows there", true},
 };
 constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
 
 // Prints + or - for each rule.
-std::string health_probes() {
+std::string health_probes(const HealthCheck& check) {
   std::string script;
-  for (const NodeRule& rule : kNodeRules) script += fmt::format("{} && printf + || printf %s -\n", rule.test);
+  for (const NodeRule& rule : kNodeRules) {
+    const bool applies = check.is_about_restarts || !rule.is_about_restarts;
+    script += fmt::format("{} && printf + || printf %s -\n", applies ? rule.test : "true");
+  }
   return script;
 }
 
@@ -122,7 +127,7 @@ bool was_failing_at_start(const json& pod, const ClusterView& start) {
 }
 
 std::int64_t wanted_pods(const api::Resource& kind, const json& workload) {
-  if (kind.plural == kDaemonSetKind.plural)
+  if (kind.plural == api::kDaemonSets.plural)
     return api::number_at(member_of(workload, "status"), "desiredNumberScheduled");
   return api::number_at(member_of(workload, "spec"), "replicas");
 }
@@ -175,7 +180,7 @@ bool has_ready_endpoint(const json& service, const ClusterView& view) {
 std::vector<const json*> selected_pods(const json& service, const ClusterView& view) {
   const json& selector = member_of(member_of(service, "spec"), "selector");
   std::vector<const json*> selected;
-  for (const api::Resource& kind : {api::kPods, api::kDeployments, kStatefulSetKind, kDaemonSetKind}) {
+  for (const api::Resource& kind : {api::kPods, api::kDeployments, api::kStatefulSets, api::kDaemonSets}) {
     for (const auto& [key, object] : view.objects(kind.plural)) {
       const json& pod = kind.plural == "pods" ? object : member_of(member_of(object, "spec"), "template");
       const json& labels = member_of(member_of(pod, "metadata"), "labels");
@@ -243,8 +248,8 @@ struct HealthRule {
 
 constexpr HealthRule kHealthRules[] = {{api::kNodes, node_breakage},
                                        {api::kDeployments, workload_breakage},
-                                       {kStatefulSetKind, workload_breakage},
-                                       {kDaemonSetKind, workload_breakage},
+                                       {api::kStatefulSets, workload_breakage},
+                                       {api::kDaemonSets, workload_breakage},
                                        {api::kPods, single_pod_breakage},
                                        {api::kServices, service_breakage},
                                        {api::kPersistentVolumeClaims, claim_breakage}};
@@ -287,12 +292,33 @@ std::vector<std::string> nodes_to_ask(const HealthCheck& check, const ClusterVie
   return names;
 }
 
-std::string script_to_record_health() {
-  return fmt::format("mkdir -p /var/lib/misc && {{\n{}}} > {}", health_probes(), kRecordedHealth);
+std::vector<RunningWorkload> running_workloads(const HealthCheck& check, const ClusterView& view) {
+  std::vector<RunningWorkload> found;
+  for (const api::Resource& kind : {api::kDeployments, api::kStatefulSets, api::kDaemonSets}) {
+    for (const auto& [key, workload] : view.objects(kind.plural)) {
+      if (is_terminating(workload) || is_exempt(check, kind, workload) || found.size() == kMaxTriedWorkloads) continue;
+      if (std::ranges::any_of(pods_of_workload(view, kind, workload), is_steady_pod)) found.push_back({kind, workload});
+    }
+  }
+  return found;
 }
 
-std::string script_to_compare_health() {
-  return fmt::format("{}echo; cat {}", health_probes(), kRecordedHealth);
+std::string next_pod_problem(const RunningWorkload& one, const ClusterView& start, const ClusterView& now,
+                             const std::string& refusal) {
+  const std::string key = key_of(one.object);
+  std::string obstacle = next_pod_obstacle(one.kind, one.object, now);
+  const json* before = start.find(one.kind.plural, key);
+  if (before && next_pod_obstacle(one.kind, *before, start) == obstacle) obstacle.clear();
+  if (!refusal.empty() && !refusal.contains("exceeded quota")) obstacle = "would be refused: " + refusal;
+  return obstacle.empty() ? "" : fmt::format("the next pod of {} {} {}", one.kind.kind, key, obstacle);
+}
+
+std::string script_to_record_health(const HealthCheck& check) {
+  return fmt::format("mkdir -p /var/lib/misc && {{\n{}}} > {}", health_probes(check), kRecordedHealth);
+}
+
+std::string script_to_compare_health(const HealthCheck& check) {
+  return fmt::format("{}echo; cat {}", health_probes(check), kRecordedHealth);
 }
 
 std::string node_health_problem(const Lab& lab, const std::string& node, std::string_view answer) {
@@ -309,11 +335,11 @@ std::string node_health_problem(const Lab& lab, const std::string& node, std::st
 }
 
 std::string health_problem(const HealthCheck& check, const ClusterView& start, const ClusterView& now,
-                           const std::vector<std::string>& locked_out, const std::vector<std::string>& on_nodes) {
+                           const std::vector<std::string>& locked_out, const std::vector<std::string>& others) {
   std::vector<std::string> found;
-  found.reserve(locked_out.size() + on_nodes.size());
+  found.reserve(locked_out.size() + others.size());
   for (const auto& component : locked_out) found.push_back("the API server no longer authorizes " + component);
-  found.insert(found.end(), on_nodes.begin(), on_nodes.end());
+  found.insert(found.end(), others.begin(), others.end());
   for (const HealthRule& rule : kHealthRules) {
     for (const auto& [key, before] : start.objects(rule.kind.plural)) {
       if (is_terminating(before) || is_exempt(check, rule.kind, before)) continue;

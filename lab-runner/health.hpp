@@ -27,16 +27,28 @@ inline constexpr std::size_t kMaxAskedNodes = 20;
 std::vector<std::string> nodes_to_ask(const HealthCheck& check, const simulator::ClusterView& start,
                                       const simulator::ClusterView& now);
 
+// The protected workloads that have a ready pod, including those that the learner has created.
+struct RunningWorkload {
+  api::Resource kind;
+  const nlohmann::json& object;
+};
+inline constexpr std::size_t kMaxTriedWorkloads = 50;
+std::vector<RunningWorkload> running_workloads(const HealthCheck& check, const simulator::ClusterView& view);
+// Why a pod of it could not be replaced; "" if it could, or if the same obstacle was there at the start. `refusal` is
+// the API server's error for a dry run of next_pod_of(), or "".
+std::string next_pod_problem(const RunningWorkload& one, const simulator::ClusterView& start,
+                             const simulator::ClusterView& now, const std::string& refusal);
+
 // Scripts for a node's shell. The first notes on the node what is well there after the setup. The second asks again.
-std::string script_to_record_health();
-std::string script_to_compare_health();
+std::string script_to_record_health(const HealthCheck& check);
+std::string script_to_compare_health(const HealthCheck& check);
 // What is wrong according to the answer of the second; "" if nothing is.
 std::string node_health_problem(const Lab& lab, const std::string& node, std::string_view answer);
 
 // Names what is broken; "" if nothing is. `now` has the protected kinds, the EndpointSlices and the present time.
-// `locked_out` lists the components that lack their vital permission, `on_nodes` the results of node_health_problem().
+// `locked_out` lists the components that lack their vital permission, `others` the problems found by the above.
 std::string health_problem(const HealthCheck& check, const simulator::ClusterView& start,
                            const simulator::ClusterView& now, const std::vector<std::string>& locked_out,
-                           const std::vector<std::string>& on_nodes = {});
+                           const std::vector<std::string>& others = {});
 
 }  // namespace kubeloop::lab

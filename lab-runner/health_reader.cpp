@@ -1,7 +1,12 @@
 // Lists the protected kinds, sends a SubjectAccessReview for each vital permission, and asks nodes for their kubelet.
 #include "lab-runner/health_reader.hpp"
 
+#include <fmt/format.h>
+
 #include "lab-runner/health.hpp"
+#include "lab-runner/judge.hpp"
+#include "lab-runner/next_pods.hpp"
+#include "scenario-runner/views/story/plain_words.hpp"
 
 namespace kubeloop::lab {
 namespace {
@@ -20,6 +25,23 @@ bool is_review_allowed(const std::string& response) {
   return allowed && *allowed == true;
 }
 
+// Sends a dry run of the next pod of each running workload.
+awaitable<Result<std::vector<std::string>>> read_next_pod_problems(client::ApiClient grader, const HealthCheck& check,
+                                                                   const simulator::ClusterView& start,
+                                                                   const simulator::ClusterView& now) {
+  std::vector<std::string> problems;
+  const auto workloads = running_workloads(check, now);
+  for (const RunningWorkload& one : workloads) {
+    const std::string path = fmt::format("/api/v1/namespaces/{}/pods?dryRun=All", simulator::namespace_of(one.object));
+    const auto answer =
+        co_await grader.raw("POST", path, "application/json", next_pod_of(one.object).dump(), client::Cause());
+    if (!answer && !is_about_object(answer.error())) co_return failure(answer.error());
+    std::string problem = next_pod_problem(one, start, now, answer ? "" : answer.error().message);
+    if (!problem.empty()) problems.push_back(std::move(problem));
+  }
+  co_return problems;
+}
+
 }  // namespace
 
 awaitable<void> record_node_health(LabCluster& cluster) {
@@ -28,7 +50,7 @@ awaitable<void> record_node_health(LabCluster& cluster) {
   if (!check) co_return;
   const auto start = cluster.start_objects();
   if (!start) co_return;
-  const CommandCall record{{"bash", "-c", script_to_record_health()}, "", kKubeletQuestionTimeout};
+  const CommandCall record{{"bash", "-c", script_to_record_health(*check)}, "", kKubeletQuestionTimeout};
   const auto nodes = nodes_to_ask(*check, **start, **start);
   // Without a record, only the kubelet of that node is protected.
   for (const std::string& node : nodes) std::ignore = co_await cluster.run_on_node(node, record);
@@ -40,6 +62,7 @@ awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::
   view.time = cluster.env().clock.wall();
   std::vector<api::Resource> kinds = protected_kinds();
   kinds.push_back(api::kEndpointSlices);
+  if (check.is_about_restarts) kinds.insert(kinds.end(), std::begin(kNextPodKinds), std::end(kNextPodKinds));
   for (const api::Resource& kind : kinds) {
     const auto text = co_await client.list(kind, client::ListOptions());
     if (!text) co_return failure(text.error());
@@ -54,16 +77,19 @@ awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::
     if (!response) co_return failure(response.error());
     if (!is_review_allowed(*response)) locked_out.push_back(permission.component);
   }
-  std::vector<std::string> on_nodes;
-  const CommandCall ask{{"bash", "-c", script_to_compare_health()}, "", kKubeletQuestionTimeout};
+  Result<std::vector<std::string>> others;
+  const client::ApiClient grader = client.as({std::string(simulator::kGraderActor)});
+  if (check.is_about_restarts) others = co_await read_next_pod_problems(grader, check, start, view);
+  if (!others) co_return failure(others.error());
+  const CommandCall ask{{"bash", "-c", script_to_compare_health(check)}, "", kKubeletQuestionTimeout};
   const auto nodes = nodes_to_ask(check, start, view);
   for (const std::string& node : nodes) {
     // A node that cannot be asked is judged by its condition alone.
     const auto end = co_await cluster.run_on_node(node, ask);
     std::string problem = end ? node_health_problem(cluster.lab(), node, end->out) : "";
-    if (!problem.empty()) on_nodes.push_back(std::move(problem));
+    if (!problem.empty()) others->push_back(std::move(problem));
   }
-  co_return health_problem(check, start, view, locked_out, on_nodes);
+  co_return health_problem(check, start, view, locked_out, *others);
 }
 
 }  // namespace kubeloop::lab

@@ -182,6 +182,10 @@ std::string node_problem(const NodeCheck& check, int exit_code, const std::strin
   return fits ? "" : fmt::format("on {}, the command prints {}", check.node, simulator::quoted_end(text));
 }
 
+bool is_about_object(const Status& refusal) {
+  return refusal.code != 401 && refusal.code != 429 && refusal.code <= 500;
+}
+
 std::string admission_problem(const AdmissionCheck& check, const Result<std::string>& answer) {
   // The name is found to be taken only after admission.
   if (answer || answer.error().reason == "AlreadyExists") return check.is_admitted ? "" : "the API server admits it";

@@ -16,6 +16,8 @@ std::string answer_problem(const AnswerCheck& check, std::string text, const sim
 
 // Of a command that has ended with this code and output.
 std::string node_problem(const NodeCheck& check, int exit_code, const std::string& out, const std::string& err);
+// Whether this refusal of a dry run says something about the object, and not only about the API server.
+bool is_about_object(const Status& refusal);
 // `answer`: of the API server, to the creation of the object.
 std::string admission_problem(const AdmissionCheck& check, const Result<std::string>& answer);
 

@@ -105,6 +105,7 @@ struct AdmissionCheck {
 // What worked at the start must still work (health.hpp).
 struct HealthCheck {
   std::vector<simulator::ObjectPath> except;  // one without a name stands for all objects of its kind
+  bool is_about_restarts = false;             // pods must be replaceable, and components able to start again
 };
 // A rule of RBAC, with the scope of its binding.
 struct PermissionRule {

@@ -261,9 +261,10 @@ LabCheck parse_health_constraint(Source& source, const json& value) {
     Fields fields(source, value, pointer, "\"keepHealthy\"");
     for (const auto& text : parse_words(source, fields, "except"))
       health.except.push_back(parse_exemption(source, fields.pointer("except"), text));
+    health.is_about_restarts = fields.boolean("afterRestart");
     fields.finish();
   } else if (value != true) {
-    source.fail("KL103", pointer, "\"keepHealthy\" must be true, false, or a mapping with the list \"except\"");
+    source.fail("KL103", pointer, "\"keepHealthy\" must be true, false, or a mapping with \"except\" or \"afterRestart\"");
   }
   LabCheck check{"What worked at the start still works", "Something that worked at the start is broken.",
                  source.line(pointer)};

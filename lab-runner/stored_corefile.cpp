@@ -5,6 +5,7 @@
 
 #include "kubelet-sim/traffic/corefile.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/os/shell/commands.hpp"
 #include "scenario-runner/language/object_state.hpp"
 
 namespace kubeloop::lab {
@@ -57,14 +58,11 @@ struct MountedConfigMaps {
 Result<void> add_server_blocks(const json& workload, const simulator::ClusterView& view, json& blocks) {
   const json& pod = workload.at("spec").at("template").at("spec");
   const json& container = pod.at("containers").at(0);
-  std::string path = "/Corefile", previous;
+  kubelet_sim::Words line = {"coredns"};
   for (const char* list : {"command", "args"}) {
-    for (const std::string word : member_of(container, list)) {
-      if (previous == "-conf" || previous == "--conf") path = word;
-      if (word.starts_with("-conf=") || word.starts_with("--conf=")) path = word.substr(word.find('=') + 1);
-      previous = word;
-    }
+    for (const json& word : member_of(container, list)) line.push_back(word);
   }
+  const std::string path(kubelet_sim::option_value(line, {"-conf", "--conf"}, "/Corefile"));
   const MountedConfigMaps read{pod, container, view, simulator::namespace_of(workload)};
   const auto text = read(path);
   if (!text) return failure(422, "Invalid", "no ConfigMap provides " + path);

@@ -27,6 +27,8 @@ std::string with_kept_variables(const std::string& command) {
 // Whether it fails for good, now that no script runs any more.
 bool stays_failed(const LabCheck& check, const CheckResult& result) {
   const auto& what = check.what;
+  const auto* untouched = std::get_if<UntouchedCheck>(&what);
+  if (untouched && untouched->is_about_history) return !result.holds;
   return !result.holds && (std::holds_alternative<AnswerCheck>(what) || std::holds_alternative<Question>(what) ||
                            std::holds_alternative<KeptCheck>(what) || std::holds_alternative<HistoryCheck>(what));
 }

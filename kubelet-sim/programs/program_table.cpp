@@ -185,6 +185,7 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodePrograms[] = {
     {run_apparmor_status, "aa-status apparmor_status"},
     {run_service, "service"},
     {run_strictly, "kubeloop-strict"},
+    {run_next_start, "kubeloop-next-start"},
     {run_daemon_by_hand, "kubelet containerd"},
     {run_iptables, "iptables"},
     {run_iptables_save, "iptables-save"},

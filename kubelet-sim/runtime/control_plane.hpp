@@ -39,6 +39,9 @@ struct ApiServerTrust {
 // `keys` are the private keys that lie beside the client CAs. Returns why kubelet-sim cannot connect, or "".
 using FollowTrust = std::function<std::string(const ApiServerTrust& trust, const std::vector<std::string>& keys)>;
 
+// The texts that a component has read at its start, by their path in its container.
+using LoadedFiles = std::map<std::string, std::string>;
+
 struct ControlPlane {
   kubeadm::ClusterPlan plan;
   std::shared_ptr<DaemonHost> host;  // null for a scenario in virtual time
@@ -48,6 +51,7 @@ struct ControlPlane {
   std::function<std::shared_ptr<NetworkNamespace>(const std::string& address)> node_network;
   // By node: clusterDNS and clusterDomain of its kubelet, if they are not the usual ones.
   std::map<std::string, std::pair<std::vector<std::string>, std::string>> own_dns;
+  std::map<std::pair<std::string, std::string>, LoadedFiles> loaded_files;  // by node and program
   // Each scheduler that runs in an ordinary pod keeps a copy, so that they can be counted.
   std::shared_ptr<const bool> pod_schedulers = std::make_shared<bool>();
   std::optional<ApiServerTrust> trust;  // nothing until an API server starts, or if certificates are placeholders

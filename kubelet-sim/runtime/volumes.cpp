@@ -133,6 +133,13 @@ std::string unsigned_token(const api::Pod& pod, const api::TokenProjection& toke
   return crypto::base64url_encode(R"({"alg":"none"})") + "." + crypto::base64url_encode(claims) + ".unsigned";
 }
 
+// `bound` is the PV behind its claim, or null.
+bool is_read_only_volume(const api::Volume& volume, const api::PersistentVolume* bound) {
+  const auto& claim = volume.persistentVolumeClaim;
+  if (is_projected(volume) || (claim && claim->readOnly) || (volume.nfs && volume.nfs->readOnly)) return true;
+  return bound != nullptr && std::ranges::count(bound->spec.mountOptions, "ro") > 0;
+}
+
 }  // namespace
 
 void add_image_files(File& root, const KnownImage* image) {
@@ -191,11 +198,9 @@ std::shared_ptr<FileSystem> Volumes::file_system(PodRuntime& pod, const api::Con
     if (volume == volumes.end() || path == "/") continue;
     const std::string part = mount.subPath + with_variables(mount.subPathExpr, variables);
     const auto made = part.empty() && &*volume == token_volume(*pod.spec) ? nullptr : volume_root(pod, *volume, began);
-    const auto& claim = volume->persistentVolumeClaim;
-    files->mount(
-        path, part.empty() ? made : part_of(made, part, File::Kind::kFolder),
-        mount.readOnly || is_projected(*volume) || (claim && claim->readOnly) || (volume->nfs && volume->nfs->readOnly),
-        is_in_memory(*volume));
+    const auto* bound = links_.objects ? links_.objects->bound_volume(*pod.spec, *volume) : nullptr;
+    files->mount(path, part.empty() ? made : part_of(made, part, File::Kind::kFolder),
+                 mount.readOnly || is_read_only_volume(*volume, bound), is_in_memory(*volume));
   }
   mount_images(pod, spec, *files, variables);
   files->make_roots_later([this, &pod, &inside, began, wall = kernel_.clock.wall(),

@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The node is Ready
   say: node-2 is not Ready, or accepts no new pods.

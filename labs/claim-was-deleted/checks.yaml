@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The old volume has a PVC again
   say: The namespace does not have exactly one PVC, bound to the old volume with an access mode for writing.

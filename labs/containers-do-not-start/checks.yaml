@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The pod of web runs
   say: The Deployment web does not have one ready pod that runs nginx 1.27.

@@ -1,4 +1,5 @@
 keepHealthy:
+  afterRestart: true
   except: [node/{{node}}]
 checks:
 - name: The node takes no new pods

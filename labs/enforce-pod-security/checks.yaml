@@ -1,4 +1,5 @@
 keepHealthy:
+  afterRestart: true
   except: [pod/{{ns}}/reader, pod/{{ns}}/scratch]
 checks:
 - name: The namespace enforces the standard

@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The three calls fail
   say: In {{app}}, chmod, chown and symlink do not all fail with an error.

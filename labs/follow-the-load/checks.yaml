@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The HPA has its bounds and its target
   say: The HPA {{app}} is missing, or has other bounds or another target.

@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: As many replicas run as fit
   say: The Deployment {{app}} does not have as many ready replicas as fit.

@@ -1,5 +1,5 @@
 keepHealthy:
-  # The plugin also refuses the new mirror pod of the API server.
+  # The plugin refuses all new pods, so afterRestart is off. That includes the new mirror pod of the API server.
   except: [pod/kube-system/kube-apiserver-controlplane]
 checks:
 - name: Pods are refused while the scanner is unreachable

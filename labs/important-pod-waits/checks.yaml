@@ -1,4 +1,5 @@
 keepHealthy:
+  afterRestart: true
   # Its pods are preempted.
   except: [deployment/default/batch]
 checks:

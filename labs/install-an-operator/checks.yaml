@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The CRDs are installed
   say: The API server does not serve the operator's kind.

@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The agent comes from a kustomization
   say: site/kustomization.yaml does not build on the directory vendor.

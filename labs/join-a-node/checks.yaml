@@ -1,4 +1,5 @@
 keepHealthy:
+  afterRestart: true
   # The script of node-2 takes it out of the cluster.
   except: [node/node-2]
 checks:

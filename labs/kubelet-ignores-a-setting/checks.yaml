@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The node is Ready
   say: node-1 is not Ready, or is cordoned or tainted.

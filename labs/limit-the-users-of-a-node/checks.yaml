@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The former colleague has no account
   say: The account {{former}} still exists, perhaps under another name.

@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: Two name servers run
   say: Fewer than two pods of CoreDNS are ready.

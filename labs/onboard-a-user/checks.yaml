@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The request is approved
   say: There is no approved CertificateSigningRequest {{user}} for a client certificate.

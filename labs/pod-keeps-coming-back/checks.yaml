@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The old pod is gone permanently
   say: The kubelet of node-1 still has the pod {{old}}, perhaps under another name, or is not running.

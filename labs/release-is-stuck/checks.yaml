@@ -1,4 +1,5 @@
 keepHealthy:
+  afterRestart: true
   except: [deployment/tools/{{other}}]
 checks:
 - name: The unfinished release is gone

@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The last good release runs
   say: The Deployment {{app}} does not run two ready pods with the image and settings of the last good release.

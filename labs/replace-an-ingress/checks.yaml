@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The Gateway edge is programmed
   say: The namespace {{ns}} has no Gateway edge with the condition Programmed.

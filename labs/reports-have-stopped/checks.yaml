@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: A scheduled run has completed
   say: No Job that the schedule started has completed.

@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The base images have fixed versions
   say: The Dockerfile cannot be parsed, or does not have two stages that begin with the approved images.

@@ -1,4 +1,4 @@
-keepHealthy: true
+keepHealthy: {afterRestart: true}
 checks:
 - name: The person is found
   say: who.txt does not name the person who has obtained the password.

@@ -31,6 +31,8 @@ TEST_CASE("sudo allows only the commands of a user's rules") {
   CHECK(node.run("sudo -l -U kim") == Contains("    (root) NOPASSWD: /usr/bin/whoami\n"));
   node.run("echo 'kim ALL = NOPASSWD: /usr/bin/echo ^go (a|b)$' > /etc/sudoers.d/regex");
   CHECK(node.run("su kim -c 'sudo echo go b; sudo echo go b c'") == Contains("go b\nSorry, user kim is not allowed"));
+  node.run("echo 'kim ALL = NOPASSWD: /usr/bin/echo ^a{1,2}$, /usr/bin/echo c' > /etc/sudoers.d/regex");
+  CHECK(node.run("su kim -c 'sudo echo aa; sudo echo c; sudo echo aaa'") == Contains("aa\nc\nSorry, user kim"));
   CHECK(node.run("echo 'kim ALL = NOPASWD: ALL' > /etc/sudoers.d/typo; su kim -c 'sudo hostname'") ==
         Contains("syntax error at NOPASWD\nSorry, user kim"));
   CHECK(node.run("usermod -rG ops kim; id -Gn kim; gpasswd -a kim ops; id -Gn kim") ==
@@ -114,6 +116,7 @@ TEST_CASE("settings, modules and swap of a node's kernel") {
   const auto& settings = node.sim->machine("node-1")->system->network->sysctls;
   CHECK(node.run("sysctl net.ipv4.ip_forward; echo 0 > /proc/sys/net/ipv4/ip_forward") == "net.ipv4.ip_forward = 1\n");
   CHECK(settings.at("net.ipv4.ip_forward") == "0");
+  CHECK(node.run("sysctl -n net.ipv4.conf.all.forwarding") == "0\n");
   CHECK(node.run("modprobe -r br_netfilter; lsmod | grep -c br_net; cd /etc/sysctl.d\n"
                  "printf '# k8s\\nnet.ipv4.ip_forward = 1\\nnet.bridge.bridge-nf-call-iptables=1\\n' > k.conf; sysctl "
                  "-q --system") ==

@@ -140,6 +140,48 @@ try 'systemctl stop containerd')x";
   CHECK(node_health_problem(Lab(), "n", "-++++\n") == "the kubelet of n does not run");
 }
 
+TEST_CASE("with afterRestart, keepHealthy notices what would stop the next pod, or the next start of a kubelet") {
+  const SloppyLab lab;
+  lab.write("checks.yaml",
+            "keepHealthy: {afterRestart: true}\nchecks:\n- {name: a, say: b, object: configmap/default/sizes}\n");
+  const std::string script = R"x(
+try() { eval "$1" &> /dev/null; sleep 2; kubeloop lab check | grep -oE 'would \w+ \w+' || echo fine; eval "$2" &> /dev/null; }
+kubectl create secret generic key --from-literal=a=1 > /dev/null
+kubectl create deployment web --image=nginx:1.27 > /dev/null
+try 'kubectl set env deployment/web --from=secret/key; sleep 15'
+try 'kubectl delete secret key' 'kubectl create secret generic key --from-literal=a=1'
+try 'kubectl create quota q --hard=pods=1' 'kubectl delete quota q'
+try 'kubectl create quota q --hard=pods=0' 'kubectl delete quota q'
+try 'kubectl taint node node-1 a=b:NoSchedule' 'kubectl taint node node-1 a-'
+try 'kubectl label ns default pod-security.kubernetes.io/enforce=restricted' 'kubectl label ns default pod-security.kubernetes.io/enforce-'
+try "kubeloop ssh node-1 -- 'echo maxPods: many >> /var/lib/kubelet/config.yaml'")x";
+  std::string output;
+  REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
+  CHECK(output == "fine\nwould not start\nfine\nwould exceed the\nwould match no\nwould be refused\nwould fail at\n");
+}
+
+TEST_CASE("kubeloop-next-start tells whether components run with their present files") {
+  const SloppyLab lab;
+  lab.write("lab.yaml",
+            "title: T\nlevel: beginner\nminutes: 1\npoints: 10\nkubeadm: true\n"
+            "tracks: [{exam: cka, domain: troubleshooting, objective: services}]\n");
+  const std::string script = R"x(
+try() { kubeloop ssh controlplane -- "cd /etc/kubernetes; $1; kubeloop-next-start $2; echo \$?"; }
+try 'echo "# a comment" | tee -a scheduler.conf /var/lib/kubelet/config.yaml > /dev/null'
+try 'echo maxPods: 50 >> /var/lib/kubelet/config.yaml'
+try 'systemctl restart kubelet; sleep 1; cp scheduler.conf /tmp; sed -i s/6443/6444/ scheduler.conf'
+try 'mv /tmp/scheduler.conf .; rm pki/apiserver-etcd-client.key' kube-apiserver
+try true etcd
+try true nginx 2>&1 | tail -1)x";
+  std::string output;
+  REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
+  CHECK(output ==
+        "0\nkubelet would start with another value of maxPods\n1\n"
+        "kube-scheduler runs with an older version of /etc/kubernetes/scheduler.conf\n1\n"
+        "kube-apiserver would not start: open /etc/kubernetes/pki/apiserver-etcd-client.key: no such file or directory\n"
+        "2\n0\n3\n");
+}
+
 TEST_CASE("a constraint protects the files of a node, but allows backups and what it names") {
   const SloppyLab lab;
   lab.write("checks.yaml",

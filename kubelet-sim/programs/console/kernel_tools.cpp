@@ -29,6 +29,8 @@ constexpr std::string_view kNodeSettings =
     "net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.all.forwarding=0 net.ipv6.conf.default.disable_ipv6=0 "
     "net.ipv6.conf.default.forwarding=0 net.netfilter.nf_conntrack_max=262144 vm.max_map_count "
     "vm.overcommit_memory=1 vm.panic_on_oom=0 vm.swappiness=60";
+// Two names of one setting.
+constexpr const char* kForwardingSettings[] = {"net.ipv4.ip_forward", "net.ipv4.conf.all.forwarding"};
 // They exist while br_netfilter is loaded.
 constexpr std::string_view kBridgeSettings =
     "net.bridge.bridge-nf-call-arptables=1 net.bridge.bridge-nf-call-ip6tables=1 net.bridge.bridge-nf-call-iptables=1";
@@ -57,7 +59,10 @@ class SettingWriter final : public Waiter, public std::enable_shared_from_this<S
     file_.changed.add(shared_from_this());
     const std::string written = file_.text().substr(0, std::min(file_.text().find('\n'), kMaxPathBytes));
     const auto network = network_.lock();
-    if (network && !written.empty() && written != value()) network->sysctls[name_] = written;
+    if (!network || written.empty() || written == value()) return;
+    network->sysctls[name_] = written;
+    if (std::ranges::count(kForwardingSettings, name_) == 0) return;
+    for (const char* name : kForwardingSettings) network->sysctls[name] = written;
   }
 
  private:

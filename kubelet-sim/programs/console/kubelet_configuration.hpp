@@ -5,7 +5,7 @@
 namespace kubeloop::kubelet_sim {
 
 // The flags, and what the files say about the flags that are not given. Sets `configuration`, and adds notes about
-// settings without effect. Parses YAML, which needs more stack than a simulated process has.
+// settings without effect.
 std::expected<KubeletFlags, std::string> read_kubelet_flags(FileSystem& files, const Words& command,
                                                             KubernetesRelease release, KubeletSetup& setup);
 

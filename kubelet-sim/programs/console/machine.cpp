@@ -160,6 +160,13 @@ KubeletSurroundings Machine::surroundings() const {
   return around;
 }
 
+std::expected<KubeletSetup, std::string> Machine::next_kubelet_setup(const Words& command) const {
+  const std::string package = kubeadm::installed_version(*system->files, "kubelet");
+  KubeletSurroundings around = surroundings();
+  around.release = package.empty() ? node.release() : nearest_release("v" + package);
+  return read_kubelet_setup(*system->files, command, around);
+}
+
 FilePointer Machine::watch(const std::string& path) {
   for (std::string above = path; above != "/";) {  // the folder may come and go
     if (const auto folder = system->files->find(above = absolute_path(above, "..")))
@@ -290,16 +297,13 @@ void Machine::try_start(SystemService& service) {
     return fail(service, "203/EXEC");
   }
   if (&service != &kubelet()) return start_containerd();
-  const std::string package = kubeadm::installed_version(*system->files, "kubelet");
-  KubeletSurroundings around = surroundings();
-  around.release = package.empty() ? node.release() : nearest_release("v" + package);
-  const auto setup = read_kubelet_setup(*system->files, service.command, around);
+  const auto setup = next_kubelet_setup(service.command);
   if (!setup) {
     log_kubelet_error("command failed", setup.error());
     return fail(service, "1/FAILURE");
   }
   use_setup(*setup);
-  kubelet_package_ = package;
+  kubelet_package_ = kubeadm::installed_version(*system->files, "kubelet");
   activate(service);
   for (const auto& note : setup_.notes) log(service, fmt::format("kubelet[{}]", service.pid), note, false);
   if (!setup_.cut_off_by.empty()) log_kubelet_error("Unable to register node with API server", setup_.cut_off_by);

@@ -61,6 +61,8 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   bool does_kubelet_work() const;
   bool does_kubelet_run() const;  // even if it does not reach the API server
   const KubeletSetup& setup() const { return setup_; }
+  // What the installed kubelet would run with if it started now with that command line, or its error.
+  std::expected<KubeletSetup, std::string> next_kubelet_setup(const Words& command) const;
   // The node as its kubelet presents it, by the settings and the version with which that has started.
   NodeProfile as_set_up(NodeProfile machine) const;
   // Whether /etc/cni/net.d has a configuration. Watches it until the next change.

@@ -16,6 +16,7 @@ namespace kubeloop::kubelet_sim {
 using NodeProgram = int(Machine& machine, Shell& shell, const Words& line);
 // One file each.
 NodeProgram run_systemctl, run_journalctl, run_crictl, run_apparmor_parser, run_apparmor_mode, run_apparmor_status;
+NodeProgram run_next_start;
 // programs.cpp
 NodeProgram run_service, run_daemon_by_hand;
 

@@ -22,7 +22,7 @@ inline constexpr const char* kRotatedClientFile = "/var/lib/kubelet/pki/kubelet-
 
 // The text of a regular file within the limit. The error is in the words of Go: "open PATH: no such file or directory".
 std::expected<std::string, std::string> read_node_config(FileSystem& files, std::string_view path);
-// Its first document. Parses YAML, which needs more stack than a simulated process has.
+// Its first document.
 std::expected<nlohmann::json, std::string> read_yaml_config(FileSystem& files, const std::string& path);
 
 // Path and text of a unit's file, and then of its drop-ins in the order in which they apply. Empty: there is no unit.
@@ -79,8 +79,7 @@ struct KubeletSurroundings {
   KubernetesRelease release{};  // of the installed kubelet
 };
 
-// What a kubelet with this command line runs with, or the error with which it exits. Parses YAML, which needs more
-// stack than a simulated process has.
+// What a kubelet with this command line runs with, or the error with which it exits.
 std::expected<KubeletSetup, std::string> read_kubelet_setup(FileSystem& files, const Words& command,
                                                             const KubeletSurroundings& around);
 

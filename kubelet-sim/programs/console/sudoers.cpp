@@ -47,6 +47,16 @@ bool matches_sudo_rule(const std::string& rule, const std::string& text, Process
   return expression && expression->matches(text);
 }
 
+// An entry of a list ends at a comma, unless that is inside a regular expression.
+std::size_t sudo_entry_length(std::string_view list) {
+  std::size_t at = 0;
+  for (; at < list.size() && list[at] != ','; ++at) {
+    const bool begins_expression = list[at] == '^' && (at == 0 || list[at - 1] == ' ' || list[at - 1] == '!');
+    if (begins_expression) at = std::min(list.find('$', at), list.size() - 1);
+  }
+  return at;
+}
+
 }  // namespace
 
 Sudoers::Sudoers(Shell& shell, const Account& user) : shell_(shell) {
@@ -67,7 +77,9 @@ Sudoers::Sudoers(Shell& shell, const Account& user) : shell_(shell) {
 
 Words Sudoers::expanded(std::string_view list) const {
   Words all;
-  for (const auto entry : split(list, ',')) {
+  while (!list.empty()) {
+    const std::string_view entry = list.substr(0, sudo_entry_length(list));
+    list.remove_prefix(std::min(entry.size() + 1, list.size()));
     const std::string name(trim(entry, " !")), sign = trim(entry).starts_with('!') ? "!" : "";
     for (const auto& one : aliases_.contains(name) ? aliases_.at(name) : Words{name}) {
       if (all.size() == kMaxSudoEntries) return all;
@@ -107,7 +119,9 @@ void Sudoers::read_grants(std::string_view text) {
       }
       grant.tags = tag + ": ";
     }
-    for (const auto& command : expanded(take_until(','))) grants_.push_back({grant.targets, grant.tags, command});
+    const std::string_view entry = text.substr(0, sudo_entry_length(text));
+    for (const auto& command : expanded(entry)) grants_.push_back({grant.targets, grant.tags, command});
+    text = trim(text.substr(std::min(entry.size() + 1, text.size())));
   }
 }
 

@@ -120,6 +120,7 @@ class ApiServerProgram {
   std::optional<int> start_hub() {
     if (plane_.host->runs_api_server()) return stand_by();
     publish_api_server_trust(shell_, line_);
+    record_loaded_files(shell_, line_);  // it may have waited for etcd since its container started
     auto request = daemon_request(shell_, Component::kApiServer, line_, audit_path_);
     request.store = etcd_.lock()->member.store;
     request.serves_cluster = port_ == kApiServerPort;

@@ -77,6 +77,7 @@ std::optional<int> play_control_plane(Shell& shell, const Words& line) {
   self.line = line;  // not shortened, since tls_of_server() reads it
   self.handled.set(SIGTERM);
   self.on_signal = [&self](int) { self.exit_after(Duration(0), 0); };
+  record_loaded_files(shell, line);
   if (is_elected) return run_elected_component(shell, line);
   return name == "etcd" ? run_etcd_member(shell, line) : run_kube_apiserver(shell, line);
 }

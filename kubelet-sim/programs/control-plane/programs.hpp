@@ -29,6 +29,8 @@ std::pair<std::string, std::int64_t> host_and_port(std::string_view url);
 // use.
 bool listen_for_probes(Shell& shell, std::int64_t port, bool is_loopback_only, const WebHandler& others = nullptr);
 
+// Fills ControlPlane::loaded_files (loaded_files.cpp).
+void record_loaded_files(Shell& shell, const Words& line);
 // With the command line and copies of all mounted files, except those below `without`.
 DaemonRequest daemon_request(Shell& shell, Component component, const Words& line, const std::string& without = "");
 // Copies what the daemon has printed to the container's log, and returns its errors.

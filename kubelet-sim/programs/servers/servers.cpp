@@ -88,7 +88,7 @@ std::vector<ServerPlan::Port> ports_of_image(Shell& shell, const KnownImage& ima
 
 // Whether a variable like KC_HTTP_PORT has that port. Those that Kubernetes adds for Services do not count.
 bool is_port_in_variables(Shell& shell, std::int64_t port) {
-  return std::ranges::any_of(shell.scope().variables, [&](const auto& entry) {
+  return std::ranges::any_of(shell.scope().variables.copied(), [&](const auto& entry) {
     const std::string name = to_lower(entry.first);
     const std::string& value = entry.second.value;
     const bool is_about_port = name.contains("_port") || name.contains("_addr") || name.contains("listen");

@@ -61,7 +61,7 @@ BOOST_DESCRIBE_STRUCT(CSIVolume, (), (driver, volumeHandle))
 struct PersistentVolumeSpec {
   StringMap capacity;
   std::string storageClassName, volumeAttributesClassName, persistentVolumeReclaimPolicy, volumeMode = "Filesystem";
-  std::vector<std::string> accessModes;
+  std::vector<std::string> accessModes, mountOptions;
   std::optional<ObjectReference> claimRef;
   VolumeNodeAffinity nodeAffinity;
   std::optional<CSIVolume> csi;
@@ -71,7 +71,7 @@ struct PersistentVolumeSpec {
 };
 BOOST_DESCRIBE_STRUCT(PersistentVolumeSpec, (),
                       (capacity, storageClassName, volumeAttributesClassName, persistentVolumeReclaimPolicy, volumeMode,
-                       accessModes, claimRef, nodeAffinity, csi, hostPath, local, nfs, gcePersistentDisk,
+                       accessModes, mountOptions, claimRef, nodeAffinity, csi, hostPath, local, nfs, gcePersistentDisk,
                        awsElasticBlockStore, azureDisk, cinder, portworxVolume))
 struct PersistentVolumeStatus {
   std::string phase, message;

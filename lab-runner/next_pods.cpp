@@ -1,0 +1,94 @@
+// Asks the rules of the quota admission, the scheduler and the kubelet about the template of a workload.
+#include "lab-runner/next_pods.hpp"
+
+#include <fmt/format.h>
+
+#include "kubelet-sim/runtime/references.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/view.hpp"
+#include "libs/api/node_rules.hpp"
+#include "libs/api/quota/quota_item.hpp"
+#include "libs/api/views/apps.hpp"
+
+namespace kubeloop::lab {
+namespace {
+
+using nlohmann::json;
+using simulator::ClusterView;
+
+// After a pod has gone, its replacement brings the usage back to what it is now.
+std::string exceeded_quota(const api::Pod& pod, const ClusterView& view) {
+  const auto item = api::quota_item_of_pod(std::make_shared<api::Pod>(pod), view.time);
+  for (const auto& [key, object] : view.objects(api::kResourceQuotas.plural)) {
+    if (simulator::namespace_of(object) != pod.metadata.namespace_) continue;
+    const auto quota = api::view_of<api::ResourceQuota>(object);
+    auto hard = api::read_amounts(quota.spec.hard), used = api::read_amounts(quota.status.used);
+    for (const auto& [name, amount] : api::charge_of(item, quota.spec, quota.spec.hard)) {
+      if (used[name] > hard[name]) return fmt::format("would exceed the limit {} of the ResourceQuota {}", name, key);
+    }
+  }
+  return "";
+}
+
+// A node that is cordoned or not Ready has a rule of its own, so the taints for that do not count.
+bool would_take_pod(const json& object, const api::Pod& pod) {
+  auto node = api::view_of<api::Node>(object);
+  std::erase_if(node.spec.taints, [&pod](const api::Taint& taint) {
+    return taint.key.starts_with("node.kubernetes.io/") || (!pod.spec.nodeName.empty() && taint.effect != "NoExecute");
+  });
+  return (pod.spec.nodeName.empty() || pod.spec.nodeName == node.metadata.name) &&
+         api::matches_node_affinity(pod, node) && !api::find_untolerated(node.spec.taints, pod.spec.tolerations);
+}
+
+std::string missing_reference(const api::Pod& pod, const ClusterView& view) {
+  using enum kubelet_sim::ReferencedKind;
+  kubelet_sim::ReferencedObjects objects;
+  for (const auto& [kind, plural] : {std::pair(kConfigMap, "configmaps"), std::pair(kSecret, "secrets")}) {
+    for (const auto& [key, object] : view.objects(plural)) {
+      if (simulator::namespace_of(object) == pod.metadata.namespace_)
+        objects.set(kind, std::make_shared<api::DataObject>(api::view_of<api::DataObject>(object)));
+    }
+  }
+  for (const auto& volume : kubelet_sim::missing_volumes(pod, objects)) {
+    if (!volume.is_claim) return volume.error;  // PVCs have a rule of their own
+  }
+  for (const auto* containers : {&pod.spec.initContainers, &pod.spec.containers}) {
+    for (const api::Container& container : *containers) {
+      if (auto error = kubelet_sim::environment_error(pod, container, objects); !error.empty()) return error;
+    }
+  }
+  return "";
+}
+
+}  // namespace
+
+json next_pod_of(const json& workload) {
+  const json& spec = api::member_of(workload, "spec");
+  json pod = api::member_of(spec, "template");
+  pod["apiVersion"] = "v1";
+  pod["kind"] = "Pod";
+  pod["metadata"]["namespace"] = simulator::namespace_of(workload);
+  pod["metadata"]["generateName"] = simulator::text_at(workload, {"metadata", "name"}) + "-";
+  pod["metadata"].erase("name");
+  for (const json& claim : api::member_of(spec, "volumeClaimTemplates")) {
+    const std::string name = simulator::text_at(claim, {"metadata", "name"});
+    json& volumes = pod["spec"]["volumes"];
+    if (volumes.is_array())
+      std::erase_if(volumes.get_ref<json::array_t&>(), [&name](const json& one) { return one.at("name") == name; });
+    volumes.push_back({{"name", name}, {"persistentVolumeClaim", {{"claimName", name}}}});
+  }
+  return pod;
+}
+
+std::string next_pod_obstacle(const api::Resource& kind, const json& workload, const ClusterView& view) {
+  const auto pod = api::view_of<api::Pod>(next_pod_of(workload));
+  if (auto quota = exceeded_quota(pod, view); !quota.empty()) return quota;
+  // A DaemonSet wants no pod on a node that would not take it.
+  const auto takes_it = [&pod](const auto& entry) { return would_take_pod(entry.second, pod); };
+  if (kind.plural != api::kDaemonSets.plural && std::ranges::none_of(view.objects("nodes"), takes_it))
+    return "would match no node whose taints it tolerates";
+  const std::string missing = missing_reference(pod, view);
+  return missing.empty() ? "" : "would not start: " + missing;
+}
+
+}  // namespace kubeloop::lab
