@@ -16,6 +16,10 @@ ObjectInformers::ObjectInformers(const Env& env, const client::ApiClient& client
       ClusterEvent event{.source = source, .revision = revision, .kind = resource.kind, .objects = &objects};
       event.key = client::key_of(after ? *after : *before);
       event.actions = objects.set(table, event.key, after);
+      if constexpr (std::is_same_v<T, api::PersistentVolume>) {
+        if (after && after->spec.claimRef)
+          event.reserved_for = after->spec.claimRef->namespace_ + "/" + after->spec.claimRef->name;
+      }
       handler(event);
     });
     kinds_.push_back({std::string(resource.plural), [=] { return informer->run(); },

@@ -112,7 +112,7 @@ void SchedulingQueue::insert(const PodPtr& pod, SubQueue sub_queue) {
   if (sub_queue == SubQueue::kActive) active_.insert(pod);
   if (sub_queue == SubQueue::kBackoff) backoff_.insert(pod);
   if (sub_queue == SubQueue::kErrorBackoff) error_backoff_.insert(pod);
-  if (sub_queue == SubQueue::kUnschedulable && unschedulable_.insert(pod).second) count_rejections(*pod, 1);
+  if (sub_queue == SubQueue::kUnschedulable && unschedulable_.insert(pod).second) count_unschedulable(pod, 1);
   check_invariants();
 }
 
@@ -123,8 +123,14 @@ void SchedulingQueue::check_invariants() const {
   must_hold(!unschedulable_.empty() || rejections_.empty(), "only unschedulable pods count as rejected");
 }
 
-void SchedulingQueue::count_rejections(const QueuedPod& pod, int change) {
-  for (const auto* plugins : {&pod.unschedulable_plugins, &pod.pending_plugins}) {
+void SchedulingQueue::count_unschedulable(const PodPtr& pod, int change) {
+  for (const PodClaim& claim : pod->pod->claims) {
+    auto& users = unschedulable_by_claim_[claim.key];
+    if (change > 0) users.insert(pod);
+    if (change < 0) users.erase(pod);
+    if (users.empty()) unschedulable_by_claim_.erase(claim.key);
+  }
+  for (const auto* plugins : {&pod->unschedulable_plugins, &pod->pending_plugins}) {
     for (const auto& plugin : *plugins) {
       if ((rejections_[plugin] += change) == 0) rejections_.erase(plugin);
     }
@@ -139,7 +145,7 @@ SchedulingQueue::PodPtr SchedulingQueue::extract(const std::string& uid) {
   if (sub_queue == SubQueue::kActive) active_.erase(pod);
   if (sub_queue == SubQueue::kBackoff) backoff_.erase(pod);
   if (sub_queue == SubQueue::kErrorBackoff) error_backoff_.erase(pod);
-  if (sub_queue == SubQueue::kUnschedulable && unschedulable_.erase(pod) > 0) count_rejections(*pod, -1);
+  if (sub_queue == SubQueue::kUnschedulable && unschedulable_.erase(pod) > 0) count_unschedulable(pod, -1);
   check_invariants();
   return pod;
 }
@@ -322,8 +328,14 @@ void SchedulingQueue::move_all(const ClusterEvent& event, Instant now) {
   // Most events are changes of a status, about which no plugin needs to be asked.
   const bool is_for_plugins = !rejections_.empty() && is_of_any_interest(profiles_, event, rejections_);
   if (!is_for_plugins && !rejections_.contains(kExtenderName)) return record(event);
+  const auto* concerned = &unschedulable_;
+  if (!event.only_claim().empty() && !rejections_.contains(kExtenderName)) {
+    const auto users = unschedulable_by_claim_.find(event.only_claim());
+    if (users == unschedulable_by_claim_.end()) return record(event);
+    concerned = &users->second;
+  }
   std::vector<std::pair<PodPtr, Strategy>> moved;
-  for (const auto& pod : unschedulable_) {
+  for (const auto& pod : *concerned) {
     if (!is_for_plugins && !is_rejector(*pod, kExtenderName)) continue;
     if (pod->is_gated() && !is_gate_interested(*pod, event)) continue;
     auto strategy = judge(*pod, event);

@@ -129,7 +129,7 @@ class SchedulingQueue {
   void requeue(const PodPtr& pod, Strategy strategy, Instant now);
   void insert(const PodPtr& pod, SubQueue sub_queue);
   PodPtr extract(const std::string& uid);
-  void count_rejections(const QueuedPod& pod, int change);
+  void count_unschedulable(const PodPtr& pod, int change);
   void record(const ClusterEvent& event);
   void trim_events();
   void check_invariants() const;
@@ -145,6 +145,7 @@ class SchedulingQueue {
   std::set<PodPtr, BackoffOrder> backoff_;
   std::set<PodPtr, BackoffOrder> error_backoff_;
   std::set<PodPtr, ArrivalOrder> unschedulable_;
+  std::map<std::string, std::set<PodPtr, ArrivalOrder>> unschedulable_by_claim_;
   std::map<std::string, int, std::less<>> rejections_;  // how many of these each plugin has rejected; without zeros
   // Events that arrived while pods were in flight; they are evaluated when these pods are put back.
   std::deque<ClusterEvent> events_;

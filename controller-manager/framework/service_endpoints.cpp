@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "controller-manager/framework/object_index.hpp"
 #include "controller-manager/framework/owned_pods.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
@@ -12,13 +11,6 @@
 
 namespace kubeloop::controller_manager {
 namespace {
-
-void add_services_of(const std::map<std::string, ServicePtr>& services, const api::Pod& pod,
-                     std::set<std::string>& keys) {
-  for (const auto& [key, service] : in_namespace(services, pod.metadata.namespace_)) {
-    if (selects(*service, pod)) keys.insert(key);
-  }
-}
 
 std::vector<std::string> addresses(const api::Pod& pod) {
   std::vector<std::string> result;
@@ -81,25 +73,18 @@ bool is_headless(const api::Service& service) {
   return service.spec.clusterIP.empty() || service.spec.clusterIP == "None";
 }
 
-std::set<std::string> affected_services(const std::map<std::string, ServicePtr>& services, const PodPtr& before,
-                                        const PodPtr& after) {
-  std::set<std::string> now, then;
-  if (before && after) {
-    bool is_same = has_same_endpoint_state(*before, *after);
-    bool is_same_membership = has_same_membership(*before, *after);
-    if (is_same && is_same_membership) return now;
-    add_services_of(services, *after, now);
-    if (!is_same_membership) add_services_of(services, *before, then);
-    now.merge(then);
-    return now;
-  }
-  add_services_of(services, after ? *after : *before, now);
-  return now;
-}
-
 std::set<std::string> SelectedPods::apply(const std::map<std::string, ServicePtr>& services, const PodPtr& before,
                                           const PodPtr& after) {
-  auto affected = affected_services(services, before, after);
+  index_.apply(before, after);
+  std::set<std::string> affected;
+  const bool is_same_membership = before && after && has_same_membership(*before, *after);
+  if (is_same_membership && has_same_endpoint_state(*before, *after)) return affected;
+  for (const api::Pod* pod : {after.get(), is_same_membership ? nullptr : before.get()}) {
+    for (const auto& name : pod ? index_.selectors_for(*pod) : std::set<std::string>()) {
+      const auto service = services.find(pod->metadata.namespace_ + "/" + name);
+      if (service != services.end() && selects(*service->second, *pod)) affected.insert(service->first);
+    }
+  }
   for (const auto& service : affected) {
     const auto known = keys_.find(service);
     if (known == keys_.end()) continue;
@@ -113,14 +98,17 @@ std::set<std::string> SelectedPods::apply(const std::map<std::string, ServicePtr
 }
 
 void SelectedPods::apply(const ServicePtr& before, const ServicePtr& after) {
-  if (before && (!after || after->spec.selector != before->spec.selector)) keys_.erase(client::key_of(*before));
+  if (before && after && after->spec.selector == before->spec.selector) return;
+  if (before) keys_.erase(client::key_of(*before));
+  if (before) index_.erase_selector(before->metadata);
+  if (after && !after->spec.selector.empty()) index_.set_selector(after->metadata, after->spec.selector);
 }
 
 std::vector<PodPtr> SelectedPods::of(const api::Service& service, const std::map<std::string, PodPtr>& pods) {
   const auto [known, is_new] = keys_.try_emplace(client::key_of(service));
   if (is_new) {
-    for (const auto& [key, pod] : in_namespace(pods, service.metadata.namespace_)) {
-      if (selects(service, *pod)) known->second.insert(key);
+    for (const PodPtr& pod : index_.pods_for(service.metadata, pods)) {
+      if (selects(service, *pod)) known->second.insert(client::key_of(*pod));
     }
   }
   std::vector<PodPtr> result;

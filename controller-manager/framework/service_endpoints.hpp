@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "controller-manager/framework/label_index.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/api/views/service.hpp"
 #include "libs/base/time.hpp"
@@ -32,16 +33,11 @@ bool is_headless(const api::Service& service);
 // syncs. Not in Kubernetes.
 Duration batch_period(Duration configured, std::size_t pods);
 
-// Keys of the services whose endpoints may change because of this pod event; empty if nothing changed that endpoints
-// contain. `before` is null for an addition, `after` for a deletion. Source: GetServicesToUpdateOnPodChange in
-// k8s.io/endpointslice.
-std::set<std::string> affected_services(const std::map<std::string, ServicePtr>& services, const PodPtr& before,
-                                        const PodPtr& after);
-
-// Remembers which pods each service selects, so that only its first sync looks at all pods of its namespace.
+// Remembers which pods each service selects. It must get all events of both kinds.
 class SelectedPods {
  public:
-  // Applies a pod event, and returns its affected_services().
+  // Applies a pod event. Returns the keys of the services whose endpoints may change because of it; none if nothing
+  // changed that endpoints contain. Source: GetServicesToUpdateOnPodChange in k8s.io/endpointslice.
   std::set<std::string> apply(const std::map<std::string, ServicePtr>& services, const PodPtr& before,
                               const PodPtr& after);
   void apply(const ServicePtr& before, const ServicePtr& after);
@@ -54,6 +50,7 @@ class SelectedPods {
 
  private:
   std::map<std::string, std::set<std::string>> keys_;  // of the pods, by service
+  LabelIndex index_;
 };
 
 // Whether the pod has an address and has not ended; pods being deleted count only if `with_terminating`. Source:

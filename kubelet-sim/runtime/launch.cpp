@@ -27,6 +27,20 @@ Variables usual_variables(const Container& inside) {
           {"HOSTNAME", inside.network->hostname}};
 }
 
+bool may_expand_variables(const api::Container& container) {
+  const auto has_reference = [](std::string_view text) { return text.contains("$("); };
+  const auto in_value = [&](const auto& variable) { return has_reference(variable.value); };
+  const auto in_path = [](const api::VolumeMount& mount) { return !mount.subPathExpr.empty(); };
+  return std::ranges::any_of(container.command, has_reference) || std::ranges::any_of(container.args, has_reference) ||
+         std::ranges::any_of(container.env, in_value) || std::ranges::any_of(container.volumeMounts, in_path);
+}
+
+// Fewer variables of Services take too little of the room for a command line to be worth counting.
+bool may_be_too_long(const Variables& of_services) {
+  constexpr std::size_t kManyVariables = 16'000;
+  return of_services.size() > kManyVariables;
+}
+
 // Stands in for the program of a container whose behaviour says how it runs: it answers on every port.
 Process::Body described_program(Words line) {
   return [line = std::move(line)](Process& self) {
@@ -201,7 +215,8 @@ std::string Runtime::launch(PodRuntime& pod, const api::Pod& spec, const api::Co
   const InputSources sources{spec, links_.objects, pod.network->address, node(pod.node).address, object.get(), &pod};
   const auto saved = saved_variables(record.id);
   const auto services = links_.service_variables && !saved ? links_.service_variables(spec) : nullptr;
-  Variables variables = saved ? *saved : variables_of(sources, container, services ? *services : Variables());
+  const bool needs_services = services && (may_expand_variables(container) || may_be_too_long(*services));
+  Variables variables = saved ? *saved : variables_of(sources, container, needs_services ? *services : Variables());
   inside.files = volumes_.file_system(pod, container, inside, variables);
   const Words line = command_of(container, inside.image, variables);
   variables.merge(usual_variables(inside));

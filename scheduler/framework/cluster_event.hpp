@@ -61,6 +61,10 @@ struct ClusterEvent {
   std::string_view kind;                    // of an object that is neither a node nor a pod; in static storage
   std::string key;                          // of such an object
   const ClusterObjects* objects = nullptr;  // as they are now; set unless the event is about a pod
+  std::string reserved_for{};               // of a volume: the key of the claim in its claimRef
+
+  // The key of the only claim that a change of a claim or a volume can matter to; "" if there is no such claim.
+  const std::string& only_claim() const { return source == EventSource::kClaim ? key : reserved_for; }
 };
 
 // The event for a pod that no longer takes room on a node.

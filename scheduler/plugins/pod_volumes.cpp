@@ -46,7 +46,7 @@ PluginStatus missing_object(std::string_view kind, const std::string& name) {
 }
 
 bool is_about_foreign_claim(const ClusterEvent& event, const PodInfo& pod) {
-  return event.source == EventSource::kClaim && !pod.uses_claim(event.key);
+  return !event.only_claim().empty() && !pod.uses_claim(event.only_claim());
 }
 
 bool is_fully_bound(const api::PersistentVolumeClaim& claim) {

@@ -285,12 +285,14 @@ TEST_CASE("the trigger time is the time of the earliest change since the last sy
 
 TEST_CASE("which services a pod change affects") {
   std::map<std::string, ServicePtr> services;
+  SelectedPods selected;
   auto add = [&](const std::string& namespace_, const std::string& name, api::StringMap selector) {
     auto service = std::make_shared<api::Service>();
     service->metadata.namespace_ = namespace_;
     service->metadata.name = name;
     service->spec.selector = std::move(selector);
     services[namespace_ + "/" + name] = service;
+    selected.apply(nullptr, service);
   };
   add("default", "all", {{"app", "web"}});
   add("default", "blue", {{"app", "web"}, {"color", "blue"}});
@@ -303,17 +305,17 @@ TEST_CASE("which services a pod change affects") {
     return changed;
   };
   using Keys = std::set<std::string>;
-  CHECK(affected_services(services, nullptr, pod) == Keys{"default/all"});
-  CHECK(affected_services(services, pod, nullptr) == Keys{"default/all"});
-  CHECK(affected_services(services, pod, change([](auto& p) { p.metadata.annotations["a"] = "b"; })).empty());
-  CHECK(affected_services(services, pod, change([](auto& p) { p.status.phase = "Running"; })).empty());
-  CHECK(affected_services(services, pod, change([](auto& p) { p.status.phase = "Succeeded"; })) == Keys{"default/all"});
-  CHECK(affected_services(services, pod, change([](auto& p) { p.status.conditions.clear(); })) == Keys{"default/all"});
-  CHECK(affected_services(services, pod, change([](auto& p) { p.status.podIP = "10.0.0.1"; })) == Keys{"default/all"});
+  CHECK(selected.apply(services, nullptr, pod) == Keys{"default/all"});
+  CHECK(selected.apply(services, pod, nullptr) == Keys{"default/all"});
+  CHECK(selected.apply(services, pod, change([](auto& p) { p.metadata.annotations["a"] = "b"; })).empty());
+  CHECK(selected.apply(services, pod, change([](auto& p) { p.status.phase = "Running"; })).empty());
+  CHECK(selected.apply(services, pod, change([](auto& p) { p.status.phase = "Succeeded"; })) == Keys{"default/all"});
+  CHECK(selected.apply(services, pod, change([](auto& p) { p.status.conditions.clear(); })) == Keys{"default/all"});
+  CHECK(selected.apply(services, pod, change([](auto& p) { p.status.podIP = "10.0.0.1"; })) == Keys{"default/all"});
   auto blue = change([](auto& p) { p.metadata.labels["color"] = "blue"; });
-  CHECK(affected_services(services, pod, blue) == Keys{"default/all", "default/blue"});
-  CHECK(affected_services(services, blue, pod) == Keys{"default/all", "default/blue"});
-  CHECK(affected_services(services, pod, change([](auto& p) { p.metadata.labels.clear(); })) == Keys{"default/all"});
+  CHECK(selected.apply(services, pod, blue) == Keys{"default/all", "default/blue"});
+  CHECK(selected.apply(services, blue, pod) == Keys{"default/all", "default/blue"});
+  CHECK(selected.apply(services, pod, change([](auto& p) { p.metadata.labels.clear(); })) == Keys{"default/all"});
 }
 
 TEST_CASE("only the first sync of a service looks for its pods; events keep the selection up to date") {
@@ -325,6 +327,7 @@ TEST_CASE("only the first sync of a service looks for its pods; events keep the 
   const PodPtr one = make_pod(1), two = make_pod(2);
   using Pods = std::vector<PodPtr>;
   SelectedPods selected;
+  selected.apply(nullptr, service);
   CHECK(selected.of(*service, {{"default/web-1", one}}) == Pods{one});
   const std::map<std::string, PodPtr> both{{"default/web-1", one}, {"default/web-2", two}};
   CHECK(selected.of(*service, both) == Pods{one});
@@ -338,6 +341,10 @@ TEST_CASE("only the first sync of a service looks for its pods; events keep the 
   CHECK(selected.count("default/web") == 0);
   auto earlier = std::make_shared<api::Service>(*service);
   earlier->spec.selector = {{"app", "db"}};
+  selected.apply(services, unlabelled, one);
+  selected.apply(services, nullptr, two);
+  selected.apply(service, earlier);
+  CHECK(selected.of(*earlier, both).empty());
   selected.apply(earlier, service);
   CHECK(selected.of(*service, both) == Pods{one, two});
 }

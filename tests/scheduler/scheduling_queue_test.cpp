@@ -304,6 +304,18 @@ TEST_CASE("queueing hints: which events cause a retry of a pod that a plugin has
   }
 }
 
+TEST_CASE("a volume that is reserved for a claim causes a retry of only the pods with that claim") {
+  for (const auto& [reserved_for, retried] : {std::pair("", 2), {"default/b", 1}, {"default/other", 0}}) {
+    QueueWorld world;
+    for (const std::string name : {"a", "b"}) {
+      world.add(name, 0s, spec(R"({"volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": ")" + name + "\"}}]}"));
+      world.reject(1s, {"VolumeBinding"});
+    }
+    world.move_all({.source = EventSource::kVolume, .actions = action::kAdd, .reserved_for = reserved_for}, 30s);
+    CHECK(world.queue.unschedulable_count() == 2 - retried);
+  }
+}
+
 TEST_CASE("smaller requests of a bound pod cause a retry of pods that need the released resource") {
   QueueWorld world;
   world.add("p", 0s, asking("1", ""));

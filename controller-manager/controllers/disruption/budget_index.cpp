@@ -5,7 +5,6 @@
 #include <ranges>
 #include <tuple>
 
-#include "controller-manager/framework/object_index.hpp"
 #include "controller-manager/framework/owned_pods.hpp"
 
 namespace kubeloop::controller_manager {
@@ -60,6 +59,7 @@ void BudgetIndex::set(const api::PodDisruptionBudget& budget, const Pods& pods) 
   if (!is_new && is_same_for_budgets(entry.spec, budget.spec.selector)) return;
   entry.spec = budget.spec.selector;
   entry.pods = BudgetPods();
+  index_.erase_selector(budget.metadata);
   if (!entry.spec) return;
   auto selector = api::to_label_selector(*entry.spec);
   if (!selector) {
@@ -67,7 +67,8 @@ void BudgetIndex::set(const api::PodDisruptionBudget& budget, const Pods& pods) 
     return;
   }
   entry.pods.selector = std::move(*selector);
-  for (const auto& [key, pod] : in_namespace(pods, budget.metadata.namespace_)) {
+  index_.set_selector(budget.metadata, entry.spec->matchLabels);
+  for (const PodPtr& pod : index_.pods_for(budget.metadata, pods)) {
     if (entry.pods.matches(*pod)) count(entry.pods, *pod, 1);
   }
 }
@@ -76,26 +77,28 @@ void BudgetIndex::erase(const api::PodDisruptionBudget& budget) {
   auto it = by_namespace_.find(budget.metadata.namespace_);
   if (it == by_namespace_.end()) return;
   it->second.erase(budget.metadata.name);
+  index_.erase_selector(budget.metadata);
   if (it->second.empty()) by_namespace_.erase(it);
 }
 
 bool BudgetIndex::apply(const PodPtr& before, const PodPtr& after) {
+  index_.apply(before, after);
   auto it = by_namespace_.find((after ? after : before)->metadata.namespace_);
   if (it == by_namespace_.end() || (before && after && has_same_counts(*before, *after))) return false;
-  for (auto& [name, entry] : it->second) {
-    if (before && entry.pods.matches(*before)) count(entry.pods, *before, -1);
-    if (after && entry.pods.matches(*after)) count(entry.pods, *after, 1);
+  for (const auto& [pod, sign] : {std::pair(before.get(), -1), std::pair(after.get(), 1)}) {
+    for (const auto& name : pod ? index_.selectors_for(*pod) : std::set<std::string>()) {
+      BudgetPods& budget = it->second.at(name).pods;
+      if (budget.matches(*pod)) count(budget, *pod, sign);
+    }
   }
   return true;
 }
 
 std::vector<std::string> BudgetIndex::covering(const api::Pod& pod) const {
   std::map<std::uint64_t, std::string> names;
-  auto it = by_namespace_.find(pod.metadata.namespace_);
-  if (it != by_namespace_.end()) {
-    for (const auto& [name, entry] : it->second) {
-      if (entry.pods.matches(pod)) names.emplace(entry.number, name);
-    }
+  for (const auto& name : index_.selectors_for(pod)) {
+    const Entry& entry = by_namespace_.at(pod.metadata.namespace_).at(name);
+    if (entry.pods.matches(pod)) names.emplace(entry.number, name);
   }
   auto in_order = std::views::values(names);
   return {in_order.begin(), in_order.end()};

@@ -1,5 +1,5 @@
 // Counts the pods that each disruption budget covers. Informer events keep the counts up to date: a pod event is
-// compared only with the budgets of its namespace, and reading a budget's counts takes the same time however many pods
+// compared only with the budgets that may match, and reading a budget's counts takes the same time however many pods
 // it covers. Pure; owned by the disruption controller.
 #pragma once
 #include <cstdint>
@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "controller-manager/framework/label_index.hpp"
 #include "libs/api/views/pod.hpp"
 #include "libs/api/views/workload.hpp"
 
@@ -53,6 +54,7 @@ class BudgetIndex {
     BudgetPods pods;
   };
   std::map<std::string, std::map<std::string, Entry>> by_namespace_;
+  LabelIndex index_;
   std::uint64_t last_number_ = 0;
 };
 

@@ -18,7 +18,7 @@ using SharedVariables = std::shared_ptr<const Variables>;
 class PackedVariables {
  public:
   PackedVariables() = default;
-  // `all` must have every name that `shared` has, with any value. `shared` may be null.
+  // `all` hides the variables of the same names in `shared`, which may be null.
   explicit PackedVariables(const Variables& all, SharedVariables shared = nullptr) : shared_(std::move(shared)) {
     std::vector<PackedPairs::Pair> differing;
     for (const auto& [name, value] : all) {
@@ -33,6 +33,8 @@ class PackedVariables {
     const auto found = shared_->find(name);
     return found == shared_->end() ? std::nullopt : std::optional<std::string_view>(found->second);
   }
+  const SharedVariables& shared() const { return shared_; }
+  const PackedPairs& own() const { return own_; }
   Variables unpacked() const {
     Variables all = shared_ ? *shared_ : Variables();
     for (const auto& [name, value] : own_) all[std::string(name)] = value;

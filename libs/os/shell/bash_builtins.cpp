@@ -156,7 +156,7 @@ struct BashBuiltins {
       }
     }
     add_words(names, options.value('W'), ' ');
-    shell.scan(20 * (shell.scope_.variables.size() + shell.scope_.functions.size()));
+    shell.scan(20 * (shell.scope_.variables.copied().size() + shell.scope_.functions.size()));
     std::erase_if(names, [&](const std::string& name) { return !name.starts_with(prefix); });
     for (const auto& name : names) shell.print(name + "\n");
     return names.empty() ? 1 : 0;

@@ -146,7 +146,7 @@ int Shell::exec(const Words& line) {
   process_->handled.reset();
   process_->pending.reset();
   scope_.traps.clear();
-  std::erase_if(scope_.variables, [](const auto& one) { return !one.second.is_exported && one.first != "PATH"; });
+  scope_.variables.erase_copied_if([](const auto& one) { return !one.second.is_exported && one.first != "PATH"; });
   is_program_ = true;
   is_interactive_ = false;
   if (script) return exec_script(path, line);

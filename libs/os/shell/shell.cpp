@@ -15,8 +15,7 @@ namespace kubeloop::kubelet_sim {
 Shell::Shell(Process& process, std::string name) : process_(&process), name_(std::move(name)), kind_(kind_of(name_)) {
   scope_.folder = container().folder;
   scope_.parameters = {name_};
-  for (auto& [variable, value] : container().variables.unpacked())
-    scope_.variables.emplace_hint(scope_.variables.end(), variable, ShellVariable{std::move(value), true});
+  scope_.variables = ScopeVariables(container().variables);
 }
 
 ShellKind Shell::kind_of(std::string_view name) const {
@@ -37,9 +36,7 @@ bool Shell::is_in_main_session() const {
 int Shell::exec_shell(const std::string& name, std::optional<std::string> text, Words parameters,
                       std::string_view options) {
   ShellScope inherited;
-  for (auto& [key, one] : scope_.variables) {
-    if (one.is_exported) inherited.variables[key] = ShellVariable{std::move(one.value), true};
-  }
+  inherited.variables = scope_.variables.take_exported();
   kind_ = kind_of(name);
   for (const auto& function : is_bash() ? scope_.exported_functions : inherited.exported_functions) {
     if (auto found = scope_.functions.extract(function)) inherited.functions.insert(std::move(found));
@@ -194,13 +191,14 @@ void Shell::set_memory(std::size_t bytes) {
 
 void Shell::count_scope_bytes() {
   scope_bytes_ = added_bytes_ = 0;
-  for (const auto& [name, one] : scope_.variables) scope_bytes_ += name.size() + one.bytes();
+  for (const auto& [name, one] : scope_.variables.copied()) scope_bytes_ += name.size() + one.bytes();
   for (const auto& parameter : scope_.parameters) scope_bytes_ += kVariableBytes + parameter.size();
   for (const auto& folder : scope_.pushed_folders) scope_bytes_ += kVariableBytes + folder.size();
   for (const auto& [name, file] : scope_.function_files) scope_bytes_ += kVariableBytes + name.size() + file.size();
   for (const auto& name : scope_.exported_functions) scope_bytes_ += kVariableBytes + name.size();
   for (const auto& trap : scope_.traps) scope_bytes_ += trap.second.size();
-  scan(scope_.variables.size() + scope_.parameters.size() + scope_.pushed_folders.size() + scope_.functions.size());
+  scan(scope_.variables.copied().size() + scope_.parameters.size() + scope_.pushed_folders.size() +
+       scope_.functions.size());
   use_memory(0);
 }
 

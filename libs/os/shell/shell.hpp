@@ -14,6 +14,7 @@
 
 #include "libs/os/kernel/container.hpp"
 #include "libs/os/shell/syntax.hpp"
+#include "libs/os/shell/scope_variables.hpp"
 #include "libs/os/shell/variables.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -29,7 +30,7 @@ inline constexpr int kErrorTrap = 32, kReturnTrap = 33;
 
 // What a script can set.
 struct ShellScope {
-  std::map<std::string, ShellVariable, std::less<>> variables;
+  ScopeVariables variables;
   std::map<std::string, ShellTree, std::less<>> functions;
   std::map<int, std::string> traps;            // by signal; 0: EXIT; also kErrorTrap and kReturnTrap
   std::set<std::string, std::less<>> options;  // those of `shopt` and `set -o` that are on and have no member below

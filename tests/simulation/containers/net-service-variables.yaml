@@ -38,3 +38,12 @@ spec:
   - wait: {object: pod/default/late, shows: {STATUS: Completed}, within: 60s}
   - assert: {logs: {pod: late, equals: 80 443}}
   - exec-in: {pod: early, command: [printenv, WEB_SERVICE_HOST], exitCode: 1}
+  - exec-in:
+      pod: early
+      command:
+      - sh
+      - -c
+      - |
+        echo $(KUBERNETES_SERVICE_PORT=1 sh -c 'echo $KUBERNETES_SERVICE_PORT') $KUBERNETES_SERVICE_PORT \
+          $(unset KUBERNETES_PORT; sh -c 'echo ${KUBERNETES_PORT-gone}') $(env | grep -c ^KUBERNETES_) $(env -i env | wc -l)
+      stdout: {contains: 1 443 gone 8 0}
