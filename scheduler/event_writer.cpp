@@ -32,7 +32,7 @@ void EventWriter::push(EventWrite write, client::Cause cause) {
   pending_.push_back(std::move(pending));
 }
 
-awaitable<void> EventWriter::run() {
+awaitable<void> EventWriter::run(TaskGroup& tasks) {
   while (true) {
     if (!series_.is_empty() && env_.clock.now() >= next_flush_) {
       next_flush_ = env_.clock.now() + kFlushPeriod;
@@ -41,7 +41,9 @@ awaitable<void> EventWriter::run() {
     if (!pending_.empty()) {
       Pending next = std::move(pending_.front());
       pending_.pop_front();
-      co_await send(std::move(next));
+      const bool is_repeat = !next.write.is_new;
+      auto sending = send(std::move(next));
+      co_await line_.add(tasks, client_, std::move(sending), is_repeat);
     } else if (series_.is_empty()) {
       co_await wake_.wait();
     } else {

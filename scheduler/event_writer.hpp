@@ -7,6 +7,7 @@
 
 #include "libs/base/signal.hpp"
 #include "libs/client/api_client.hpp"
+#include "libs/client/event_line.hpp"
 #include "scheduler/event_series.hpp"
 
 namespace kubeloop::scheduler {
@@ -16,8 +17,8 @@ class EventWriter {
   EventWriter(Env env, client::ApiClient client, std::string host);
 
   void write(const PodEvent& event, client::Cause cause);
-  // Runs until cancelled.
-  awaitable<void> run();
+  // Runs until cancelled, as a task of `tasks`.
+  awaitable<void> run(TaskGroup& tasks);
   std::size_t dropped() const { return dropped_; }
 
  private:
@@ -36,6 +37,7 @@ class EventWriter {
   std::deque<Pending> pending_;
   Instant next_flush_{};
   Signal wake_;
+  client::EventLine line_;
   std::size_t dropped_ = 0;
 };
 

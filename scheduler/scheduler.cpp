@@ -95,7 +95,7 @@ awaitable<void> Scheduler::run() {
   tasks_.spawn("nodes", nodes_.run());
   tasks_.spawn("pods", pods_.run());
   objects_.start(tasks_);
-  tasks_.spawn("events", events_.run());
+  tasks_.spawn("events", events_.run(tasks_));
   tasks_.spawn("schedule", lead());
   bool is_cancelled = false;
   try {

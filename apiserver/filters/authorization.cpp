@@ -4,6 +4,7 @@
 #include "apiserver/hub/filters.hpp"
 #include "apiserver/request/responses.hpp"
 #include "libs/api/selectors/field_selector.hpp"
+#include "libs/http/batch.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -40,6 +41,8 @@ filters::Refusal enforce(Decision decision, const Access& access, RequestContext
 }
 
 filters::Verdict filters::authorize(ServingState& serving, RequestContext& ctx) {
+  // A batch does nothing by itself, and each request in it is authorized.
+  if (ctx.info.path == http::kBatchPath && ctx.user.is_in("system:authenticated")) return std::nullopt;
   std::string name;
   const Access access = access_with_selector(ctx, name);
   if (auto decision = serving.authorizer->decide_now(access)) return enforce(std::move(*decision), access, ctx);

@@ -46,7 +46,8 @@ Write make_put(const HubState& hub, const Endpoint& endpoint, std::string key, c
       endpoint.kind->custom ? header_of_stored(*endpoint.kind, object) : make_header(*endpoint.stored, object);
   if (current && *current->header == *write.header) write.header = current->header;  // one for all these revisions
   write.object = std::make_shared<api::Object>(std::move(object));
-  if (size > kLongWork) write.object->forget();
+  // Hardly anybody reads an Event, and its document is freed fastest now, while the processor has it cached.
+  if (size > kLongWork || endpoint.strategy->expires) write.object->forget();
   if (endpoint.strategy->expires) {
     auto at = hub.env.clock.wall() + hub.options.event_ttl;
     write.expires_at_ms = std::chrono::duration_cast<std::chrono::milliseconds>(at.time_since_epoch()).count();

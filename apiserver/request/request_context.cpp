@@ -9,6 +9,7 @@
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/query_switch.hpp"
+#include "libs/http/batch.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -43,7 +44,8 @@ void read_resource_parts(std::span<const std::string> parts, RequestInfo& info) 
 
 bool RequestInfo::is_long_running() const {
   static constexpr std::array<std::string_view, 5> kStreams{"attach", "exec", "proxy", "log", "portforward"};
-  if (!is_resource) return path == "/kubeloop/v1/flow";
+  // A batch holds no seat, because its requests wait for their own.
+  if (!is_resource) return path == "/kubeloop/v1/flow" || path == http::kBatchPath;
   return verb == "watch" || std::ranges::find(kStreams, subresource) != kStreams.end();
 }
 

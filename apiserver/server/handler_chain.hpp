@@ -10,6 +10,9 @@ namespace kubeloop::apiserver {
 
 awaitable<http::Response> handle_request(HubPtr hub, http::Request request);
 
+// batch.cpp
+awaitable<http::Response> serve_batch(HubPtr hub, RequestPtr ctx);
+
 // For a request whose body has not been read: returns the response of handle_request() if its sender may not send it.
 std::optional<http::Response> refuse_sender(const HubPtr& hub, const http::Request& head);
 

@@ -14,6 +14,7 @@
 #include "apiserver/server/routes.hpp"
 #include "apiserver/system/background.hpp"
 #include "apiserver/system/on_demand_objects.hpp"
+#include "libs/http/batch.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -160,6 +161,7 @@ awaitable<http::Response> route(const HubPtr& hub, const RequestPtr& ctx) {
   if (ctx->info.is_resource) return route_resource(hub, ctx);
   const auto& path = ctx->info.path;
   if (path == "/kubeloop/v1/flow") return answer_with(serve_flow(hub, ctx));
+  if (path == http::kBatchPath) return serve_batch(hub, ctx);
   if (auto response = serve_health(*hub, *ctx)) return answer_with(std::move(*response));
   bool is_read = ctx->request.method == "GET" || ctx->request.method == "HEAD";
   if (!is_read) return answer_with(page_not_found());

@@ -14,13 +14,13 @@ namespace kubeloop::apiserver {
 
 class DecodedObjects {
  public:
-  // An eighth of `limit` holds for the numerous kinds, which would otherwise push out all others.
+  // An eighth of `limit` holds for Events, and for the other numerous kinds, which would otherwise push out all others.
   explicit DecodedObjects(std::size_t limit) : limit_(limit) {}
 
   // Call it for every object that is new, or is decoded again. `resource` is as in a Header.
   void keep(api::ObjectPtr object, std::string_view resource) {
     TextPacker* packer = packer_of(resource);
-    auto& recent = packer ? numerous_ : others_;
+    auto& recent = resource == "events" ? events_ : packer ? numerous_ : others_;
     if (!object || (!recent.empty() && recent.back().first == object)) return;
     recent.emplace_back(std::move(object), packer);
     if (recent.size() <= (packer ? limit_ / 8 : limit_)) return;
@@ -44,7 +44,7 @@ class DecodedObjects {
   }
 
   std::size_t limit_;
-  std::deque<std::pair<api::ObjectPtr, TextPacker*>> numerous_, others_;
+  std::deque<std::pair<api::ObjectPtr, TextPacker*>> numerous_, events_, others_;
   std::array<TextPacker, kNumerous.size()> packers_;
 };
 

@@ -81,6 +81,7 @@ class ApiClient {
   ApiClient as(ClientIdentity identity) const;
   // A client whose writes are recorded with this reason.
   [[nodiscard]] ApiClient because(api::Reason reason) const;
+  bool is_gathering() const { return transport_->is_gathering(); }
   const ClientIdentity& identity() const { return identity_; }
 
   awaitable<Result<std::string>> get(api::Resource resource, std::string namespace_, std::string name, Cause cause);

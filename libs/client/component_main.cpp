@@ -23,6 +23,7 @@
 #include "libs/base/task_group.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/base/version.hpp"
+#include "libs/client/batching_transport.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/leader_election.hpp"
 #include "libs/client/metered_transport.hpp"
@@ -108,6 +109,7 @@ class ReleaseTransport final : public http::Transport {
     }
     return hub_.send(std::move(request));
   }
+  bool is_gathering() const override { return hub_.is_gathering(); }
 
  private:
   http::Transport& hub_;
@@ -116,12 +118,12 @@ class ReleaseTransport final : public http::Transport {
 
 // Shared by the program's own coroutines. Lives in run_once and outlives them.
 struct Program {
-  Program(Env e, http::Transport* h, const ComponentOptions& options)
+  Program(Env e, BatchingTransport* h, const ComponentOptions& options)
       : env(std::move(e)), name(options.program), log_file(options.log_file), hub(h), tasks(env) {}
 
   Env env;
   std::string name, log_file;
-  http::Transport* hub;
+  BatchingTransport* hub;
   TaskGroup tasks;
   Component component;
   std::unique_ptr<DelegatedAccess> access;  // may be null
@@ -169,6 +171,7 @@ awaitable<void> stop_at_end(Program* program, asio::io_context* context) {
     program->env.log.error("the component did not stop in time");
     program->may_start_again = false;
   }
+  co_await program->hub->stop();
   if (program->health) co_await program->health->stop();
   // After a failure, the last line of the log must be its reason.
   if (program->exit_code == 0) program->env.log.info("stopped");
@@ -248,9 +251,10 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
   auto hub = api::connect_hub(context, make_env().child("http"), *config);
   if (!hub) return fail(options, log, hub.error());
 
-  ReleaseTransport labelled(**hub, options.release);
+  BatchingTransport batching(make_env().child("batches"), **hub);
+  ReleaseTransport labelled(batching, options.release);
   MeteredTransport metered(labelled, clock, config->server);
-  Program program(make_env(), hub->get(), options);
+  Program program(make_env(), &batching, options);
   HealthFacts facts;
   facts.is_ready = [&program] { return program.component.is_ready(); };
   facts.is_stopping = [&program] { return program.is_stopping; };

@@ -12,6 +12,7 @@
 #include "libs/api/time.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/client/event_correlator.hpp"
+#include "libs/client/event_line.hpp"
 
 namespace kubeloop::client {
 namespace {
@@ -93,6 +94,23 @@ struct EventRecorder::State {
     co_return co_await client.create(api::kEvents, namespace_, new_event(pending, verdict, namespace_), pending.cause);
   }
 
+  static awaitable<void> write_with_retries(std::shared_ptr<State> state, Pending pending, EventVerdict verdict) {
+    for (int tries = 1;; ++tries) {
+      auto written = co_await state->write(pending, verdict);
+      if (written) break;
+      const Status& status = written.error();
+      if (status.code != 503 || tries == kMaxTries) {
+        state->env.log.warning("event {} about {} dropped: {}", pending.facts.reason, pending.facts.about.name,
+                               status.message);
+        break;
+      }
+      // The first delay is random, so that not all components retry at the same moment.
+      Duration delay = kRetryDelay;
+      if (tries == 1) delay = Duration(static_cast<Duration::rep>(state->env.rng.below(kRetryDelay.count())));
+      co_await sleep_for(state->env, delay);
+    }
+  }
+
   Env env;
   ApiClient client;
   std::string component, host;
@@ -104,13 +122,14 @@ struct EventRecorder::State {
   bool is_writing = false;
   Signal filled;
   Signal idle;
+  EventLine line;
 };
 
 EventRecorder::EventRecorder(Env env, TaskGroup& tasks, ApiClient client, std::string component, std::string host,
                              bool drops_spam)
     : state_(std::make_shared<State>(std::move(env), std::move(client), std::move(component), std::move(host))) {
   state_->drops_spam = drops_spam;
-  tasks.spawn("events", write_all(state_));
+  tasks.spawn("events", write_all(state_, &tasks));
 }
 
 EventRecorder::~EventRecorder() = default;
@@ -138,9 +157,10 @@ awaitable<void> EventRecorder::drain(Duration limit) {
   while ((state->is_writing || !state->waiting.empty()) && state->env.clock.now() < deadline) {
     co_await state->idle.wait_until(state->env, deadline);
   }
+  co_await state->line.wait_until_empty(state->env, deadline);
 }
 
-awaitable<void> EventRecorder::write_all(std::shared_ptr<State> state) {
+awaitable<void> EventRecorder::write_all(std::shared_ptr<State> state, TaskGroup* tasks) {
   while (true) {
     state->is_writing = false;
     if (state->waiting.empty()) state->idle.notify();
@@ -151,20 +171,9 @@ awaitable<void> EventRecorder::write_all(std::shared_ptr<State> state) {
     std::string name = state->next_name(pending.facts.about.name, pending.at);
     EventVerdict verdict = state->correlator.observe(pending.facts, pending.at, name);
     if (verdict.is_dropped && state->drops_spam) continue;
-    for (int tries = 1;; ++tries) {
-      auto written = co_await state->write(pending, verdict);
-      if (written) break;
-      const Status& status = written.error();
-      if (status.code != 503 || tries == kMaxTries) {
-        state->env.log.warning("event {} about {} dropped: {}", pending.facts.reason, pending.facts.about.name,
-                               status.message);
-        break;
-      }
-      // The first delay is random, so that not all components retry at the same moment.
-      Duration delay = kRetryDelay;
-      if (tries == 1) delay = Duration(static_cast<Duration::rep>(state->env.rng.below(kRetryDelay.count())));
-      co_await sleep_for(state->env, delay);
-    }
+    const bool is_repeat = verdict.is_repeat;
+    auto write = State::write_with_retries(state, std::move(pending), std::move(verdict));
+    co_await state->line.add(*tasks, state->client, std::move(write), is_repeat);
   }
 }
 

@@ -28,7 +28,7 @@ class EventRecorder {
 
  private:
   struct State;
-  static awaitable<void> write_all(std::shared_ptr<State> state);
+  static awaitable<void> write_all(std::shared_ptr<State> state, TaskGroup* tasks);
 
   std::shared_ptr<State> state_;
 };

@@ -74,6 +74,7 @@ class LeaderFence final : public http::Transport {
   // GET requests always pass. Other requests pass while `is_leading` returns true; otherwise they fail with 503
   // ServiceUnavailable and are not sent.
   awaitable<Result<http::Response>> send(http::Request request) override;
+  bool is_gathering() const override { return hub_.is_gathering(); }
 
  private:
   http::Transport& hub_;

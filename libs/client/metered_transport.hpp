@@ -13,6 +13,7 @@ class MeteredTransport final : public http::Transport {
   MeteredTransport(http::Transport& hub, const Clock& clock, std::string_view server);
 
   awaitable<Result<http::Response>> send(http::Request request) override;
+  bool is_gathering() const override { return hub_.is_gathering(); }
   std::string metrics() const { return registry_.text(); }
 
  private:

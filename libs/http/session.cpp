@@ -47,6 +47,20 @@ Response too_large(std::size_t limit) {
   return status_response(413, "RequestEntityTooLarge", fmt::format("Request entity too large: limit is {}", limit));
 }
 
+// Counts a request for as long as the handler has it.
+class HandledRequest {
+ public:
+  explicit HandledRequest(std::shared_ptr<SessionHost> host) : host_(std::move(host)) {
+    if (++host_->handled_requests >= SessionHost::kManyRequests)
+      host_->busy_until = host_->env.clock.now() + SessionHost::kBusyAfterwards;
+  }
+  HandledRequest(const HandledRequest&) = delete;
+  ~HandledRequest() { --host_->handled_requests; }
+
+ private:
+  std::shared_ptr<SessionHost> host_;
+};
+
 class Session {
  public:
   // `carrier`: for a stream of HTTP/2, the session of its connection, which outlives this one.
@@ -277,6 +291,7 @@ bool Session::count_body(std::size_t bytes) {
 
 awaitable<Response> Session::call(Request request) {
   ++host_->counters.requests;
+  const HandledRequest handled(host_);
   std::string what = "unknown exception";
   try {
     Response response = co_await host_->handler(std::move(request));

@@ -78,6 +78,12 @@ struct SessionHost {
         check_head(std::move(c)),
         limits(l),
         connections(l.connections, l.strangers) {}
+
+  // Whether several requests were recently handled at once, or writing to all streams would hold up a request for long.
+  bool is_busy() const { return open_streams > kManyStreams || env.clock.now() < busy_until; }
+  static constexpr int kManyStreams = 1000, kManyRequests = 4;
+  static constexpr Duration kBusyAfterwards = std::chrono::milliseconds(100);
+
   Env env;
   Handler handler;
   HeadCheck check_head;         // null: there are no strangers, and every body is read
@@ -86,7 +92,8 @@ struct SessionHost {
   SessionCounters counters;
   OpenConnections connections;
   std::size_t bodies_bytes = 0;  // see SessionLimits::all_bodies_bytes
-  int open_streams = 0;
+  int open_streams = 0, handled_requests = 0;
+  Instant busy_until{};
   bool takes_http2 = false;  // see http2_session.hpp
 };
 

@@ -10,7 +10,7 @@
 namespace kubeloop::http {
 namespace {
 
-// After a chunk smaller than this, the next one is read only after gathering_time().
+// After a chunk smaller than this, the next one may have to wait for gathering_time().
 constexpr std::size_t kSmallChunk = 32 * 1024;
 
 }  // namespace
@@ -57,7 +57,7 @@ awaitable<void> StreamedBody::produce(std::unique_ptr<BodyReader> reader) {
         std::string text = std::move(*chunk).text();
         append(text);
         changed_.notify();
-        if (text.size() < kSmallChunk && host_.limits.gathers_chunks) {
+        if (text.size() < kSmallChunk && host_.limits.gathers_chunks && host_.is_busy()) {
           next_read = host_.env.clock.now() + gathering_time(host_.open_streams);
         }
       }

@@ -13,10 +13,9 @@
 
 namespace kubeloop::http {
 
-// The delay between a small chunk and reading the next one. Everything that arrives during this delay is sent in one
-// write, which saves time, because with many watches most of the work is writing. The first chunk after a pause is sent
-// immediately. With more than 50 streams the delay grows, so that their small writes never take all of the server's
-// time: 30 ms for 300 streams, at most 100 ms.
+// The delay between a small chunk and reading the next one, while the server is busy (SessionHost::is_busy). Everything
+// that arrives during this delay is sent in one write, which saves time on both sides. With more than 50 streams the
+// delay grows, so that their small writes never take all of the server's time: 30 ms for 300 streams, at most 100 ms.
 constexpr Duration kGatheringTime = std::chrono::milliseconds(5);
 constexpr Duration gathering_time(int streams) {
   constexpr Duration kPerStream = std::chrono::microseconds(100);

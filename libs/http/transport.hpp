@@ -18,6 +18,8 @@ class Transport {
   // Returns the response, which may have any status code, or 503 ServiceUnavailable when the server is unreachable or
   // the connection broke. A streamed response is returned as soon as its header has arrived.
   virtual awaitable<Result<Response>> send(Request request) = 0;
+  // Whether Events now wait for each other, to be sent together and in order (libs/client/batching_transport.hpp).
+  virtual bool is_gathering() const { return false; }
 };
 
 // A transport that the simulator can disconnect.

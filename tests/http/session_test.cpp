@@ -193,8 +193,6 @@ TEST_CASE("session: an exception in the handler gives a 500 Status, and the conn
   CHECK(wire.host->counters.handler_exceptions == 1);
   wire.send("GET /a HTTP/1.1\r\n\r\n");
   CHECK(wire.take().ends_with("GET /a "));
-  CHECK(gathering_time(300) == 30ms);
-  CHECK(gathering_time(10'000) == 100ms);
 }
 
 TEST_CASE("session: a line break in a header value cannot add a header") {
@@ -286,6 +284,28 @@ TEST_CASE("session: requests that arrive during a stream are answered after it, 
   CHECK(wire.take() == "0\r\n\r\n" + answer + kWatchHead + "0\r\n\r\n");
   wire.send("TP/1.1\r\n\r\n");
   CHECK(wire.take().ends_with("GET /b "));
+}
+
+TEST_CASE("session: a small chunk waits for others only while several requests are handled at once") {
+  auto feed = std::make_shared<Feed>();
+  Wire wire(feeding(feed));
+  const auto arrives_at_once = [&] {
+    feed->chunks.emplace_back("x");
+    feed->changed.notify();
+    wire.loop.run_ready();
+    return !wire.take().empty();
+  };
+  wire.host->handled_requests = SessionHost::kManyRequests - 1;
+  wire.send("GET /watch HTTP/1.1\r\n\r\n");
+  CHECK(wire.take() == kWatchHead);
+  CHECK(arrives_at_once());
+  CHECK_FALSE(arrives_at_once());
+  wire.pass(SessionHost::kBusyAfterwards);
+  CHECK(wire.take() == "1\r\nx\r\n");
+  CHECK(arrives_at_once());
+  CHECK(arrives_at_once());
+  CHECK(gathering_time(300) == 30ms);
+  CHECK(gathering_time(10'000) == 100ms);
 }
 
 TEST_CASE("session: a stream without data ends at once when the client disconnects") {

@@ -31,10 +31,11 @@ void reset_status(const api::KindInfo& kind, Json& object) {
 void keep_all_but_status(Json& object, const Json& old) {
   for (auto it = object.begin(); it != object.end();) {
     bool is_kept = it.key() == "status" || it.key() == "metadata" || it.key() == "apiVersion" || it.key() == "kind";
-    it = is_kept ? std::next(it) : object.erase(it);
+    it = is_kept || old.contains(it.key()) ? std::next(it) : object.erase(it);
   }
   for (const auto& [name, value] : old.items()) {
-    if (name != "status" && name != "metadata") object[name] = value;
+    // Comparing is much cheaper than copying and freeing.
+    if (name != "status" && name != "metadata" && object[name] != value) object[name] = value;
   }
 }
 
