@@ -82,6 +82,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         ingress_port(o.ingress_port),
         silent(std::move(o.silent)) {
     served_at = o.served_at;
+    skipped_heartbeats = o.skipped_heartbeats;
     write_slots->free = o.max_pod_writes;
     network.api_server = traffic::api_gateway(env, transport, tasks);
     network.machine_network = [this](const std::string& name) {
@@ -157,6 +158,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     auto agent = std::make_shared<NodeAgent>(std::move(own), node.profile, timings, runtime, objects.objects(), client,
                                              write_slots, node.last_seen);
     agent->report_to(tasks);
+    agent->set_skipped_heartbeats(skipped_heartbeats.get());
     agent->set_journal([&node](std::string_view what, std::string_view error) {
       if (node.machine) node.machine->log_kubelet_error(what, error);
     });
@@ -336,6 +338,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
 
   Env env;
   Timings timings;
+  std::shared_ptr<client::SkippedHeartbeats> skipped_heartbeats;
   std::unique_ptr<KubeadmCluster> cluster;  // null: a plain one
   client::ApiClient client;
   WriteSlots write_slots = std::make_shared<WriteSlot::Pool>();

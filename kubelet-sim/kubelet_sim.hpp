@@ -17,6 +17,7 @@
 #include "kubelet-sim/runtime/timings.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/result.hpp"
+#include "libs/client/skipped_heartbeats.hpp"
 #include "libs/http/transport.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -41,6 +42,7 @@ struct Options {
   std::shared_ptr<PersistenceOptions> persistence;  // may be null; the kubelets move its content away
   ImageRules image_rules;
   Timings timings;
+  std::shared_ptr<client::SkippedHeartbeats> skipped_heartbeats;  // may be null
   std::size_t max_pod_writes = SIZE_MAX;          // under way at once, of all nodes: statuses, deletions and notes
   std::shared_ptr<const KubeadmOptions> kubeadm;  // null: a plain cluster
 

@@ -111,6 +111,7 @@ struct RunCommand {
   std::vector<std::string> fault_areas;  // empty = all
   bool is_wire = false;                  // virtual time: send real HTTP between the components
   bool has_sqlite = false;               // virtual time: use SQLite on a simulated disk that loses unsynced data
+  bool plays_all_heartbeats = false;     // virtual time: also those that nothing can see
   int workers = 0;                       // of a sweep; 0 = one per core
   std::string shrink_to;                 // file for the smallest scenario that still fails; "" = do not shrink
   std::string speed;                     // "10x": show the run live at this speed; "" = do not show it

@@ -151,6 +151,8 @@ void define_virtual_time(CommandLine& command, RunCommand& run) {
   command.add("--wire", run.is_wire, "virtual time: send real HTTP between the components");
   command.add("--sqlite", run.has_sqlite,
               "virtual time: the API server uses SQLite, on a simulated disk that loses unsynced data");
+  command.add("--all-heartbeats", run.plays_all_heartbeats,
+              "virtual time: also send the node heartbeats that no step or check can see");
   command.add("--workers", run.workers, "number of processes for --seeds (default: one per core)").in_range(1, 256);
   command
       .add("--shrink", run.shrink_to,

@@ -61,6 +61,7 @@ std::string fidelity_options(const RunCommand& command) {
   std::string text;
   if (command.is_wire) text += " --wire";
   if (command.has_sqlite) text += " --sqlite";
+  if (command.plays_all_heartbeats) text += " --all-heartbeats";
   text += store_words(command.store);
   if (command.release) text += " --kubernetes-version " + command.release->text();
   if (!command.scheduler_config.empty()) text += " --scheduler-config " + shell_word(command.scheduler_config);

@@ -39,6 +39,7 @@ SweepOptions sweep_options(const RunCommand& command) {
   options.is_twice = command.is_twice;
   options.fidelity = command.is_wire ? Fidelity::kWire : Fidelity::kDirect;
   options.medium = command.has_sqlite ? Medium::kSqlite : Medium::kMemory;
+  options.plays_all_heartbeats = command.plays_all_heartbeats;
   options.workers = command.workers;
   return options;
 }

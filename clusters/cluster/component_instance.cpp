@@ -37,6 +37,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
     controller_manager::Options chosen;
     chosen.uses_service_accounts = true;
     chosen.creates_service_accounts = false;
+    chosen.skipped_heartbeats = options.skipped_heartbeats;
     chosen.root_ca_pem = options.root_ca_pem;
     chosen.election = controller_manager::default_election();
     chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
@@ -51,6 +52,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
     node.address.clear();  // gets the next free address, as when it was added
     chosen.nodes.push_back(std::move(node));
   }
+  chosen.skipped_heartbeats = options.skipped_heartbeats;
   chosen.silent = silent;
   chosen.persistence = disks;
   kubelet_sim = std::make_unique<kubelet_sim::KubeletSim>(std::move(component_env), hub, std::move(chosen));

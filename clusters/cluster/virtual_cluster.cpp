@@ -355,6 +355,10 @@ awaitable<Result<apiserver::Revision>> VirtualCluster::write_directly(apiserver:
   co_return co_await slot.store->commit(std::move(write));
 }
 
+void VirtualCluster::skip_heartbeats_until(Instant horizon) {
+  if (const auto& skipped = state_->options.skipped_heartbeats) skipped->allow(state_->env.clock.now(), horizon);
+}
+
 ManifestControlPlane* VirtualCluster::manifests() {
   return state_->manifests.get();
 }

@@ -38,6 +38,8 @@ struct VirtualClusterOptions {
   std::shared_ptr<kubelet_sim::PersistenceOptions> disks;
   // Has the last word on the options of each hub that starts; an error keeps it from starting. May be null.
   std::function<Result<void>(apiserver::HubOptions&)> adjust_hub;
+  // Its owner says when heartbeats may be left out. Null: never.
+  std::shared_ptr<client::SkippedHeartbeats> skipped_heartbeats;
   std::string root_ca_pem;  // what the controller manager publishes in every namespace
   scheduler::Steering steering;
   bool orders_by_creation = false, is_one_by_one = false;  // the scheduler's queue
@@ -106,6 +108,9 @@ class VirtualCluster final : public Cluster {
   awaitable<void> heal() override;
   awaitable<void> stop() override;
   std::string store_name() const override;
+
+  // See SkippedHeartbeats::allow(). Does nothing without VirtualClusterOptions::skipped_heartbeats.
+  void skip_heartbeats_until(Instant horizon);
 
   // Writes to the store past the hub's checks, as an import does. `expected`: see apiserver::Write.
   awaitable<Result<apiserver::Revision>> write_directly(apiserver::Change change, apiserver::Revision expected);

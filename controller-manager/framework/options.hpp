@@ -9,12 +9,15 @@
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election.hpp"
+#include "libs/client/skipped_heartbeats.hpp"
 
 namespace kubeloop::controller_manager {
 
 struct Options {
   // Without a value there is no leader election: the controllers start immediately.
   std::optional<client::LeaderElectionOptions> election;
+
+  std::shared_ptr<const client::SkippedHeartbeats> skipped_heartbeats;  // may be null
 
   // As in --controllers: "*" enables all, "name" enables one, "-name" disables one.
   std::vector<std::string> controllers = {"*"};

@@ -13,6 +13,7 @@
 #include "libs/base/invariant.hpp"
 #include "libs/base/printable.hpp"
 #include "scenario-runner/language/run_size.hpp"
+#include "scenario-runner/run/heartbeat_plan.hpp"
 #include "scenario-runner/run/size_guard.hpp"
 #include "scenario-runner/run/virtual_run.hpp"
 #include "scheduler/config/configuration.hpp"
@@ -98,6 +99,16 @@ void start_from(StartState& start, const Spectator& spectator, VirtualClusterOpt
   if (spectator.on_progress && cluster.steering.review) count_decisions(cluster, spectator.on_progress);
 }
 
+// `cluster` has the objects of the start.
+bool may_skip_heartbeats(const Scenario& scenario, const VirtualRunOptions& options,
+                         const VirtualClusterOptions& cluster) {
+  const bool is_shown = options.detail == Detail::kObjects || options.spectator.on_event;
+  const bool is_inspected = options.observer || options.commit_observer || options.before_jump || options.begins_at;
+  const auto touches_them = [](const apiserver::Change& one) { return may_touch_heartbeats(one.header->resource); };
+  return !options.plays_all_heartbeats && !is_shown && !is_inspected && !cluster.has_faults && !cluster.kill &&
+         !needs_all_heartbeats(scenario) && std::ranges::none_of(cluster.objects, touches_them);
+}
+
 RunReport empty_report(const Scenario& scenario, const VirtualRunOptions& options) {
   RunReport report;
   report.scenario = scenario.name;
@@ -153,6 +164,8 @@ RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptio
     auto chosen = cluster_options(scenario, options);
     start_from(*start, options.spectator, chosen);
     chosen.is_one_by_one = start->header.is_one_by_one && !options.keeps_old_order;
+    if (may_skip_heartbeats(scenario, options, chosen))
+      chosen.skipped_heartbeats = std::make_shared<client::SkippedHeartbeats>();
     chosen.observer = &observers;
     chosen.observes_requests = options.observer || options.has_checkers || options.detail != Detail::kSteps;
     VirtualCluster cluster(loop, env.child("cluster"), std::move(chosen));

@@ -64,6 +64,7 @@ struct VirtualRunOptions {
   Observer* commit_observer = nullptr;               // like `observer`, but cheaper: it gets only the changes
   std::function<void(VirtualCluster&)> after_steps;  // may be null
   std::function<void(VirtualCluster&, Instant, Instant)> before_jump;  // from and to; replaces spectator.on_jump
+  bool plays_all_heartbeats = false;  // also those that nothing can see (heartbeat_plan.hpp)
   // false: runs without the checkers of clusters/observe/; for benchmarks.
   bool has_checkers = true;
   // The run is aborted as timed out when the virtual clock reaches this.

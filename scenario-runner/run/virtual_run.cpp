@@ -12,6 +12,7 @@
 #include "clusters/faults/fault.hpp"
 #include "clusters/sim_loop.hpp"
 #include "clusters/spec/component_options.hpp"
+#include "scenario-runner/run/heartbeat_plan.hpp"
 #include "scenario-runner/steps/check_steps.hpp"
 #include "scenario-runner/views/story/story.hpp"
 
@@ -120,6 +121,7 @@ awaitable<void> VirtualRun::wait_for_rest(Instant deadline) {
           last_activity(flow_.events());
       co_return;
     }
+    cluster_.skip_heartbeats_until(rest_at);
     co_await sleep_until(env_, rest_at);
   }
   RestScope scope;
@@ -138,6 +140,7 @@ awaitable<void> VirtualRun::run_phases() {
   if (options_.spectator.on_event) flow_.set_spectator(options_.spectator.on_event);
   readers_.spawn("flow log", cluster_.follow_flow(&flow_));
   if (started && !scenario_.starts_cold) started = co_await wait_until_ready(env_, cluster_.admin(), scenario_);
+  if (started && timeline_) cluster_.skip_heartbeats_until(Instant() + timeline_->length());
   if (started && timeline_) started = co_await timeline_->play(&env_, &cluster_);
   if (!started) {
     report_.verdict = Verdict::kError;
@@ -160,6 +163,12 @@ awaitable<void> VirtualRun::run_phases() {
   };
   StepContext context{env_, cluster_, flow_, faults_, patience};
   context.progress = options_.spectator.on_progress;
+  context.before_step = [this, planned = std::size_t{0}](std::size_t index, Instant first) mutable {
+    if (index < planned) return;
+    const BlindSteps blind = blind_steps(std::span(scenario_.steps).subspan(index), env_.clock.now() - first);
+    cluster_.skip_heartbeats_until(first + blind.end);
+    planned = index + blind.count;
+  };
   auto outcome = co_await run_steps(context, scenario_, on_step);
   const Instant end = std::max(env_.clock.now() + kVirtualSettle, Instant{} + options_.lasts);
   co_await sleep_until(env_, end);

@@ -367,6 +367,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
   if (prepared.verdict != Verdict::kPassed) throw std::runtime_error(prepared.message);
   Instant first = env.clock.now();
   for (const auto& step : scenario.steps) {
+    if (context.before_step) context.before_step(outcome.steps.size(), first);
     co_await wait_for_begin(env, step, first);
     const bool is_left_out = is_skipped(context, step);
     if (on_step && !is_left_out) on_step(step);

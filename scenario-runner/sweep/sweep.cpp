@@ -202,6 +202,7 @@ VirtualRunOptions options_of(const SweepOptions& options, std::uint64_t seed) {
   out.draws_faults = options.draws_faults;
   out.fault_areas = options.fault_areas;
   out.fidelity = options.fidelity;
+  out.plays_all_heartbeats = options.plays_all_heartbeats;
   out.medium = options.medium;
   out.detail = Detail::kSteps;
   return out;

@@ -18,6 +18,7 @@ struct SweepOptions {
   bool draws_faults = false;
   std::set<FaultArea> fault_areas;
   bool is_twice = false;  // make each run twice and require equal reports
+  bool plays_all_heartbeats = false;
   Fidelity fidelity = Fidelity::kDirect;
   Medium medium = Medium::kMemory;
   int workers = 0;              // 0: one per core

@@ -52,8 +52,12 @@ class Churn {
   Churn(const Env& env, http::Transport& hub, Size size)
       : env_(env), client_(hub, driver_identity()), tasks_(env), size_(size) {}
 
+  Duration length() const {
+    return std::chrono::duration_cast<Duration>(std::chrono::duration<double, std::ratio<3600>>(size_.hours));
+  }
+
   awaitable<void> run() {
-    Duration day = std::chrono::duration_cast<Duration>(std::chrono::duration<double, std::ratio<3600>>(size_.hours));
+    const Duration day = length();
     Instant began = env_.clock.now();
     co_await sleep_for(env_, kWarmUp);
     Duration span = std::max<Duration>(day - kWarmUp, std::chrono::minutes(1));
@@ -167,6 +171,7 @@ awaitable<void> drive(const Env& env, Day& day) {
     std::exit(1);
   }
   day.tasks.spawn("flow log", day.cluster.follow_flow(&day.flow));
+  day.cluster.skip_heartbeats_until(env.clock.now() + day.churn.length());
   co_await day.churn.run();
   client::ApiClient client(day.cluster.admin(), driver_identity());
   auto left = co_await client.list(api::kPods, client::ListOptions());
@@ -214,7 +219,7 @@ int print(const Day& day, const Size& size, std::uint64_t steps, double took, co
 
 }  // namespace
 
-// day_bench [NODES [PODS [HOURS]]]
+// day_bench [NODES [PODS [HOURS [all-heartbeats]]]]
 int main(int argc, char** argv) {
   Size size;
   if (argc > 1) size.nodes = std::atoi(argv[1]);
@@ -226,6 +231,7 @@ int main(int argc, char** argv) {
   Env env(loop.executor(), loop, Rng(1), Log(), no_faults);
   VirtualClusterOptions options;
   options.nodes = size.nodes;
+  if (argc <= 4) options.skipped_heartbeats = std::make_shared<client::SkippedHeartbeats>();
   VirtualCluster cluster(loop, env.child("cluster"), options);
   Day day(env, cluster, size);
   TaskGroup driver(env);

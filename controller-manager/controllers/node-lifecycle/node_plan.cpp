@@ -65,6 +65,12 @@ void note_renewal(NodeHealth& health, const std::string& renew_time, WallTime no
   health.probe = now;
 }
 
+void note_heartbeat(NodeHealth& health, WallTime at) {
+  if (at <= health.probe) return;
+  health.fresh_until += at - health.probe;
+  health.probe = at;
+}
+
 HealthVerdict judge_health(std::optional<NodeHealth> known, const api::Node& node, const std::string& renew_time,
                            WallTime now, const GracePeriods& grace) {
   const auto* ready = api::find_condition(node.status.conditions, "Ready");

@@ -34,6 +34,9 @@ struct HealthVerdict {
 // Takes the renewTime of the node's lease. A later one than before is a heartbeat.
 void note_renewal(NodeHealth& health, const std::string& renew_time, WallTime now);
 
+// Takes the time of a heartbeat that left no trace in the lease.
+void note_heartbeat(NodeHealth& health, WallTime at);
+
 // `known` has no value for a new node. `renew_time` is that of the node's lease, "" if it has none.
 HealthVerdict judge_health(std::optional<NodeHealth> known, const api::Node& node, const std::string& renew_time,
                            WallTime now, const GracePeriods& grace);

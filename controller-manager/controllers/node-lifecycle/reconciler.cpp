@@ -76,6 +76,7 @@ class NodeLifecycle final : public PlanController {
     NodePtr node;
     std::shared_ptr<const api::Lease> lease;
     std::optional<NodeHealth> health;
+    const WallTime* skipped_renewal = nullptr;
     // Derived from the node object `derived_from`; recomputed when the node changes.
     NodePtr derived_from;
     bool is_healthy = false;  // Ready and without a NoExecute taint
@@ -130,6 +131,10 @@ class NodeLifecycle final : public PlanController {
       watched.is_healthy = ready_status(*node) == "True" && current_no_execute(*node) == NoExecute::kNone;
       watched.is_counted = is_counted(*node);
       watched.zone = api::zone_key(*node);
+    }
+    if (const auto& skipped = context_.options.skipped_heartbeats; skipped && watched.health) {
+      if (!watched.skipped_renewal) watched.skipped_renewal = skipped->find_last_renewal(node->metadata.name);
+      if (watched.skipped_renewal) note_heartbeat(*watched.health, *watched.skipped_renewal);
     }
     const bool is_fresh = watched.is_healthy && watched.health && wall() <= watched.health->fresh_until;
     const bool falls_silent = !is_fresh && update_health(*node, watched) && !unknown_conditions(*node).empty();

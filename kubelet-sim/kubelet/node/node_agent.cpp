@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "kubelet-sim/kubelet/node/device_driver.hpp"
+#include "kubelet-sim/kubelet/node/idle_ticks.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "libs/api/codec/view.hpp"
 
@@ -135,22 +136,41 @@ awaitable<void> NodeAgent::keep_status() {
   Instant next =
       context_.env.clock.now() + std::chrono::milliseconds(rng.below(static_cast<std::uint64_t>(period_ms) + 1));
   for (;;) {
-    co_await sleep_until(context_.env, next);
-    co_await sync_status();
+    if (may_skip_heartbeat(timings.node_status_update)) {
+      IdleTicks ticks(context_.env.clock, timings.node_status_update, [this] { return !needs_status_sync(); });
+      next = co_await ticks.sleep_from(next);
+    } else {
+      co_await sleep_until(context_.env, next);
+    }
+    if (needs_status_sync()) co_await sync_status();
     next = std::max(next + timings.node_status_update, context_.env.clock.now());
   }
+}
+
+// Whether the heartbeat after this one, with some delay, still comes before anybody looks.
+bool NodeAgent::may_skip_heartbeat(Duration period) const {
+  return skipped_ != nullptr && skipped_->is_unseen(context_.env.clock.now() + period + period / 2);
+}
+
+// False if nothing has changed since the last check found nothing to report, and no report is due.
+bool NodeAgent::needs_status_sync() {
+  record_schedulable_event();
+  const bool is_settled = node_ && node_ == settled_node_ && count_present_images() == settled_images_ &&
+                          evictions_.health() == settled_health_;
+  if (!is_settled) return true;
+  const Instant now = context_.env.clock.now();
+  if (now - reported_at_ < context_.timings.node_status_report) return false;
+  if (!may_skip_heartbeat(context_.timings.node_status_report)) return true;
+  reported_at_ = now + Duration(1);  // after the response, as if there had been one
+  return false;
 }
 
 // Computes the status. Sends it when more than the heartbeat times changed, or when a report is due.
 awaitable<void> NodeAgent::sync_status() {
   auto& clock = context_.env.clock;
   record_schedulable_event();
-  // Nothing has changed since the last check found nothing to report.
   auto images = count_present_images();
   const NodeHealth health = evictions_.health();
-  bool is_settled =
-      was_ready_ && node_ && node_ == settled_node_ && images == settled_images_ && health == settled_health_;
-  if (is_settled && clock.now() - reported_at_ < context_.timings.node_status_report) co_return;
   co_await sync_allocatable();
   for (int attempt = 0; attempt < kStatusAttempts; ++attempt) {
     std::vector<api::Condition> before;

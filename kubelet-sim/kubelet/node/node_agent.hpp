@@ -9,6 +9,7 @@
 #include "kubelet-sim/kubelet/node/node_pods.hpp"
 #include "kubelet-sim/kubelet/node/static_pods.hpp"
 #include "libs/api/views/node.hpp"
+#include "libs/client/skipped_heartbeats.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -29,6 +30,7 @@ class NodeAgent {
   void start_alone(bool is_booting) { static_pods_.start(is_booting); }
   void set_journal(decltype(NodeContext::journal) journal) { context_.journal = std::move(journal); }
   void set_network_plugin(bool is_there) { evictions_.set_network_plugin(is_there); }
+  void set_skipped_heartbeats(client::SkippedHeartbeats* skipped) { skipped_ = skipped; }
   void stop() { context_.tasks.stop(); }
   // If one of its tasks fails, `parent` fails too.
   void report_to(const TaskGroup& parent) { context_.tasks.report_to(parent); }
@@ -57,12 +59,15 @@ class NodeAgent {
   awaitable<void> register_node();
   awaitable<bool> try_register();
   awaitable<void> keep_status();
+  bool may_skip_heartbeat(Duration period) const;
+  bool needs_status_sync();
   awaitable<void> sync_status();
   awaitable<void> sync_allocatable();
   awaitable<Result<void>> send_status(const std::vector<api::Condition>& conditions, const std::string& facts);
   awaitable<void> keep_lease();
+  awaitable<Instant> skip_renewals(Instant first, Duration round_trip);
   awaitable<void> ensure_lease();
-  awaitable<void> renew_lease();
+  awaitable<bool> renew_lease();  // whether it has succeeded
   std::string lease_object() const;
   void update_node(const std::string& body);
   void event(std::string reason, std::string message);
@@ -75,6 +80,7 @@ class NodeAgent {
   Evictions evictions_;
   StaticPods static_pods_;
   const std::map<std::string, CachedImage>& images_;
+  client::SkippedHeartbeats* skipped_ = nullptr;
   NodePtr node_;  // the newest known version
   Instant started_at_{};
   std::string reported_facts_;  // the status last reported, without the conditions

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "kubelet-sim/kubelet/node/idle_ticks.hpp"
 #include "kubelet-sim/kubelet/node/node_agent.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
@@ -69,11 +70,28 @@ awaitable<void> NodeAgent::keep_lease() {
   Rng rng = context_.env.rng.fork("lease");
   Instant next = context_.env.clock.now() + step * (1 + static_cast<int>(rng.below(kRenewalSteps)));
   next -= next.time_since_epoch() % step;
-  for (;;) {
-    co_await sleep_until(context_.env, next);
-    co_await renew_lease();
+  for (std::optional<Duration> round_trip;;) {  // of the last renewal, if that has succeeded
+    if (round_trip && may_skip_heartbeat(context_.timings.lease_renew)) {
+      next = co_await skip_renewals(next, *round_trip);
+    } else {
+      co_await sleep_until(context_.env, next);
+    }
+    const Instant began = context_.env.clock.now();
+    const bool has_renewed = co_await renew_lease();
+    round_trip = has_renewed ? std::optional(context_.env.clock.now() - began) : std::nullopt;
     next = std::max(next + context_.timings.lease_renew, context_.env.clock.now());
   }
+}
+
+// Returns at the first renewal that must be sent, with its time.
+awaitable<Instant> NodeAgent::skip_renewals(Instant first, Duration round_trip) {
+  WallTime& last = skipped_->last_renewal_of(context_.profile.name);
+  IdleTicks ticks(context_.env.clock, context_.timings.lease_renew, [this, &last, round_trip] {
+    const bool skips = may_skip_heartbeat(context_.timings.lease_renew);
+    if (skips) last = context_.env.clock.wall() + round_trip;  // when the watchers would have seen it
+    return skips;
+  });
+  co_return co_await ticks.sleep_from(first);
 }
 
 awaitable<void> NodeAgent::ensure_lease() {
@@ -96,7 +114,7 @@ awaitable<void> NodeAgent::ensure_lease() {
   }
 }
 
-awaitable<void> NodeAgent::renew_lease() {
+awaitable<bool> NodeAgent::renew_lease() {
   const auto& name = context_.profile.name;
   for (int attempt = 0; attempt < kRenewAttempts; ++attempt) {
     if (lease_.empty()) {
@@ -105,9 +123,9 @@ awaitable<void> NodeAgent::renew_lease() {
         std::string body = lease_object();
         auto created = co_await context_.client.create(api::kLeases, kLeaseNamespace, std::move(body), client::Cause());
         if (created) lease_ = std::move(*created);
-        co_return;
+        co_return created.has_value();
       }
-      if (!found) co_return;
+      if (!found) co_return false;
       lease_ = std::move(*found);
     }
     std::string body = renewed(lease_, name, api::format_micro_time(context_.env.clock.wall()));
@@ -119,14 +137,15 @@ awaitable<void> NodeAgent::renew_lease() {
         co_await context_.client.update(api::kLeases, kLeaseNamespace, name, std::move(body), client::Cause());
     if (updated) {
       lease_ = std::move(*updated);
-      co_return;
+      co_return true;
     }
     if (updated.error().code != 409 && updated.error().code != 404) {
       context_.env.log.warning("lease of node {}: {}", name, updated.error().message);
-      co_return;
+      co_return false;
     }
     lease_.clear();
   }
+  co_return false;
 }
 
 }  // namespace kubeloop::kubelet_sim

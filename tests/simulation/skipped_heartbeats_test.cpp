@@ -1,0 +1,99 @@
+// Tests that leaving out the heartbeats of nodes changes nothing that a scenario can see, by running it both ways.
+#include <doctest/doctest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "scenario-runner/run/heartbeat_plan.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+
+namespace kubeloop::simulator {
+namespace {
+
+Scenario heartbeat_scenario(const std::string& steps) {
+  auto scenario = parse_scenario("heartbeats.yaml",
+                                 "apiVersion: kubeloop.dev/v1\nkind: Scenario\nmetadata: {name: heartbeats}\n"
+                                 "spec:\n  restless: true\n  horizon: 3h\n  cluster: {nodes: 3}\n  steps:\n" +
+                                     steps);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  return *scenario;
+}
+
+struct HeartbeatRun {
+  RunReport report;
+  nlohmann::json seen;  // the conditions of the nodes and the specs of their Leases, after the last step
+};
+
+HeartbeatRun run_heartbeats(const std::string& steps, bool plays_all, std::uint64_t seed = 1) {
+  HeartbeatRun run;
+  VirtualRunOptions options;
+  options.seed = seed;
+  options.detail = Detail::kSteps;
+  options.plays_all_heartbeats = plays_all;
+  options.after_steps = [&run](VirtualCluster& cluster) {
+    REQUIRE(cluster.read_store());
+    for (const auto& [key, stored] : cluster.stored_objects()) {
+      const nlohmann::json object = stored->copy_document();
+      const std::string name = object.at("metadata").at("name");
+      if (object.at("kind") == "Node") run.seen["nodes"][name] = object.at("status").at("conditions");
+      if (object.at("kind") == "Lease" && key.contains("/kube-node-lease/")) run.seen["leases"][name] = object.at("spec");
+    }
+  };
+  run.report = run_in_virtual_time(heartbeat_scenario(steps), options);
+  REQUIRE_MESSAGE(run.report.verdict == Verdict::kPassed, run.report.message);
+  return run;
+}
+
+TEST_CASE("without the heartbeats of an idle hour, a stopped node is noticed at the same time") {
+  for (const std::uint64_t seed : {1, 2, 3}) {
+    const std::string steps = "  - sleep: 1h" + std::to_string(seed * 3) + R"(s
+  - node: {stop: node-2}
+  - wait: {object: node/node-2, shows: {STATUS: NotReady}, within: 2m})";
+    const auto skipping = run_heartbeats(steps, false, seed), playing = run_heartbeats(steps, true, seed);
+    CHECK(skipping.report.steps.back().ended == playing.report.steps.back().ended);
+    CHECK(skipping.seen.at("leases").size() == 3);
+    CHECK(skipping.seen.at("nodes").size() == 3);
+    CHECK(skipping.seen == playing.seen);
+    CHECK(skipping.report.flow_events < playing.report.flow_events * 9 / 10);
+  }
+}
+
+TEST_CASE("a kubelet that stops while heartbeats are left out is noticed at the same time") {
+  const std::string steps = R"(
+  - apply: {inline: {apiVersion: v1, kind: Node, metadata: {name: own}}}
+  - sleep: 20m3s
+  - patch: {object: node/own, with: {metadata: {annotations: {kubeloop.dev/kubelet: none}}}}
+  - sleep: 20m)";
+  const auto ready = [&](bool plays_all) {
+    const HeartbeatRun run = run_heartbeats(steps, plays_all);
+    for (const auto& condition : run.seen.at("nodes").at("own")) {
+      if (condition.at("type") == "Ready") return condition;
+    }
+    return nlohmann::json();
+  };
+  const auto skipping = ready(false), playing = ready(true);
+  CHECK(skipping.at("status") == "Unknown");
+  CHECK(skipping.at("lastTransitionTime") == playing.at("lastTransitionTime"));
+}
+
+TEST_CASE("what could notice a missing heartbeat keeps all of them") {
+  for (const char* step :
+       {"always: {objects: nodes, condition: Ready}", "component: {kill: scheduler}", "delete: {object: lease/kube-node-lease/node-1}",
+        "delete: {object: clusterrolebinding/system:node}", "delete: {object: validatingadmissionpolicy/a}"}) {
+    CAPTURE(step);
+    CHECK(needs_all_heartbeats(heartbeat_scenario(std::string("  - ") + step)));
+  }
+  const Scenario scenario = heartbeat_scenario(R"(
+  - always: {objects: pods, count: 0}
+  - sleep: 10m
+  - {sleep: 5m, at: 1h}
+  - assert: {objects: leases, namespace: kube-node-lease, count: 3}
+  - sleep: 10m)");
+  CHECK_FALSE(needs_all_heartbeats(scenario));
+  const BlindSteps blind = blind_steps(scenario.steps, 1min);
+  CHECK(blind.count == 3);
+  CHECK(blind.end == 65min);
+}
+
+}  // namespace
+}  // namespace kubeloop::simulator
