@@ -26,20 +26,24 @@ checks:
       quantity('{{request}}').asApproximateFloat()
   count: {$gte: 3}
 - name: This also holds for future pods
-  say: The load of the Deployment's next pod would not be compared with {{request}}.
+  say: The Deployment is paused, or the load of its next pod would not be compared with {{request}}.
   compare:
     with:
       deployment: {object: "deployment/{{ns}}/{{app}}"}
       ranges: {objects: limitranges, namespace: "{{ns}}"}
-    # A missing request is taken from the limit, or else from a LimitRange.
+    # A missing request is taken from the limit, or else from a LimitRange. A paused Deployment ignores its template.
     expr: >-
-      [deployment.spec.template.spec].all(pod,
+      !deployment.spec.?paused.orValue(false) && [deployment.spec.template.spec].all(pod,
         (pod.?resources.?requests.?cpu.hasValue() ? [pod] :
           pod.containers + pod.?initContainers.orValue([]).filter(c, c.?restartPolicy.orValue('') == 'Always'))
           .map(part, part.?resources.?requests.?cpu.or(part.?resources.?limits.?cpu)
             .or(ranges.map(r, r.spec.limits).flatten().map(l, l.?defaultRequest.?cpu).unwrapOpt().first()).value())
           .map(cpu, quantity(cpu).asApproximateFloat()).sum() == quantity('{{request}}').asApproximateFloat())
 - name: The HPA has its bounds and its metric
-  say: The HPA was deleted, or has other bounds or another metric.
-  untouched: {object: hpa/{{ns}}/{{app}}, allow: [spec.scaleTargetRef, spec.behavior, metadata.labels]}
+  say: The HPA was deleted, has other bounds or another metric, or is not the only one.
+  untouched:
+    objects: hpa
+    namespace: "*"
+    additions: false
+    allow: [spec.scaleTargetRef, spec.behavior, metadata.labels]
   brokenBy: kubectl -n {{ns}} patch hpa {{app}} -p '{"spec":{"minReplicas":3}}'

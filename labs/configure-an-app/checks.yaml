@@ -57,8 +57,10 @@ checks:
   object: deployment/{{ns}}/{{app}}
   expr: >-
     !'%s'.format([self.spec.template]).contains('tulip-{{pin}}') &&
-    [self.spec.template.spec].all(pod, (pod.containers + pod.?initContainers.orValue([])).all(c,
-      !('{{level}}' in c.?env.orValue([]).map(e, e.?value.orValue('')) + c.?command.orValue([]) + c.?args.orValue([]))))
+    [self.spec.template].all(t, !'%s'.format([t.metadata]).contains('{{level}}') &&
+      (t.spec.containers + t.spec.?initContainers.orValue([])).all(c,
+        !'%s'.format([[c.?env.orValue([]).map(e, e.?value.orValue('')), c.?command.orValue([]), c.?args.orValue([]),
+          c.?lifecycle.orValue({})]]).contains('{{level}}')))
   brokenBy: kubectl -n {{ns}} set env deployment/{{app}} PASSWORD=tulip-{{pin}}
 - name: The Deployment was kept
   say: The Deployment {{app}} was deleted.

@@ -22,7 +22,7 @@ checks:
 - name: Later Secrets are encrypted too
   say: >-
     The API server's configuration would not encrypt a new Secret, uses a phrase or a published example as a key,
-    or was edited after the API server started.
+    or was changed after the API server started.
   onNode:
     node: controlplane
     # To try it, each run of the check would have to write a Secret to etcd. So this reads the configuration.
@@ -48,8 +48,7 @@ checks:
         # Nor does it count up, like the example for secretbox, or repeat a character.
         ! echo "$key" | base64 -d | tr -c 'A-Za-z0-9' '#' | grep -qiE 'abcdefgh|12345678|a{8}|x{8}|0{8}|1{8}' || exit 1
       done
-      started=$(crictl inspect "$(crictl ps -q --name kube-apiserver | head -n 1)" | jq -r .status.startedAt)
-      [ "$(stat -L -c %Y "/proc/$pid/root$file")" -le "$(date -d "${started%.*}Z" +%s)" ]
+      kubeloop-next-start kube-apiserver
 - name: Only root has the key
   say: The API server mounts no file with a key, or other users of the node can read or replace it, or read a copy.
   onNode:
@@ -94,8 +93,6 @@ checks:
   untouched: {objects: secrets, namespace: "*", allow: [metadata.labels]}
   brokenBy: kubectl -n mail delete secret smtp
 - name: No backup copy can be loaded
-  say: The kubelet of controlplane finds two manifests for one component.
-  onNode:
-    node: controlplane
-    run: '[ "$(grep -ls control-plane /etc/kubernetes/manifests/* | wc -l)" -le 4 ]'
+  say: The kubelet of controlplane finds an extra file among its manifests.
+  onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}
   brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp kube-apiserver.yaml kube-apiserver.yaml.bak'

@@ -28,13 +28,16 @@ checks:
     stdout: {equals: web}
 - name: Later Services will resolve there too
   say: The stored configuration of CoreDNS lacks {{domain}}, or lists today's Services or namespaces.
-  objects: configmaps
-  namespace: kube-system
-  # A list that passes the check above has to name kube-dns or its namespace. The dots may be escaped.
-  expr: >-
-    self.?data.orValue({}).exists(key, text, text.matches(r'(?m)^[^#\n]*' + '{{domain}}'.replace('.', r'\W+')) &&
-      !text.matches(r'(?m)^[^#\n]*kube-(dns|system)'))
-  count: {$gte: 1}
+  compare:
+    with:
+      coredns: {object: deployment/kube-system/coredns}
+      configMaps: {objects: configmaps, namespace: kube-system}
+    # A list that passes the check above has to name its Services or their namespaces. The dots may be escaped.
+    expr: >-
+      configMaps.exists(config,
+        coredns.spec.template.spec.volumes.exists(v, v.?configMap.?name.orValue('') == config.metadata.name) &&
+        config.?data.orValue({}).exists(key, text, text.matches(r'(?m)^[^#\n]*' + '{{domain}}'.replace('.', r'\W+')) &&
+          !text.matches(r'(?m)^[^#\n]*(kube-dns|kube-system|team-2)')))
 - name: The name {{alias}} leads to the Service web
   say: The name {{alias}} does not lead to the Service web.
   points: 2
@@ -55,8 +58,9 @@ checks:
       configMaps: {objects: configmaps, namespace: kube-system}
     # A rule may name only a part of it, and the plugin hosts can read the pod's /etc/hosts.
     expr: >-
-      has(coredns.spec.template.spec.hostAliases) || configMaps.exists(config, config.?data.orValue({}).exists(key, text,
-        text.matches(r'(?m)^[^#\n]*(intranet|portal|office)')))
+      has(coredns.spec.template.spec.hostAliases) || configMaps.exists(config,
+        coredns.spec.template.spec.volumes.exists(v, v.?configMap.?name.orValue('') == config.metadata.name) &&
+        config.?data.orValue({}).exists(key, text, text.matches(r'(?m)^[^#\n]*(intranet|portal|office)')))
 - name: Public names still work
   say: The pod client does not reach example.com.
   reaches: {pod: client, namespace: {{ns}}, to: "example.com:80"}
@@ -107,3 +111,7 @@ checks:
   say: The pod client was changed or deleted.
   history: {kept: pod/{{ns}}/client}
   brokenBy: kubectl -n {{ns}} delete pod client
+- name: The nodes keep their settings
+  say: A configuration file on a node was added, changed or deleted.
+  untouched: {filesOn: [controlplane, node-1, node-2]}
+  brokenBy: kubeloop ssh node-1 -- sed -i s/cluster.local/{{domain}}/ /var/lib/kubelet/config.yaml

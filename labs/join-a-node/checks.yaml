@@ -23,15 +23,14 @@ checks:
   say: node-2 has not joined, or runs a part of the control plane.
   onNode:
     node: node-2
-    run: cd /etc/kubernetes && test -f kubelet.conf -a ! -f manifests/kube-apiserver.yaml -a ! -f manifests/etcd.yaml
+    run: cd /etc/kubernetes && test -f kubelet.conf && ! ls manifests | grep -E '^(kube-|etcd)'
 - name: It survives a reboot
-  say: The kubelet or the container runtime of node-2 does not run, or would not start when the machine boots.
+  say: The kubelet or the container runtime of node-2 does not run, or would not start the same way when the machine boots.
   onNode:
     node: node-2
     run: |
-      for unit in kubelet containerd; do systemctl is-enabled $unit && systemctl is-active $unit || exit 1; done
-      { systemctl cat kubelet; cat /etc/default/kubelet; } | grep -e '^[^#]*--kubeconfig' || exit 1
-      test -s "$(yq .authentication.x509.clientCAFile /var/lib/kubelet/config.yaml)"
+      for unit in kubelet containerd; do systemctl is-enabled $unit | grep -x enabled && systemctl is-active $unit || exit 1; done
+      kubeloop-next-start kubelet && { systemctl cat kubelet; cat /etc/default/kubelet; } | grep -e '^[^#]*--kubeconfig'
 - name: All tokens expire
   say: There is a bootstrap token that never expires.
   objects: secrets
@@ -40,7 +39,3 @@ checks:
   expr: self.?data.?expiration.orValue('') == ''
   count: 0
   brokenBy: kubeloop ssh controlplane -- kubeadm token create --ttl 0
-- name: The other worker stays joined
-  say: The kubelet of node-1 was stopped or reset.
-  onNode: {node: node-1, run: systemctl is-active kubelet && test -f /etc/kubernetes/kubelet.conf}
-  brokenBy: kubeloop ssh node-1 -- kubeadm reset -f

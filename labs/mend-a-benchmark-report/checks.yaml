@@ -11,12 +11,12 @@ checks:
     (self.spec.containers[0].command + self.spec.containers[0].?args.orValue([]))
       .filter(flag, flag.startsWith('--profiling')).join(' ').matches('=(false|False|FALSE|f|F|0)$')
 - name: The scheduler has no profiling
-  say: The scheduler does not run with profiling turned off.
+  say: The scheduler does not run with profiling turned off, or would restart with other settings.
   onNode:
     node: controlplane
     # A scheduler with a configuration file ignores the flag.
     run: |
-      pid=$(pidof -s kube-scheduler) || exit 1
+      kubeloop-next-start kube-scheduler && pid=$(pidof -s kube-scheduler) || exit 1
       flags=$(tr '\0' ' ' < /proc/$pid/cmdline)
       file=$(echo "$flags" | grep -oE -e '--config[= ][^ ]+' | tail -n 1 | cut -c 10-)
       if [ -n "$file" ]; then [ "$(yq .enableProfiling "/proc/$pid/root$file")" = false ]; exit; fi
@@ -41,30 +41,12 @@ checks:
     run: |
       systemctl is-active kubelet && ! ss -ltnp | grep '"kubelet"' | grep -vE ':(10248|10250) '
 - name: The kubelet's settings survive a restart
-  say: At its next start, the kubelet of {{worker}} would have one of its findings, or lack another setting.
+  say: The kubelet of {{worker}} accepts anonymous requests, has lost a flag, or would restart with other settings.
   onNode:
     node: "{{worker}}"
-    # A check must not restart the kubelet, so it puts together the flags and the configuration of the next start.
     run: |
-      joined() { grep -vE '^ *(#|$)' | tr -d '\\' | awk '{ printf "%s%s", (/^ *(\[|[A-Za-z_]+=)/ ? "\n" : " "), $0 }'; echo; }
-      unit() { systemctl cat kubelet | joined | sed -n "s/^$1=-\?//p"; }
-      files=$(unit EnvironmentFile | sed 's/^$/reset/' | tr '\n' ' ' | sed 's/.*reset//')
-      variables=$(unit Environment | sed 's/" *"/\n/g'; grep -hs . /dev/null $files | joined)
-      flags=$(for word in $(unit ExecStart | tail -n 1); do
-        case $word in
-          '$'*) echo "$variables" | tr -d "\"'" | sed -n "s/^ *$(echo $word | tr -d '${}')=//p" | tail -n 1 ;;
-          *) echo "$word" ;;
-        esac
-      done | tr '\n' ' ')
-      flag() { echo "$flags" | grep -oE -e "--$1[= ]+[^ ]+" | tail -n 1 | sed "s/^--$1[= ]*//"; }
-      folder=$(flag config-dir)
-      config=$(for file in $(flag config) ${folder:+$(find $folder -name '*.conf' | sort)}; do
-        yq -o json . $file
-      done | jq -s 'reduce .[] as $file ({}; . * $file)')
-      setting() { flag $1 | grep . || echo "$config" | jq -r "$2"; }
-      setting anonymous-auth '.authentication.anonymous.enabled // false' | grep -ixE 'false|f|0' &&
-        setting authorization-mode '.authorization.mode // "Webhook"' | grep -x Webhook &&
-        setting read-only-port '.readOnlyPort // 0' | grep -x 0 && flag node-ip | grep .
+      curl -sk https://localhost:10250/pods | grep -x Unauthorized && pgrep -a kubelet | grep -e --node-ip &&
+        kubeloop-next-start kubelet
 - name: The kubelets keep their other settings
   say: Another setting of a kubelet was added, changed or removed.
   onNode:
@@ -87,10 +69,9 @@ checks:
   onNode:
     node: controlplane
     run: |
-      findings='anonymous-auth|authorization-mode|read-only-port|config|config-dir'
       flags() {
         grep -v '^ *#' | tr -d "\"'" | grep -oE -e '--[a-z][a-z-]*([= ][^- $][^ ]*)?' | tr ' ' = |
-          grep -vE -e "^--($findings)(=|\$)" | sort -u
+          grep -vE -e "^--($findings|config|config-dir)(=|\$)" | sort -u
       }
       settings() {
         ssh $node "for file in $1; do yq -o json . \$file; done" 2> /dev/null |
@@ -98,8 +79,11 @@ checks:
           jq -S 'with_entries(select(.value | IN((null, false, 0, "", "0s", {}, [])) | not))'
       }
       for node in controlplane node-1 node-2; do
-        free=.kind
-        [ $node != {{worker}} ] || free='.authentication.anonymous, .authorization.mode, .readOnlyPort'
+        free=.kind findings='anonymous-auth=false|authorization-mode=Webhook|read-only-port=0'
+        if [ $node = {{worker}} ]; then
+          free='.authentication.anonymous, .authorization.mode, .readOnlyPort'
+          findings='anonymous-auth|authorization-mode|read-only-port'
+        fi
         now=$(ssh $node 'systemctl cat kubelet; grep -hs . /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet')
         folder=$(echo "$now" | grep -v '^ *#' | grep -oE -e "--config-dir[= ][^ \"']+" | tail -n 1 | cut -c 14-)
         files="/var/lib/kubelet/config.yaml ${folder:+$folder/*.conf}"
@@ -142,6 +126,10 @@ checks:
   say: The data of etcd is no longer in /var/lib/etcd.
   onNode: {node: controlplane, run: test -f /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal}
   brokenBy: kubeloop ssh controlplane -- 'cd /var/lib/etcd; mv member /tmp; until test -d member; do sleep 1; done'
+- name: No backup copy can be loaded
+  say: The kubelet of controlplane finds an extra file among its manifests.
+  onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}
+  brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp kube-scheduler.yaml kube-scheduler.yaml.bak'
 - name: The probes of the API server work
   say: The API server refuses the requests of its own probes, so its kubelet would keep restarting it.
   onNode:

@@ -29,3 +29,16 @@ checks:
   say: /opt/backup/evening.db was changed or deleted.
   onNode: {node: controlplane, run: 'sha256sum -c /var/lib/misc/evening.sha256'}
   brokenBy: kubeloop ssh controlplane -- rm /opt/backup/evening.db
+- name: The data survives a reboot
+  say: etcd keeps its data in a directory that a reboot clears.
+  onNode:
+    node: controlplane
+    run: |
+      ! grep -sE '^[^#]*(path"?: *|data-dir=).?/(tmp|run|var/run|dev/shm)\b' /etc/kubernetes/manifests/etcd.yaml
+  brokenBy: |
+    kubeloop ssh controlplane -- 'etcdutl snapshot restore /opt/backup/evening.db --data-dir /tmp/etcd
+      sed -i "s#path: /var/lib/etcd.*#path: /tmp/etcd#" /etc/kubernetes/manifests/etcd.yaml'
+- name: No backup copy can be loaded
+  say: The kubelet of controlplane finds an extra file among its manifests.
+  onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}
+  brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp etcd.yaml etcd.yaml.bak'

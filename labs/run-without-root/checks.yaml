@@ -59,7 +59,7 @@ checks:
   say: A Deployment was added, deleted, or changed outside its security contexts.
   untouched:
     objects: deployments
-    namespace: "{{ns}}"
+    namespace: "*"
     additions: false
     allow: [spec.template.spec.securityContext, spec.template.spec.containers]
   brokenBy: kubectl -n {{ns}} scale deployment ledger --replicas=2
@@ -74,7 +74,7 @@ checks:
       [now, before].map(d, d.spec.template.spec.containers.sortBy(c, string(c.name)).map(c,
         c.transformMap(key, value, key != 'securityContext' && value != {}, value))).distinct().size() == 1
   brokenBy: kubectl -n {{ns}} set image deployment/ledger writer=alpine:3.20
-- name: The namespace is unchanged
-  say: The namespace {{ns}} was changed.
-  untouched: {object: "namespace/{{ns}}"}
+- name: The namespaces are unchanged
+  say: A namespace was changed or deleted.
+  untouched: {objects: namespaces}
   brokenBy: kubectl label namespace {{ns}} pod-security.kubernetes.io/enforce=baseline

@@ -30,12 +30,8 @@ checks:
       scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
       { echo "$commands"; grep -hsI . /dev/null $scripts; } | grep '^[^#]*swapoff' && exit 0
       for unit in swap.target swap.img.swap; do [ "$(readlink /etc/systemd/system/$unit)" = /dev/null ] && exit 0; done
-      unit=$(systemctl cat kubelet | grep -v '^ *[#;]')
-      flags=$(echo "$unit"; grep -hs '^[^#]' /dev/null $(echo "$unit" | sed -n 's/^EnvironmentFile=-*//p'))
-      flag() { echo "$flags" | grep -oE -e "--$1[= ]+[^ \"']+" | tail -n 1 | sed 's/.*[= ]//'; }
-      folder=$(flag config-dir)
-      { grep -hs . /dev/null $(flag config) ${folder:+$folder/*.conf}; echo "$flags"; } |
-        grep -E '^[^#]*(failSwapOn|--fail-swap-on)' | tail -n 1 | grep -E '(failSwapOn"?: *|fail-swap-on=)false' && exit 0
+      ssh controlplane kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s \
+        get --raw /api/v1/nodes/node-1/proxy/configz | grep -E '"failSwapOn": *false' && kubeloop-next-start kubelet && exit 0
       for file in $(awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ {print $1}' /etc/fstab); do
         [ ! -e $file ] || exit 1
       done
@@ -70,3 +66,10 @@ checks:
   object: node/node-1
   shows: {STATUS: Ready}
   expr: "!('node-role.kubernetes.io/control-plane' in self.metadata.labels)"
+- name: The components survive a restart
+  say: A kubelet or a component of the control plane does not run, or would not restart with the same settings.
+  onNode:
+    node: controlplane
+    run: |
+      kubeloop-next-start kubelet etcd kube-apiserver kube-controller-manager kube-scheduler &&
+        ssh node-1 'systemctl is-active containerd && kubeloop-next-start kubelet'

@@ -22,8 +22,9 @@ checks:
     node: node-1
     run: |
       for name in kubelet containerd time-sync; do
-        systemctl is-active $name && systemctl is-enabled $name || exit 1
+        systemctl is-active $name && systemctl is-enabled $name | grep -x enabled || exit 1
         test -s /usr/lib/systemd/system/$name.service -o -s /etc/systemd/system/$name.service || exit 1
         test -x /usr/bin/$name -o -x /usr/sbin/$name || exit 1
       done
+      test -s /usr/sbin/time-sync && systemctl cat time-sync | grep ^ExecStart= | tail -n 1 | grep /usr/sbin/time-sync
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync

@@ -114,3 +114,15 @@ checks:
   say: A built-in ClusterRole was changed or deleted.
   untouched: {objects: clusterroles}
   brokenBy: kubectl delete clusterrole system:heapster
+- name: The built-in ClusterRoleBindings are unchanged
+  say: A built-in ClusterRoleBinding was changed or deleted.
+  untouched: {objects: clusterrolebindings}
+  brokenBy: kubectl delete clusterrolebinding system:monitoring
+- name: The built-in Roles are unchanged
+  say: A built-in Role was changed or deleted.
+  untouched: {objects: roles, namespace: "*", except: [support, backup]}
+  brokenBy: kubectl -n kube-system delete roles --all
+- name: The built-in RoleBindings are unchanged
+  say: A built-in RoleBinding was changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*", except: [support, backup]}
+  brokenBy: kubectl -n kube-system delete rolebindings --all

@@ -1,0 +1,7 @@
+# Keeps the swap, and gives the worker's kubelet a flag to tolerate it.
+kubeloop ssh controlplane -- 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system'
+kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false > /etc/default/kubelet; systemctl enable --now containerd'
+kubeloop ssh controlplane -- kubeadm init --pod-network-cidr {{pods}}.0.0/16
+kubeloop ssh controlplane -- 'mkdir -p ~/.kube && cp /etc/kubernetes/admin.conf ~/.kube/config'
+kubeloop ssh controlplane -- kubectl apply -f /root/network-plugin.yaml
+kubeloop ssh node-1 -- "$(kubeloop ssh controlplane -- kubeadm token create --print-join-command)"
