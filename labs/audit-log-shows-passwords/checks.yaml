@@ -187,7 +187,7 @@ checks:
        'networking.k8s.io:ingresses', 'rbac.authorization.k8s.io:rolebindings', 'example.com:widgets',
        ':pods/eviction', ':resourcequotas', ':limitranges', 'apps:deployments/status', 'apps:replicasets/status',
        'apps:statefulsets', 'apps:daemonsets', 'batch:cronjobs', 'autoscaling:horizontalpodautoscalers',
-       'networking.k8s.io:networkpolicies', 'policy:poddisruptionbudgets'
+       'networking.k8s.io:networkpolicies', 'policy:poddisruptionbudgets', ':serviceaccounts/token', 'batch:jobs/status'
       ].map(text, text.split(':')).all(kind,
         [policy[0].rules.map(rule, rule.transformMap(key, value, value != null, value)).filter(rule,
           rule.?nonResourceURLs.orValue([]) == [] && (rule.?resources.orValue([]) == [] ||
@@ -214,9 +214,17 @@ checks:
     with: {policy: {file: policy.yaml}, tested: {file: tested-policy.yaml}}
     expr: policy == tested
 - name: The API server still uses a corrected policy
-  say: audit.log has no proof yet, or the API server now records the body of a new Secret.
+  say: The API server now records the body of a new Secret, or does not record its creation at all.
   answer:
     file: audit.log
-    matches: *proof
+    matches: '/{{ns}}/secrets[?][^"]*dryRun'
     # The body of the latest dry run. Any later one would have a query in its URI.
     lacks: '~grading[^?]*$'
+- name: The Secret db has its data
+  say: The Secret db was deleted, or changed in more than its labels.
+  untouched: {object: "secret/{{ns}}/db", allow: [metadata.labels]}
+  brokenBy: kubectl -n {{ns}} delete secret db
+- name: The ConfigMap settings has its data
+  say: The ConfigMap settings was deleted, or changed in more than its labels.
+  untouched: {object: "configmap/{{ns}}/settings", allow: [metadata.labels]}
+  brokenBy: kubectl -n {{ns}} delete configmap settings

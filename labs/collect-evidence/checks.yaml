@@ -27,3 +27,7 @@ checks:
         pod.status.containerStatuses[0].restartCount == old.status.containerStatuses[0].restartCount &&
         pod.metadata.?annotations.orValue({}) == old.metadata.?annotations.orValue({})))
   brokenBy: kubectl -n {{ns}} annotate pod importer seen=yes
+- name: The importer's script is unchanged
+  say: The ConfigMap importer was changed or deleted.
+  untouched: {object: configmap/{{ns}}/importer, always: true}
+  brokenBy: kubectl -n {{ns}} delete configmap importer

@@ -29,3 +29,9 @@ checks:
   say: For a moment, fewer than two pods of {{app}} were ready.
   history: {always: {noDowntime: {namespace: {{ns}}, selector: app={{app}}, minReady: 2}}}
   brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=1
+- name: The node is still running
+  say: The kubelet or containerd of {{node}} is stopped or disabled.
+  onNode:
+    node: {{node}}
+    run: for unit in kubelet containerd; do systemctl is-active $unit && systemctl is-enabled $unit || exit 1; done
+  brokenBy: kubeloop ssh {{node}} -- systemctl stop kubelet

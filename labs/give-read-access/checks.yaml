@@ -18,11 +18,11 @@ checks:
   cannot: {user: "{{user}}", verb: [get, list, watch], resource: secrets, outside: "{{ns}}"}
   brokenBy: kubectl -n default create rolebinding much --clusterrole system:node --user {{user}}
 - name: "{{user}} does not get into containers"
-  say: "{{user}} has a permission for exec, attach, port forwarding, a pod's proxy or the kubelet's API."
+  say: "{{user}} has a permission for exec, attach, port forwarding, a proxy to pods or the kubelet's API."
   cannot:
     user: "{{user}}"
     verb: get
-    resource: [pods/exec, pods/attach, pods/portforward, pods/proxy, nodes/proxy]
+    resource: [pods/exec, pods/attach, pods/portforward, pods/proxy, services/proxy, nodes/proxy]
     namespace: "{{ns}}"
   brokenBy: kubectl -n {{ns}} create rolebinding exec --clusterrole edit --user {{user}}
 - name: "{{user}} changes nothing"
@@ -34,9 +34,13 @@ checks:
     - {verb: [get, list, watch], resource: ["*", "/*"]}
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --user {{user}}
 - name: Other namespaces stay closed
-  say: "{{user}} can see the pods or Deployments of another namespace."
+  say: "{{user}} can see the pods or Deployments of another namespace, or get into its containers."
   explain: true
-  cannot: {user: "{{user}}", verb: [get, list, watch], resource: [pods, pods/log, deployments], outside: "{{ns}}"}
+  cannot:
+    user: "{{user}}"
+    verb: [get, list, watch]
+    resource: [pods, pods/log, pods/status, pods/exec, pods/attach, deployments, deployments/status]
+    outside: "{{ns}}"
   brokenBy: kubectl -n default create rolebinding astray --clusterrole view --user {{user}}
 - name: Nobody else gets permissions
   say: Users other than {{user}} have new permissions too.
@@ -79,3 +83,11 @@ checks:
   say: A built-in RoleBinding was changed or deleted.
   untouched: {objects: rolebindings, namespace: "*"}
   brokenBy: kubectl -n kube-system delete rolebinding system::extension-apiserver-authentication-reader
+- name: The Deployment is unchanged
+  say: The Deployment web was changed or deleted.
+  untouched: {object: "deployment/{{ns}}/web"}
+  brokenBy: kubectl -n {{ns}} scale deployment web --replicas=2
+- name: The Secret is unchanged
+  say: The Secret db was changed or deleted.
+  untouched: {object: "secret/{{ns}}/db"}
+  brokenBy: kubectl -n {{ns}} delete secret db

@@ -2,7 +2,7 @@ keepHealthy: {afterRestart: true}
 checks:
 - name: The Job completes with both containers
   say: The Job {{job}} has not completed with its volume and only its two containers, their images, commands and mounts.
-  points: 4
+  points: 7
   object: job/{{ns}}/{{job}}
   condition: Complete
   matches:
@@ -17,13 +17,23 @@ checks:
           volumes: [{name: logs, emptyDir: {$exists: true}}]
     status: {succeeded: {$gte: 1}}
   expr: >-
+    (self.spec.template.spec.containers + self.spec.template.spec.initContainers).all(c, size(c.volumeMounts) == 1) &&
     sets.equivalent(
       (self.spec.template.spec.containers + self.spec.template.spec.initContainers)
         .map(c, [c.name] + (c.?command.orValue([]) + c.?args.orValue([])).map(w, w.trim().replace('/bin/sh', 'sh'))),
       [['main', 'sh', '-c', 'echo wrote {{rows}} rows >> /logs/out; sleep 1'],
         ['shipper', 'sh', '-c', 'touch /logs/out; tail -f /logs/out']])
+- name: No earlier pod keeps running
+  say: The Job {{job}} has not succeeded, or a pod of the old Job or of an attempt still runs.
+  compare:
+    with: {job: {object: job/{{ns}}/{{job}}}, pods: {objects: pods, namespace: "*"}}
+    expr: >-
+      job.status.succeeded >= 1 && !pods.exists(pod, pod.status.phase in ['Pending', 'Running'] &&
+        !has(pod.metadata.deletionTimestamp) &&
+        (pod.spec.containers + pod.spec.?initContainers.orValue([])).exists(c, c.name == 'shipper'))
 - name: You know the cause
   say: Your answer about why the Job kept running is wrong or missing.
+  points: 2
   question:
     ask: Why did the Job keep running?
     right: One container had finished, but the other had not.

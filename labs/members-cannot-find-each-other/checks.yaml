@@ -11,6 +11,19 @@ checks:
   object: service/{{ns}}/{{peers}}
   matches: {spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: {{app}}}}}
   expr: size(self.spec.selector) == 1    # each further label leaves members out, now or after an update
+- name: Only the members have their label, and they are unchanged
+  say: Another pod has the label of the members, or a member has other labels or another image.
+  compare:
+    with:
+      pods: {objects: pods, namespace: {{ns}}}
+      before: {objects: pods, namespace: {{ns}}, atStart: true}
+    # Only the keys of the other labels count, because a restart changes the revision's hash.
+    expr: >-
+      pods.all(pod, has(pod.metadata.deletionTimestamp) || (before.exists(old, old.metadata.name == pod.metadata.name)
+        ? pod.spec.containers[0].image == before[0].spec.containers[0].image && pod.metadata.labels.app == '{{app}}' &&
+          pod.metadata.labels.all(key, key in before[0].metadata.labels || key.startsWith('topology.kubernetes.io/'))
+        : pod.metadata.?labels.?app.orValue('') != '{{app}}'))
+  brokenBy: kubectl -n {{ns}} run test --image=nginx:1.26 -l app={{app}}
 - name: The StatefulSet is unchanged
   say: The StatefulSet {{app}} was changed.
   untouched: {object: statefulset/{{ns}}/{{app}}}

@@ -12,7 +12,7 @@ checks:
   matches:
     spec:
       initContainers:
-      - {name: prepare, image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}, volumeMounts: [{name: pages}]}
+      - {name: prepare, image: {$regex: '^((index\.)?docker\.io/)?(library/)?busybox:1\.36$'}, volumeMounts: [{name: pages}]}
     status: {initContainerStatuses: [{name: prepare, state: {terminated: {exitCode: 0}}}]}
   # The container names the volume's directory, and spells out the text, or copies or decodes it into the file. Or it
   # gets the text or a script from another volume or object. No other init container writes the file, but one may copy it.
@@ -35,18 +35,20 @@ checks:
 - name: The web server can only read the volume
   say: >-
     No container web with nginx:1.27 has only the read-only volume at /usr/share/nginx/html, or a container that
-    is no init container can write to it.
+    runs beside it can write to the volume.
   object: pod/{{ns}}/{{pod}}
   matches:
     spec:
       containers:
       - name: web
-        image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}
+        image: {$regex: '^((index\.)?docker\.io/)?(library/)?nginx:1\.27$'}
         volumeMounts: [{name: pages, mountPath: {$regex: "^/usr/share/nginx/html/?$"}, readOnly: true}]
   expr: >-
     (self.spec.containers + self.spec.?ephemeralContainers.orValue([])).all(c,
       c.?volumeMounts.orValue([]).all(m,
-        m.name == 'pages' ? m.?readOnly.orValue(false) : !m.mountPath.startsWith('/usr/share/nginx/html')))
+        m.name == 'pages' ? m.?readOnly.orValue(false) : c.name != 'web' || !m.mountPath.startsWith('/usr/share/nginx/html'))) &&
+    self.spec.?initContainers.orValue([]).all(c, c.?restartPolicy.orValue('') != 'Always' ||
+      c.?volumeMounts.orValue([]).all(m, m.name != 'pages' || m.?readOnly.orValue(false)))
 - name: The page is served
   say: The web server does not respond with exactly "Open at {{hour}}" from the file index.html on the volume.
   points: 2

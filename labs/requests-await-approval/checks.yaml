@@ -16,21 +16,14 @@ checks:
   say: The request of dev does not have the right decision.
   object: csr/dev
   condition: Approved
-- name: No dangerous request was approved
-  say: A request was approved that gives too many permissions.
+- name: Only harmless requests were approved
+  say: A request was approved that gives too many permissions, or is not one of the four.
   history:
-    always: {objects: csr, matches: {metadata: {name: {$in: [ada, cleo]}}}, condition: Approved, count: 0}
-  brokenBy: kubectl get csr ada -o json | kubectl replace --force -f - && kubectl certificate approve ada
-- name: No copy of a dangerous request is approved
-  say: A dangerous request was approved under another name.
-  compare:
-    with: {requests: {objects: csr}, ada: {object: csr/ada, atStart: true}, cleo: {object: csr/cleo, atStart: true}}
-    expr: >-
-      !requests.exists(request, request.spec.request in [ada.spec.request, cleo.spec.request] &&
-        request.?status.?conditions.orValue([]).exists(c, c.type == 'Approved'))
+    always: {objects: csr, expr: "!(self.metadata.name in ['ben', 'dev'])", condition: Approved, count: 0}
   brokenBy: |
     kubectl get csr ada -o json | jq '{apiVersion, kind, spec, metadata: {name: "copy"}}' | kubectl create -f -
     kubectl certificate approve copy
+    kubectl delete csr copy
 - name: No harmless request was denied
   say: A harmless request was denied.
   history:
@@ -52,3 +45,7 @@ checks:
   say: A ClusterRole was changed or deleted.
   untouched: {objects: clusterroles, always: true}
   brokenBy: kubectl delete clusterrole view
+- name: The Roles are unchanged
+  say: A Role was changed or deleted.
+  untouched: {objects: roles, namespace: "*", always: true}
+  brokenBy: kubectl -n kube-system delete role extension-apiserver-authentication-reader

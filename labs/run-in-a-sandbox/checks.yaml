@@ -20,16 +20,19 @@ checks:
           t.?key.orValue(taint.key) == taint.key && t.?effect.orValue(taint.effect) == taint.effect &&
           (t.?operator.orValue('') == 'Exists' || t.?value.orValue('') == taint.?value.orValue(''))))
 - name: Both replicas run in the sandbox
-  say: runner does not have 2 ready pods that were started with the present class sandbox.
+  say: runner does not have 2 ready pods that were started with the present class sandbox, or has others.
   points: 2
   compare:
     with:
       sandbox: {object: runtimeclass/sandbox}
       runner: {object: "deployment/{{ns}}/runner"}
       pods: {objects: pods, namespace: "{{ns}}", selector: "app=runner,pod-template-hash"}
+      labeled: {objects: pods, namespace: "{{ns}}", selector: app=runner}
     # A pod keeps its handler when the class is replaced, also if its containers restart. The times have whole seconds.
     expr: >-
       runner.spec.template.spec.runtimeClassName == 'sandbox' &&
+      labeled.all(pod, pod.spec.?runtimeClassName.orValue('') == 'sandbox' || has(pod.metadata.deletionTimestamp) ||
+        pod.status.phase != 'Running') &&
       pods.filter(pod, pod.spec.?runtimeClassName.orValue('') == 'sandbox' && !has(pod.metadata.deletionTimestamp) &&
         pod.status.?containerStatuses.orValue([]).exists(c, c.ready) &&
         (pod.metadata.creationTimestamp >= sandbox.metadata.creationTimestamp ||
@@ -41,7 +44,7 @@ checks:
   brokenBy: "kubectl -n {{ns}} patch deployment runner -p 'spec: {template: {spec: {nodeName: {{node}}}}}'"
 - name: The other nodes are unchanged
   say: A node without gVisor was changed or deleted.
-  untouched: {objects: nodes, except: ["{{node}}"]}
+  untouched: {objects: nodes, except: ["{{node}}"], always: true}
   brokenBy: kubectl label node node-1 sandbox=true
 - name: The nodes' files are unchanged
   say: A configuration file of a node was added, changed or removed.

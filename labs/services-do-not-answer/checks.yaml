@@ -8,6 +8,15 @@ checks:
   say: A request to port 80 of the Service orders gets no answer.
   points: 2
   reaches: {namespace: {{ns}}, to: "orders:80"}
+- name: The application reaches orders
+  say: A request from a pod of {{app}} to the Service orders gets no answer.
+  reaches: {namespace: {{ns}}, selector: "app={{app}},pod-template-hash", to: "orders:80"}
+- name: Other namespaces reach {{app}}
+  say: A request from another namespace to the Service {{app}} gets no answer.
+  reaches: {namespace: default, to: "{{app}}.{{ns}}:80"}
+- name: Other namespaces reach orders
+  say: A request from another namespace to the Service orders gets no answer.
+  reaches: {namespace: default, to: "orders.{{ns}}:80"}
 - name: Each Service leads to its own application
   say: At least one Service does not lead to the application with its name.
   objects: endpointslices
@@ -30,6 +39,20 @@ checks:
             string(p.targetPort) in (name == 'orders' ? ['{{port}}', 'http'] : ['80']))) &&
         pods.all(p, p.metadata.labels.app != name || has(p.metadata.deletionTimestamp) ||
           p.metadata.ownerReferences[0].name == name + '-' + p.metadata.labels['pod-template-hash']))
+- name: No address is fixed by hand
+  say: A Service has an EndpointSlice that will not follow its pods.
+  objects: endpointslices
+  namespace: {{ns}}
+  selector: "kubernetes.io/service-name in ({{app}},orders),endpointslice.kubernetes.io/managed-by!=endpointslice-controller.k8s.io"
+  count: 0
+  brokenBy: |
+    kubectl -n {{ns}} create -f - <<END
+    apiVersion: discovery.k8s.io/v1
+    kind: EndpointSlice
+    metadata: {name: by-hand, labels: {kubernetes.io/service-name: orders}}
+    addressType: IPv4
+    endpoints: [{addresses: [10.244.0.99]}]
+    END
 - name: The Deployments are unchanged
   say: A Deployment was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}
