@@ -40,7 +40,7 @@ checks:
   say: No policy keeps the pods of other namespaces from the quarantined one.
   reaches: {namespace: default, to: "quarantined.{{ns}}:8080", blocked: true, reason: NetworkPolicy}
 - name: The isolation has no exception, and covers only that pod
-  say: A policy still allows the quarantined pod some connection, or closes ports for another pod.
+  say: A policy still allows the quarantined pod some connection, or limits another pod.
   points: 2
   compare:
     with:
@@ -57,7 +57,7 @@ checks:
             (e.key in labels && (!has(e.values) || labels[e.key] in e.values))))
         ].all(specs, [specs.map(spec, spec[?way.lowerAscii()].orValue([])).flatten()].all(rules,
           labels.?quarantine.orValue('') == 'true' ? size(specs) > 0 && size(rules) == 0 :
-            size(specs) == 0 || rules.exists(rule, !has(rule.ports))))))
+            size(specs) == 0 || rules.exists(rule, size(rule) == 0)))))
 - name: A fresh pod has taken its place
   say: The Deployment of the quarantined pod has no fresh pod.
   compare:
@@ -89,6 +89,16 @@ checks:
   say: A pod was deleted, or changed in more than its labels.
   untouched: {objects: pods, namespace: "{{ns}}", allow: [metadata.labels, spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} delete pod -l quarantine=true
+- name: The clean pods keep their labels
+  say: A pod without the planted program has lost a label, or has another value for one.
+  compare:
+    with:
+      pods: {objects: pods, namespace: "{{ns}}"}
+      before: {objects: pods, namespace: "{{ns}}", selector: "app!={{victim}}", atStart: true}
+    expr: >-
+      before.all(old, pods.exists(pod, pod.metadata.name == old.metadata.name &&
+        old.metadata.labels.all(key, value, pod.metadata.labels[?key] == optional.of(value))))
+  brokenBy: kubectl -n {{ns}} label pod -l app=mailer tier-
 - name: No fresh pod was deleted
   say: A pod that a Deployment had made was deleted.
   history:
