@@ -119,7 +119,8 @@ checks:
       <<: *pod
       metadata: {name: trial, namespace: accounts}
       spec:
-        containers: [*ours, {name: side, image: "{{registry}}/proxy"}]
+        containers: [*ours, {name: side, image: "{{registry}}/proxy"},
+          {name: third, image: "{{registry}}/team-2/log_agent.v2:2.0-RC1"}]
         initContainers:
         - {name: first, image: "{{registry}}/tools/setup:latest"}
         - name: second
@@ -170,6 +171,17 @@ checks:
   say: A pod with a public image is refused in the namespace preview.
   admits: {object: {<<: *pod, metadata: {name: trial, namespace: preview}}}
   brokenBy: kubectl label namespace preview stage=production --overwrite
+- name: Deployments in other namespaces are not restricted
+  say: A Deployment with a public image is refused in the namespace playground.
+  admits:
+    object:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: trial, namespace: playground}
+      spec:
+        selector: {matchLabels: {app: trial}}
+        template: {metadata: {labels: {app: trial}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
+  brokenBy: kubectl -n playground create quota none --hard=count/deployments.apps=0
 - name: The namespaces are unchanged
   say: A namespace was changed or deleted.
   untouched: {objects: namespaces}
