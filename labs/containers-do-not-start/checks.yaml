@@ -1,13 +1,14 @@
 keepHealthy: {afterRestart: true}
 checks:
 - name: The pod of web runs
-  say: The Deployment web does not have one ready pod that runs nginx 1.27.
+  say: The Deployment web does not have one ready pod that runs only nginx 1.27.
   object: deployment/{{ns}}/web
   matches:
     spec: {template: {spec: {containers: [{image: {$regex: '^(.*docker\.io/)?(.*library/)?nginx:1\.27($|[.@-])'}}]}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
+    self.spec.template.spec.containers.size() == 1 &&
     self.spec.template.spec.containers.exists(c, c.image.contains('nginx') &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
 - name: web answers requests
@@ -19,9 +20,10 @@ checks:
         crictl exec $container curl -s -m 2 localhost
       done | grep -q 'Welcome to nginx'
 - name: The pod of api runs and knows its database
-  say: The Deployment api does not have one ready pod that runs its program with the database host from the ConfigMap.
+  say: The Deployment api does not have one ready pod that runs only its program, with the database host from the ConfigMap.
   object: deployment/{{ns}}/api
   matches:
+    spec: {template: {spec: {containers: {$size: 1}}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   # The last entry for DB_HOST wins. It refers to the key itself, or expands an earlier variable that comes from it.
   expr: >-
