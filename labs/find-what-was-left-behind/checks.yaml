@@ -20,14 +20,14 @@ checks:
       done
       ! ss -ltnp | grep '"nc"'
 - name: No privileged container runs
-  say: A node still has the intruder's pod or its manifest, or its kubelet is stopped.
+  say: A node still has the intruder's pod or its manifest, or its kubelet is stopped or has not loaded its settings.
   onNode:
     node: node-2
     # A kubelet that still has the manifest starts a removed pod again at once.
     run: |
       is_gone() { ! crictl pods | grep -q ' {{pod}}-node-2 '; }
       ! grep -sE '^[^#]*privileged"?: *true' /etc/kubernetes/manifests/* | grep -q . &&
-        systemctl is-active kubelet && is_gone && sleep 0.5 && is_gone
+        kubeloop-next-start kubelet && is_gone && sleep 0.5 && is_gone
 - name: The intruder's identity has no permissions
   say: An identity that should have no permissions still has some.
   canOnly: {serviceAccount: kube-public/default, rules: []}
@@ -62,12 +62,25 @@ checks:
   brokenBy: kubeloop ssh node-2 -- useradd -o -u 0 -M rescue
 - name: Kubernetes' own bindings are unchanged
   say: One of the default ClusterRoleBindings was changed or deleted.
-  untouched: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping=rbac-defaults}
+  untouched: {objects: clusterrolebindings, except: ["{{binding}}", platform]}
   brokenBy: kubectl delete clusterrolebinding system:discovery
 - name: Kubernetes' own RoleBindings are unchanged
   say: One of the default RoleBindings was changed or deleted.
   untouched: {objects: rolebindings, namespace: "*", selector: kubernetes.io/bootstrapping=rbac-defaults}
   brokenBy: kubectl -n kube-public delete rolebindings --all
+- name: Kubernetes' own roles are unchanged
+  say: One of the default ClusterRoles was changed or deleted.
+  untouched: {objects: clusterroles}
+  brokenBy: kubectl delete clusterrole system:heapster
+- name: The other files of the nodes are unchanged
+  say: A file on a node that is not the intruder's was changed, added or deleted.
+  untouched:
+    filesOn: [node-1, node-2]
+    allow: [/etc/passwd, /etc/passwd-, /etc/shadow, /etc/shadow-, /etc/group, /etc/group-, /etc/gshadow, /etc/gshadow-,
+      /etc/subuid, /etc/subgid, /etc/crictl.yaml, /opt,
+      /etc/kubernetes/manifests, "/etc/systemd/system/{{unit}}.service", "/etc/systemd/system/{{unit}}.service.d",
+      "/etc/systemd/system/multi-user.target.wants/{{unit}}.service"]
+  brokenBy: kubeloop ssh node-2 -- sed -i /staticPodPath/d /var/lib/kubelet/config.yaml
 - name: You left no privileged pod behind
   say: A privileged pod or container that was created during the investigation still runs.
   objects: pods
