@@ -19,11 +19,12 @@ checks:
       objects.all(other, other.metadata.?labels.?app.orValue('') != 'batch' ||
         other.spec.?priority.orValue(0) < pod.spec.priority))
 - name: Later pods of {{app}} may preempt too
-  say: The Deployment {{app}} is not rolled out, or its pod template does not name a suitable PriorityClass.
+  say: The Deployment {{app}} is not rolled out, names no suitable PriorityClass, or may run on other nodes than before.
   object: deployment/default/{{app}}
   rolledOut: true
   expr: >-
-    !self.spec.template.spec.priorityClassName.matches('^(high$|system-)') && !has(self.spec.template.spec.nodeName)
+    !self.spec.template.spec.priorityClassName.matches('^(high$|system-)') &&
+    ['nodeName', 'nodeSelector', 'affinity', 'tolerations'].all(field, !(field in self.spec.template.spec))
 - name: The PriorityClass exists
   say: No PriorityClass other than the default and those of the system allows preemption of batch work.
   objects: priorityclasses
@@ -63,20 +64,20 @@ checks:
   expr: self.spec.?priorityClassName.orValue('').startsWith('system-') && !has(self.metadata.deletionTimestamp)
   count: 0
   brokenBy: kubectl run holder --image=nginx:1.27 --overrides='{"spec":{"priorityClassName":"system-node-critical"}}'
-- name: There are no more nodes
-  say: A node was added or deleted.
-  untouched: {objects: nodes, additions: false, allow: [metadata.labels, spec]}
-  brokenBy: |
-    echo '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "extra"}}' | kubectl create -f -
-- name: A worker still accepts new pods
-  say: Taints keep new pods away from all workers.
-  objects: nodes
-  selector: "!node-role.kubernetes.io/control-plane"
-  expr: self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
-  count: {$gte: 1}
-  brokenBy: kubectl taint nodes --all reserved=yes:NoSchedule
+- name: The nodes are unchanged
+  say: A node was added, deleted or cordoned, or has other taints.
+  untouched: {objects: nodes, additions: false, allow: [metadata.labels]}
+  brokenBy: kubectl taint node node-1 reserved=yes:NoSchedule
+- name: The files of the nodes are unchanged
+  say: A file on a node was changed, added or deleted.
+  untouched: {filesOn: [controlplane, node-1, node-2]}
+  brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=1 > /etc/default/kubelet'
 - name: The control plane node stays reserved
-  say: The node controlplane has lost its taint.
-  object: node/controlplane
-  matches: {spec: {taints: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]}}
-  brokenBy: kubectl taint node controlplane node-role.kubernetes.io/control-plane:NoSchedule-
+  say: A pod of the namespace default runs on controlplane.
+  objects: pods
+  namespace: default
+  expr: >-
+    self.spec.?nodeName.orValue('') == 'controlplane' && !has(self.metadata.deletionTimestamp) &&
+    !self.metadata.name.startsWith('node-debugger-')
+  count: 0
+  brokenBy: kubectl run guest --image=nginx:1.27 --overrides='{"spec":{"nodeName":"controlplane"}}'
