@@ -1,13 +1,16 @@
 keepHealthy: {afterRestart: true}
 checks:
 - name: The former colleague has no account
-  say: The account {{former}} still exists, perhaps under another name.
-  onNode: {node: node-1, run: "! id {{former}} && ! grep :/home/{{former}}: /etc/passwd"}
-- name: "{{operator}} cannot run everything"
-  say: "{{operator}} may run any command as root, or is in the group root."
+  say: The account {{former}} still exists, perhaps under another name or as a member of a group.
   onNode:
     node: node-1
-    run: "! sudo -l -U {{operator}} /usr/bin/bash && ! id -Gn {{operator}} | grep -w root"
+    run: |
+      ! id {{former}} && ! grep :/home/{{former}}: /etc/passwd && ! cut -d: -f4 /etc/group | grep -w {{former}}
+- name: "{{operator}} cannot run everything"
+  say: "{{operator}} may run any command as root, or is in a group that leads to root."
+  onNode:
+    node: node-1
+    run: "! sudo -l -U {{operator}} /usr/bin/bash && ! id -Gn {{operator}} | grep -wE 'root|disk|shadow'"
 - name: The container runtime is out of reach
   say: "{{operator}} can start a privileged container without the kubelet, now or after a reboot."
   onNode:
@@ -31,6 +34,7 @@ checks:
       # A rule that forbids everything cancels those before it. With SETENV, LD_PRELOAD runs any code.
       rules() { sudo -l -U {{operator}} | tac | sed '/^ *(ALL[ :AL]*).*!ALL$/q' | grep '^ *(' | grep -v ' !'; }
       rules | grep -E '^ *\([^)]*:' | grep -vE ': *root\)' && exit 1
+      sudo -l -U {{operator}} | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
       ! rules | grep -w SETENV && ! rules | grep -vE '[):] (/usr)?/bin/systemctl restart kubelet(\.service)?$'
 - name: The admin keeps all permissions
   say: The user admin can no longer log in or run any command as any user, or has left the group adm.
@@ -63,12 +67,21 @@ checks:
   onNode: {node: node-1, run: "grep '^{{operator}}:.*sh$' /etc/passwd && id -Gn {{operator}} | grep -w adm"}
   brokenBy: kubeloop ssh node-1 -- userdel {{operator}}
 - name: containerd can start again
-  say: containerd's configuration repeats a section or an owner, or the socket's owner is not a number.
+  say: containerd's configuration has lost a setting, repeats a section or an owner, or the socket's owner is not a number.
   onNode:
     node: node-1
     run: |
       config=/etc/containerd/config.toml
+      grep -vxFf $config /var/lib/misc/containerd.toml | grep '^ *[^# ]' && exit 1
       ! grep -sE '^ *[ug]id *=' $config | grep -vE '= *[0-9]+ *(#.*)?$' &&
         ! grep -soE '^ *\[[^[].*\]' $config | sort | uniq -d | grep . &&
         ! sed -n '/^ *\[grpc\]/,/^ *\[/s/^ *\([ug]id\) *=.*/\1/p' $config | sort | uniq -d | grep .
   brokenBy: kubeloop ssh node-1 -- "sed -i 's/gid = .*/gid = root/' /etc/containerd/config.toml"
+- name: The other files are unchanged
+  say: A file that has nothing to do with these permissions was changed, added or deleted.
+  untouched:
+    filesOn: [node-1]
+    allow: [/etc/passwd, /etc/passwd-, /etc/shadow, /etc/shadow-, /etc/group, /etc/group-, /etc/gshadow, /etc/gshadow-,
+      /etc/subuid, /etc/subgid, /etc/crictl.yaml, /opt,
+      /etc/sudoers, /etc/sudoers.d, /etc/containerd, /etc/systemd/system/containerd.service.d]
+  brokenBy: kubeloop ssh node-1 -- chmod u+s /usr/bin/systemctl
