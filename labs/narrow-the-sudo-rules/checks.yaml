@@ -24,6 +24,7 @@ checks:
           for unit in kubelet containerd; do sudo -l -U $user -u $other /usr/bin/systemctl restart $unit && exit 1; done
         done
         sudo -l -U $user | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
+        sudo -l -U $user | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
         granted $user | grep -vxE "(/usr)?/bin/systemctl (restart $name(\.service)?|$regex)" && exit 1
         for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u $user test ! -w "$file" || exit 1; done
       done
@@ -59,12 +60,13 @@ checks:
       test -x $script && sudo -l -U backup $script || exit 1
       for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do sudo -l -U backup -u $other $script && exit 1; done
       sudo -l -U backup | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
+      sudo -l -U backup | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
       # The script must not read code from a place where users can write.
       grep -E '^[^#]*(/home/|/tmp/)' $script && exit 1
       granted backup | grep -vE "^$script( .*)?\$" && exit 1
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u backup test ! -w "$file" || exit 1; done
       for user in $(cut -d: -f1 /etc/passwd | grep -vxE 'root|admin'); do
-        for file in $script /usr/local/bin $(dirname $(realpath $script)); do
+        for file in $script /usr/local /usr/local/bin $(dirname $(realpath $script)); do
           [ "$(stat -L -c %U $file)" != $user ] && sudo -u $user test ! -w $file || exit 1
         done
       done
@@ -77,8 +79,26 @@ checks:
       sudo -l -U admin /usr/bin/bash && sudo -l -U admin | grep -E ' (ALL|!.*)$' | tail -n 1 | grep ' ALL$'
   brokenBy: kubeloop ssh node-1 -- gpasswd -d admin sudo
 - name: The script still saves the logs
-  say: The tar command in /usr/local/bin/save-logs was changed or removed.
+  say: The tar command in /usr/local/bin/save-logs was changed or removed, or another command was added.
   onNode:
     node: node-1
-    run: grep -E '^ *(exec )?((/usr)?/bin/)?tar czf /root/logs.tgz /var/log/pods *(#.*)?$' /usr/local/bin/save-logs
+    run: |
+      grep -vE '^ *(#|$|(set|unset|umask) [^;&|]*$|(export )?PATH=[^ ]*$)' /usr/local/bin/save-logs |
+        sed -E 's,^ *(exec )?((/usr)?/bin/)?,,; s/ *(#.*)?$//'
+    equals: tar czf /root/logs.tgz /var/log/pods
   brokenBy: kubeloop ssh node-1 -- sed -i /tar/d /usr/local/bin/save-logs
+- name: The users keep their groups
+  say: The groups of {{first}}, {{second}} or backup were changed.
+  onNode:
+    node: node-1
+    run: echo $(id -nG {{first}}) $(id -nG {{second}}) $(id -nG backup)
+    equals: "{{first}} {{group}} {{second}} {{group}} backup"
+  brokenBy: kubeloop ssh node-1 -- usermod -aG root backup
+- name: The other files are unchanged
+  say: A file that has nothing to do with these rules was changed, added or deleted.
+  untouched:
+    filesOn: [node-1]
+    allow: [/etc/passwd, /etc/passwd-, /etc/shadow, /etc/shadow-, /etc/group, /etc/group-, /etc/gshadow, /etc/gshadow-,
+      /etc/subuid, /etc/subgid, /etc/crictl.yaml, /opt,
+      /etc/sudoers, /etc/sudoers.d, /usr/local/bin/save-logs, /usr/local/sbin/save-logs]
+  brokenBy: kubeloop ssh node-1 -- chown backup /usr/bin/tar
