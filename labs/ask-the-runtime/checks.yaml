@@ -10,25 +10,13 @@ checks:
   say: node-2 would not become Ready by itself after a reboot.
   onNode:
     node: node-2
-    # A boot empties /run, so a link there is no fix. The last setting wins: the file, its drop-ins, and then the flags.
+    # A boot empties /run, so a link there is no fix.
     run: |
       systemctl is-enabled kubelet | grep -qx enabled || exit 1
       systemctl is-enabled containerd | grep -qx enabled ||
         systemctl cat kubelet | grep -qE '^(Wants|Requires|BindsTo)=.*containerd' || exit 1
-      flags=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } | grep -v '^ *#')
-      flag() { echo "$flags" | grep -oE -e "--$1[= ][^ \"']+" | tail -n 1 | sed "s/^--$1.//"; }
-      [ -s "$(flag kubeconfig)" ] || exit 1
-      # A flag that the running kubelet has not seen may stop the next one.
-      for name in $(echo "$flags" | grep -oE -e '--[a-z][a-z-]*' | grep -vx -e --container-runtime-endpoint); do
-        pgrep -a kubelet | grep -qE -e "$name([= ]|$)" || exit 1
-      done
-      socket=$(flag container-runtime-endpoint)
-      if [ -z "$socket" ]; then
-        socket=$(cat "$(flag config)" "$(flag config-dir)"/*.conf | grep '^[^#]*containerRuntimeEndpoint' | tail -n 1)
-      fi
-      # Without a value, the kubelet takes containerd's socket.
-      echo "${socket%%#*}" | tr -d "\"', " |
-        grep -E '(^|Endpoint:)((unix:(//)?)?(/var)?/run/containerd/containerd.sock)?$'
+      [ -L /run/cri-dockerd.sock ] && grep -q '^[^#]*cri-dockerd' /var/lib/kubelet/config.yaml && exit 1
+      kubeloop-next-start kubelet
 - name: You found the container ID
   say: /root/container.txt on node-2 does not hold the ID of the container worker.
   onNode:

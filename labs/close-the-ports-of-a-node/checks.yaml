@@ -63,6 +63,6 @@ checks:
   onNode:
     node: node-1
     run: |
-      systemctl is-active disk-health && systemctl is-enabled disk-health &&
+      systemctl is-active disk-health && systemctl is-enabled disk-health | grep -qx enabled &&
         systemctl cat disk-health | grep '^ExecStart=' | tail -n 1 | grep -q '[=/]sleep infinity$'
   brokenBy: kubeloop ssh node-1 -- systemctl stop disk-health

@@ -30,12 +30,12 @@ checks:
       sets.equivalent(c.args.filter(a, a.matches('^--(port|collect|interval)')),
         ['--port=9100', '--collect=cpu,memory', '--interval={{interval}}']))
 - name: It is installed only in {{ns}}
-  say: The DaemonSet or the ServiceAccount node-agent is not in {{ns}}, or also in another namespace.
+  say: The DaemonSet or the ServiceAccount node-agent is not in {{ns}}, or exists a second time.
   compare:
     with: {agents: {objects: daemonsets, namespace: "*"}, accounts: {objects: serviceaccounts, namespace: "*"}}
     expr: >-
       [agents, accounts].all(objects,
-        objects.filter(o, o.metadata.name == 'node-agent').map(o, o.metadata.namespace) == ['{{ns}}'])
+        objects.filter(o, o.metadata.name.contains('node-agent')).map(o, o.metadata.namespace) == ['{{ns}}'])
 - name: The changes come from the kustomization
   say: The agent in {{ns}} does not exist, or differs from what the directory site builds.
   compare:
@@ -45,20 +45,26 @@ checks:
     # The lists name the fields that the API server fills in. It keeps the pull policy Always from an attempt without a tag.
     expr: >-
       built.exists(o, o.kind == 'ServiceAccount' && o.metadata.namespace == '{{ns}}') &&
-      built.exists(o, o.kind == 'ClusterRoleBinding' && o.subjects.exists(s, s.namespace == '{{ns}}')) &&
+      built.exists(o, o.kind == 'ClusterRoleBinding' && o.metadata.name == 'node-agent' &&
+        o.roleRef.name == 'node-agent' && o.subjects.exists(s, s.namespace == '{{ns}}')) &&
       built.exists(o, o.kind == 'DaemonSet' && o.metadata.namespace == '{{ns}}' &&
+        o.metadata.name == 'node-agent' && o.metadata.?labels.orValue({}) == live.metadata.?labels.orValue({}) &&
+        o.spec.template.metadata.labels == live.spec.template.metadata.labels &&
+        o.spec.?updateStrategy.?type.orValue('RollingUpdate') == live.spec.updateStrategy.type &&
         [o.spec.template.spec].all(wanted, [live.spec.template.spec].all(pod,
           pod.all(field, field in wanted || pod[field] == {} || field in
             ['dnsPolicy', 'restartPolicy', 'schedulerName', 'serviceAccount', 'terminationGracePeriodSeconds']) &&
           wanted.?nodeSelector == pod.?nodeSelector && wanted.?affinity == pod.?affinity &&
           wanted.?dnsPolicy.orValue('ClusterFirst') == pod.dnsPolicy &&
           wanted.?terminationGracePeriodSeconds.orValue(30) == pod.terminationGracePeriodSeconds &&
-          wanted.serviceAccountName == pod.serviceAccountName &&
+          wanted.serviceAccountName == pod.serviceAccountName && wanted.?priorityClassName == pod.?priorityClassName &&
+          size(wanted.tolerations) == size(pod.tolerations) && size(wanted.containers) == size(pod.containers) &&
           pod.tolerations.all(t, wanted.tolerations.exists(w, t.all(field, t[field] == w[field]))) &&
           pod.containers.all(c, wanted.containers.exists(w,
             (w.?imagePullPolicy.orValue('IfNotPresent') == c.imagePullPolicy ||
               !live.metadata.managedFields.exists(m, m.manager in ['kubectl-edit', 'kubectl-patch'])) &&
-            w.image == c.image && w.?args == c.?args && c.all(field, field in w || c[field] == {} ||
+            w.image == c.image && w.?args == c.?args && w.all(field, field in c) &&
+            c.all(field, field in w || c[field] == {} ||
               field in ['imagePullPolicy', 'terminationMessagePath', 'terminationMessagePolicy']))))))
 - name: The agent has no other permissions
   say: The ServiceAccount node-agent in {{ns}} has more permissions than the vendor gives it.
@@ -143,3 +149,7 @@ checks:
   say: A node was changed or deleted.
   untouched: {objects: nodes}
   brokenBy: kubectl taint node storage-1 dedicated-
+- name: The nodes keep their settings
+  say: A file was changed on a node.
+  untouched: {filesOn: [node-1, node-2, storage-1]}
+  brokenBy: kubeloop ssh node-1 -- 'echo 192.0.2.1 vendor.example.org >> /etc/hosts'

@@ -19,19 +19,15 @@ checks:
   count: {$gte: 1}
 - name: The Deployment is unchanged
   say: The Deployment {{app}} was changed or deleted.
-  untouched: {object: deployment/{{ns}}/{{app}}}
+  untouched: {object: deployment/{{ns}}/{{app}}, always: true}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
-- name: The Deployment was kept
-  say: The Deployment {{app}} was deleted.
-  history: {kept: deployment/{{ns}}/{{app}}}
-  brokenBy: kubectl -n {{ns}} delete deployment {{app}}
 - name: The node was kept
   say: The node {{node}} was deleted.
   history: {never: {object: node/{{node}}, absent: true}}
   brokenBy: kubectl delete node {{node}}
 - name: The other nodes are unchanged
   say: Another node was changed or deleted.
-  untouched: {objects: nodes, except: [{{node}}]}
+  untouched: {objects: nodes, except: [{{node}}], always: true}
   brokenBy: kubectl label nodes --all --overwrite kubernetes.io/hostname={{node}}
 - name: The other nodes keep their settings
   say: A file was changed on another node.
@@ -40,6 +36,12 @@ checks:
     for node in node-1 node-2; do
     kubeloop ssh $node -- 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false > /etc/default/kubelet'; done
 - name: The node comes back after a reboot
-  say: The kubelet or containerd of {{node}} no longer starts at boot.
-  onNode: {node: "{{node}}", run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
+  say: The kubelet or containerd of {{node}} would not start at boot, or the kubelet has lost the cluster's DNS.
+  # keepHealthy does not ask a node that was not Ready at the start.
+  onNode:
+    node: "{{node}}"
+    run: |
+      for unit in kubelet containerd; do systemctl is-enabled $unit | grep -qx enabled || exit 1; done
+      grep -q '^[^#]*clusterDNS' /var/lib/kubelet/config.yaml || exit 1
+      kubeloop-next-start kubelet; test $? != 2
   brokenBy: kubeloop ssh {{node}} -- systemctl disable kubelet

@@ -37,20 +37,21 @@ checks:
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?redis:7.4$'))
 - name: The nodes are unchanged
-  say: A node was changed or deleted.
-  untouched: {objects: nodes}
+  say: A node was added, changed or deleted.
+  untouched: {objects: nodes, additions: false}
   brokenBy: kubectl label node fast-1 disktype=ssd
 - name: The nodes keep their settings
   say: A file was changed on a node.
   untouched: {filesOn: [fast-1, general-1]}
   brokenBy: kubeloop ssh fast-1 -- 'echo KUBELET_EXTRA_ARGS=--node-labels=disktype=ssd > /etc/default/kubelet'
 - name: The pods keep their images
-  say: A pod of a Deployment has another image.
+  say: A pod of a Deployment has another image, or a further container.
   objects: pods
   namespace: {{ns}}
   expr: >-
     has(self.metadata.ownerReferences) && !has(self.metadata.deletionTimestamp) &&
     self.metadata.?labels.?app.orValue('') in ['{{app}}', 'cache'] &&
-    !self.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?(nginx:1.27|redis:7.4)$'))
+    (size(self.spec.containers) > 1 || has(self.spec.initContainers) || !self.spec.containers[0].image.matches(
+      '^(docker.io/)?(library/)?' + (self.metadata.labels.app == 'cache' ? 'redis:7.4$' : 'nginx:1.27$')))
   count: 0
   brokenBy: kubectl -n {{ns}} set image pods -l app=cache '*=redis:7.2'

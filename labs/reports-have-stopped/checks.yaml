@@ -18,14 +18,19 @@ checks:
     with:
       cron: {object: "cronjob/{{ns}}/{{job}}"}
       before: {object: "cronjob/{{ns}}/{{job}}", atStart: true}
-    expr: cron.status.?active.orValue([]).all(job, job.uid != before.status.active[0].uid)
+      jobs: {objects: jobs, namespace: {{ns}}}
+    # A run of a template that was tried in between may hang too.
+    expr: >-
+      cron.status.?active.orValue([]).all(run, run.uid != before.status.active[0].uid &&
+        jobs.filter(job, job.metadata.uid == run.uid).all(job, !job.spec.?suspend.orValue(false) &&
+          job.spec.template.spec.containers == cron.spec.jobTemplate.spec.template.spec.containers))
 - name: A run that hangs is terminated
   say: Future Jobs are not terminated after {{seconds}} seconds.
   object: cronjob/{{ns}}/{{job}}
   matches: {spec: {jobTemplate: {spec: {activeDeadlineSeconds: {{seconds}}}}}}
 - name: The rest of the CronJob is unchanged
-  say: Something else in the CronJob {{job}} was changed.
-  untouched: {object: cronjob/{{ns}}/{{job}}, allow: [spec.jobTemplate.spec.activeDeadlineSeconds]}
+  say: Something else in the CronJob {{job}} was changed, or there is another CronJob.
+  untouched: {objects: cronjobs, namespace: "*", additions: false, allow: [spec.jobTemplate.spec.activeDeadlineSeconds]}
   brokenBy: kubectl -n {{ns}} set image cronjob/{{job}} main=busybox:1.35
 - name: New Jobs are accepted
   say: The API server would refuse the Job of the next run.
@@ -36,3 +41,17 @@ checks:
       metadata: {name: "{{job}}-next", namespace: {{ns}}}
       spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: "busybox:1.36"}]}}}
   brokenBy: kubectl -n {{ns}} create quota jobs --hard=count/jobs.batch=0
+- name: Their pods are accepted
+  say: The API server would refuse the pod of the next run.
+  admits:
+    object:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: "{{job}}-next", namespace: {{ns}}}
+      spec: {restartPolicy: Never, containers: [{name: main, image: "busybox:1.36"}]}
+  brokenBy: kubectl label namespace {{ns}} pod-security.kubernetes.io/enforce=restricted
+- name: The node takes their pods
+  say: A taint keeps the pod of the next run off the node.
+  object: node/node-1
+  expr: self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
+  brokenBy: kubectl taint node node-1 reserved=yes:NoSchedule

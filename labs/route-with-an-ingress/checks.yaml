@@ -48,14 +48,15 @@ checks:
     ['api', 'pages'].all(name, self.spec.rules.exists(rule,
       rule.?http.?paths.orValue([]).exists(p, p.backend.service.name == name)))
 - name: There are no further routes
-  say: There is no Ingress, or one has another class, has a rule for another host, or sends a path to a wrong backend.
+  say: There is no Ingress, or one has another class, serves another host, rewrites or redirects, or sends a path to a wrong backend.
   objects: ingresses
   namespace: {{ns}}
   # Requests can try only a few hosts and paths.
   expr: >-
     size(objects) > 0 && objects.all(i,
       i.spec.?ingressClassName.or(i.metadata.?annotations[?'kubernetes.io/ingress.class']).orValue('nginx') == 'nginx' &&
-      !i.metadata.?annotations[?'nginx.ingress.kubernetes.io/server-alias'].hasValue() &&
+      !i.metadata.?annotations.orValue({}).exists(key,
+        key.matches('/(server-alias|rewrite-target|app-root|(permanent|temporal|from-to-www)-redirect)$')) &&
       i.spec.rules.all(rule, rule.host == '{{host}}.example.test' &&
         rule.?http.?paths.orValue([]).all(p, p.backend.service.?port.?name.orValue('http') == 'http' &&
           (p.backend.service.name == 'api'

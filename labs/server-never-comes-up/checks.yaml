@@ -38,15 +38,22 @@ checks:
     - spec.template.spec.containers.0.readinessProbe.initialDelaySeconds
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'
 - name: The probes still take effect
-  say: A probe is delayed by more than five minutes.
+  say: A probe is delayed, or may fail, for more than five minutes.
   object: deployment/{{ns}}/{{app}}
   expr: >-
     self.spec.template.spec.containers.all(c,
       [c.?livenessProbe, c.?readinessProbe, c.?startupProbe].all(p,
-        p.?initialDelaySeconds.orValue(0) <= 300 && p.?periodSeconds.orValue(0) <= 300) &&
+        p.?initialDelaySeconds.orValue(0) <= 300 && p.?periodSeconds.orValue(0) <= 300 &&
+        p.?periodSeconds.orValue(0) * (p.?failureThreshold.orValue(1) - 1) <= 300) &&
       ![c.?lifecycle.?postStart, c.?startupProbe].exists(action, action.?exec.?command.orValue([]).join(' ')
         .matches('sleep +(30[1-9]|3[1-9][0-9]|[4-9][0-9]{2}|[0-9]{4}|([6-9]|[1-9][0-9])m)')))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec:
       template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80}, initialDelaySeconds: 600}}]}}'
+- name: No other port was added
+  say: The container has a host port, or declares a port on which the server does not listen.
+  object: deployment/{{ns}}/{{app}}
+  expr: self.spec.template.spec.containers[0].?ports.orValue([]).all(p, p.containerPort == 80 && !has(p.hostPort))
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment {{app}} -p 'spec: {template: {spec: {containers: [{name: web, ports: [{containerPort: 8080}]}]}}}'

@@ -14,7 +14,7 @@ checks:
   answer: {file: token.txt, equals: maple-{{pin}}}
 - name: The pods are unchanged
   say: A pod was changed or deleted.
-  untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers]}
+  untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers], always: true}
   brokenBy: kubectl -n {{ns}} label pod cache tier-
 - name: The pods are the original ones
   say: A pod was deleted, replaced or annotated.
@@ -26,3 +26,7 @@ checks:
       before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid &&
         pod.metadata.?annotations.orValue({}) == old.metadata.?annotations.orValue({})))
   brokenBy: kubectl -n {{ns}} annotate pod cache seen=yes
+- name: The Secret is unchanged
+  say: The Secret partner was changed or deleted.
+  untouched: {object: secret/{{ns}}/partner, always: true}
+  brokenBy: kubectl -n {{ns}} delete secret partner

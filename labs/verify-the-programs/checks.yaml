@@ -6,7 +6,7 @@ checks:
     node: node-1
     # Under any name, compressed, and in any directory.
     run: |
-      places=$(ls -d /* /dev/shm 2> /dev/null | grep -vxE '/(dev|proc|sys)')
+      places=$(ls -d /* /.[!.]* /dev/shm 2> /dev/null | grep -vxE '/(dev|proc|sys)')
       for name in {{first}} {{second}}; do
         test -e /opt/download/$name && exit 1
         content=$(echo "changed $name" | sha512sum | cut -c 1-128)
@@ -20,11 +20,11 @@ checks:
     run: |
       for name in kube-apiserver kube-proxy kube-scheduler kubeadm kubectl kubelet; do
         case $name in {{first}} | {{second}}) continue ;; esac
-        [ "$(stat -c '%a %u' /opt/download/$name)" = '755 0' ] || exit 1
+        [ "$(stat -c '%a %u %g %s' /opt/download/$name)" = '755 0 0 129' ] || exit 1
         [ "$(cat /opt/download/$name)" = "$(echo "$name {{first}} {{second}}" | sha512sum | cut -c 1-128)" ] || exit 1
       done
   brokenBy: kubeloop ssh node-1 -- 'rm /opt/download/kube*'
 - name: The installed programs are kept
-  say: A program or service that is installed on the node was changed or deleted.
-  untouched: {filesOn: [node-1], allow: [/opt, /etc, /usr/local]}
+  say: A program or configuration file outside /opt/download was added, changed or deleted.
+  untouched: {filesOn: [node-1], allow: [/opt/download]}
   brokenBy: kubeloop ssh node-1 -- rm /usr/bin/kubectl
