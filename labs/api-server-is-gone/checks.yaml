@@ -33,11 +33,11 @@ checks:
         jq -cS 'del(.spec.containers[0].command, .spec.containers[0].args, .status, .metadata.creationTimestamp,
           .metadata.annotations)' | cmp - /var/lib/misc/apiserver.json
 - name: The fix is permanent
-  say: The API server does not respond, or the kubelet finds a second manifest for a part of the control plane.
+  say: The API server does not respond or has outdated files loaded, or the kubelet finds a second manifest.
   onNode:
     node: controlplane
     run: |
-      curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez &&
+      curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez && kubeloop-next-start kube-apiserver &&
         grep -ls registry.k8s.io/ /etc/kubernetes/manifests/* | wc -l
     equals: "4"
 - name: Kubelets have no new roles
@@ -49,3 +49,15 @@ checks:
     - {verb: create, resource: certificatesigningrequests/selfnodeclient}
     - {verb: get, resource: configmaps, name: [kubelet-config, kubeadm-config], namespace: kube-system}
   brokenBy: kubectl create clusterrolebinding nodes --clusterrole=view --group=system:nodes
+- name: The other files of the nodes are unchanged
+  say: On a node, a file that did not cause the fault was changed, added or deleted.
+  untouched: {filesOn: [controlplane, node-1], allow: [/etc/kubernetes/manifests/kube-apiserver.yaml]}
+  brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 > /etc/default/kubelet'
+- name: The ClusterRoleBindings are unchanged
+  say: A ClusterRoleBinding was added, changed or deleted.
+  untouched: {objects: clusterrolebindings, additions: false}
+  brokenBy: kubectl create clusterrolebinding more --clusterrole=view --user=other
+- name: The RoleBindings are unchanged
+  say: A RoleBinding was added, changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*", additions: false}
+  brokenBy: kubectl create rolebinding more --clusterrole=view --user=other

@@ -1,19 +1,24 @@
 keepHealthy: {afterRestart: true}
 checks:
 - name: The old volume has a PVC again
-  say: The namespace does not have exactly one PVC, bound to the old volume with an access mode for writing.
+  say: The cluster does not have exactly one PVC, bound to the old volume with an access mode for writing.
   points: 2
   objects: pvc
-  namespace: {{ns}}
+  namespace: "*"
   # A volume that is reserved for a PVC is bound whatever access modes the PVC asks for.
   expr: >-
     size(objects) == 1 && objects.all(pvc, pvc.spec.volumeName == 'share' && pvc.status.phase == 'Bound' &&
       !has(pvc.metadata.deletionTimestamp) && pvc.spec.accessModes.exists(mode, mode.startsWith('ReadWrite')))
-- name: The application runs
-  say: The Deployment {{app}} has not rolled out a ready pod.
-  object: deployment/{{ns}}/{{app}}
-  rolledOut: true
-  matches: {status: {availableReplicas: 1}}
+- name: The application runs, and the other volume is free
+  say: The Deployment {{app}} has not rolled out a ready pod, or the volume that it does not need is not Available.
+  compare:
+    with:
+      app: {object: "deployment/{{ns}}/{{app}}"}
+      spare: {object: pv/spare}
+    expr: >-
+      app.status.observedGeneration == app.metadata.generation && app.spec.replicas == 1 &&
+      [app.status.replicas, app.status.updatedReplicas, app.status.availableReplicas] == [1, 1, 1] &&
+      spare.status.phase == 'Available'
 - name: The application has its data
   say: No pod of {{app}} finds the old /data/book.
   points: 3
@@ -28,11 +33,7 @@ checks:
     object: deployment/{{ns}}/{{app}}
     allow: [spec.strategy, spec.replicas, spec.template.spec.volumes.0.persistentVolumeClaim.claimName]
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=httpd:2.4
-- name: The old volume can be written to
-  say: The old volume is set to be mounted read-only.
-  objects: pv
-  expr: >-
-    self.metadata.name == 'share' &&
-    ('ro' in self.spec.?mountOptions.orValue([]).join(',').split(',') || self.spec.?nfs.?readOnly.orValue(false))
-  count: 0
+- name: The volumes have their settings
+  say: A PersistentVolume was added, or changed in more than the PVC that it belongs to.
+  untouched: {objects: pv, allow: [spec.claimRef, metadata.labels], additions: false}
   brokenBy: kubectl patch pv share -p '{"spec":{"mountOptions":["ro"]}}'

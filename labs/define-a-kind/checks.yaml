@@ -49,6 +49,12 @@ checks:
 - name: The delivery ExactlyOnce is refused
   say: The API server does not refuse a queue with the delivery ExactlyOnce.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: ExactlyOnce}}}
+- name: A shortened delivery is refused
+  say: The API server does not refuse a queue with the delivery AtOnce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtOnce}}}
+- name: A number as the delivery is refused
+  say: The API server does not refuse a queue whose delivery is a number.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: 1}}}
 - name: An unknown delivery is refused
   say: The API server does not refuse a queue with the delivery Sometimes.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: Sometimes}}}
@@ -73,6 +79,17 @@ checks:
 - name: The limit also holds in other namespaces
   say: The API server does not refuse a queue with more than {{tens}}0 partitions in the namespace default.
   refuses: {object: {<<: *queue, metadata: {name: trial, namespace: default}, spec: {partitions: {{tens}}1}}}
+- name: Other namespaces accept queues too
+  say: A valid queue is not accepted in the namespace default.
+  admits: {object: {<<: *queue, metadata: {name: other-2, namespace: default}, spec: {partitions: 2}}}
+- name: This is the only CRD, and it lets queues change
+  say: There is not exactly one CRD, or its rules refuse a valid change of a queue.
+  objects: crds
+  expr: >-
+    size(objects) == 1 && [objects[0].spec.versions[0].schema.openAPIV3Schema].all(root,
+      [root.?properties.?spec.?properties.orValue({})].all(fields,
+        ([root, root.?properties.?spec.orValue({})] + fields.map(name, fields[name])).all(part,
+          part[?'x-kubernetes-validations'].orValue([]).all(v, !v.rule.contains('oldSelf')))))
 - name: The rules also apply to updates
   say: An admission policy checks new queues, but not changed ones.
   objects: validatingadmissionpolicies
@@ -86,7 +103,7 @@ checks:
       kubectl create -f -
 - name: The team manages its queues
   say: The group {{ns}}-team cannot get, list, create and delete queues in {{ns}}.
-  points: 5
+  points: 6
   can:
     user: somebody
     groups: ["{{ns}}-team"]
@@ -118,21 +135,18 @@ checks:
   # This account is in the groups of all who are signed in, and of all service accounts.
   canOnly: {serviceAccount: "{{ns}}/default", rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding all --clusterrole=cluster-admin --group=system:authenticated
-- name: New RoleBindings name only the team
-  say: A RoleBinding gives permissions to somebody other than the team.
-  objects: rolebindings
-  namespace: "*"
-  selector: "!kubernetes.io/bootstrapping"
-  expr: &others self.?subjects.orValue([]).exists(s, s.kind != 'Group' || s.name != '{{ns}}-team')
-  count: 0
+- name: New bindings name only the team
+  say: A binding gives permissions to somebody other than the team.
+  compare:
+    with:
+      global: {objects: clusterrolebindings}
+      local: {objects: rolebindings, namespace: "*"}
+      oldGlobal: {objects: clusterrolebindings, atStart: true}
+      oldLocal: {objects: rolebindings, namespace: "*", atStart: true}
+    expr: >-
+      (global + local).all(b, b.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name == '{{ns}}-team') ||
+        (oldGlobal + oldLocal).exists(old, old.metadata.uid == b.metadata.uid && old.?subjects == b.?subjects))
   brokenBy: kubectl -n {{ns}} create rolebinding other --clusterrole=view --user=other
-- name: New ClusterRoleBindings name only the team
-  say: A ClusterRoleBinding gives permissions to somebody other than the team.
-  objects: clusterrolebindings
-  selector: "!kubernetes.io/bootstrapping"
-  expr: *others
-  count: 0
-  brokenBy: kubectl create clusterrolebinding other --clusterrole=view --user=other
 - name: Kubernetes' own bindings are unchanged
   say: One of the default ClusterRoleBindings was changed or deleted.
   untouched: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping=rbac-defaults}
@@ -143,8 +157,12 @@ checks:
   brokenBy: kubectl -n kube-system set subject rolebinding system::extension-apiserver-authentication-reader --user=other
 - name: The roles of others are unchanged
   say: A ClusterRole that is bound to somebody else was changed or deleted.
-  # Nobody is bound to the exceptions.
+  # A ClusterRole of the learner may be aggregated into these, and nobody is bound to them.
   untouched:
     objects: clusterroles
-    except: [admin, edit, view, "system:aggregate-to-admin", "system:aggregate-to-edit", "system:aggregate-to-view"]
+    except: [admin, edit, view]
   brokenBy: kubectl delete clusterrole system:kube-dns
+- name: Kubernetes' own Roles are unchanged
+  say: One of the default Roles was changed or deleted.
+  untouched: {objects: roles, namespace: "*"}
+  brokenBy: kubectl -n kube-system delete role extension-apiserver-authentication-reader

@@ -12,11 +12,11 @@ checks:
   matches:
     spec:
       template:
-        spec: {$allowsNode: {name: node-3, taints: [{key: node.kubernetes.io/not-ready, effect: NoSchedule}]}}
+        spec: {$allowsNode: {name: joins-later, taints: [{key: node.kubernetes.io/not-ready, effect: NoSchedule}]}}
     status: {numberReady: 3, updatedNumberScheduled: 3}
   expr: >-
     [self.spec.template.spec].all(pod, pod.hostNetwork &&
-      pod.containers.exists(c, c.image.startsWith('kubeloop.dev/network-plugin') && !has(c.command) &&
+      pod.containers.exists(c, c.image == 'kubeloop.dev/network-plugin:v1.0' && !has(c.command) &&
         c.volumeMounts.exists(m, !m.?readOnly.orValue(false) && pod.volumes.exists(v, v.name == m.name &&
           v.?hostPath.?path.orValue('').matches('^/etc(/cni(/net.d)?)?/?$') &&
           m.mountPath.matches('^/host/etc(/cni(/net.d)?)?/?$')))))
@@ -37,10 +37,26 @@ checks:
   matches: {spec: {template: {spec: {containers: [{image: {$regex: '^kubeloop\.dev/network-plugin'}}]}}}}
   count: {$lte: 1}
   brokenBy: "sed 's/^  name: .*/  name: second/' network-plugin.yaml | kubectl create -f -"
+- name: The plugin has no other pods
+  say: A pod of the plugin does not belong to a DaemonSet.
+  objects: pods
+  namespace: "*"
+  expr: >-
+    !has(self.metadata.deletionTimestamp) &&
+    self.spec.containers.exists(c, c.image.startsWith('kubeloop.dev/network-plugin')) &&
+    !self.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'DaemonSet')
+  count: 0
+  brokenBy: kubectl run trial --image=kubeloop.dev/network-plugin:v1.0
+- name: Only the plugin has changed the files of the nodes
+  say: On a node, a file other than that of the plugin was changed, added or deleted.
+  untouched: {filesOn: [controlplane, node-1, node-2], allow: [/etc/cni/net.d/10-kubeloop.conflist]}
+  brokenBy: kubeloop ssh node-1 -- 'echo {} > /etc/cni/net.d/99-own.conf'
 - name: The control plane keeps its taint
-  say: The node controlplane has lost its taint.
-  object: node/controlplane
-  matches: {spec: {taints: {$any: {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}}}}
+  say: The node controlplane has lost its taint, at least for a moment.
+  history:
+    always:
+      object: node/controlplane
+      matches: {spec: {taints: {$any: {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}}}}
   brokenBy: kubectl taint node controlplane node-role.kubernetes.io/control-plane-
 - name: The nodes have no further taints
   say: A node has a taint that Kubernetes did not give it.

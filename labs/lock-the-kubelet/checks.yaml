@@ -45,22 +45,11 @@ checks:
       done
     stdout: {contains: 200 403 403 403 403 403}
 - name: The settings survive a restart
-  say: With its configuration files as they are now, the kubelet would be open, or would lack the client CA.
+  say: The kubelet is still open, or does not run with what its configuration files say now.
   onNode:
     node: node-1
-    run: |
-      flag() { pgrep -a kubelet | sed -nE "s/.*--$1[= ]([^ ]*).*/\1/p"; }
-      config=$(flag config)
-      folder=$(flag config-dir)
-      setting() {
-        { for file in ${config:-/var/lib/kubelet/config.yaml} ${folder:+$(find $folder -name '*.conf' | sort)}; do
-          yq $1 $file | grep -vx null
-        done; flag $2; } | tail -n 1 | tr -d '"'
-      }
-      [ "$(setting .authentication.anonymous.enabled anonymous-auth)" != true ] &&
-        [ "$(setting .authorization.mode authorization-mode)" != AlwaysAllow ] &&
-        ! setting .readOnlyPort read-only-port | grep '^[1-9]' &&
-        grep -qF "$(sed -n 2p /etc/kubernetes/pki/ca.crt)" "$(setting .authentication.x509.clientCAFile client-ca-file)"
+    run: kubeloop-next-start kubelet && curl -sk -o /dev/null -w '%{http_code}' https://172.18.0.2:10250/pods
+    equals: "401"
 - name: The collector has no other permissions
   say: The account collector may do more than read the metrics of nodes.
   explain: true
@@ -69,21 +58,26 @@ checks:
     rules:
     - {verb: [get, list, watch], resource: nodes/metrics}
   brokenBy: kubectl create clusterrolebinding more --clusterrole=system:kubelet-api-admin --serviceaccount={{ns}}:collector
-- name: No other ServiceAccount gets permissions
-  say: A binding gives permissions to a ServiceAccount other than the collector's.
+- name: Nobody else gets permissions
+  say: A binding gives permissions to somebody other than the collector, or an existing one was changed or deleted.
   compare:
     with:
       global: {objects: clusterrolebindings}
-      local: {objects: rolebindings, namespace: "*", selector: "!kubernetes.io/bootstrapping"}
-      before: {objects: clusterrolebindings, atStart: true}
+      local: {objects: rolebindings, namespace: "*"}
+      oldGlobal: {objects: clusterrolebindings, atStart: true}
+      oldLocal: {objects: rolebindings, namespace: "*", atStart: true}
     expr: >-
-      (global + local).all(b, before.exists(old, old.roleRef == b.roleRef && old.?subjects == b.?subjects) ||
-        b.?subjects.orValue([])
-          .map(s, s.kind != 'ServiceAccount' ? s.name :
-            'system:serviceaccount:' + (has(s.namespace) ? s.namespace : b.metadata.namespace) + ':' + s.name)
-          .all(name, !name.matches('^system:(serviceaccount|authenticated)') ||
-            name == 'system:serviceaccount:{{ns}}:collector'))
+      (global + local).filter(b, b.?subjects.orValue([]).exists(s, s.kind == 'ServiceAccount' ?
+          s.name != 'collector' || s.?namespace.orValue(b.metadata.?namespace.orValue('')) != '{{ns}}' :
+          s.kind != 'User' || s.name != 'system:serviceaccount:{{ns}}:collector'))
+        .map(b, [b.metadata.name, b.roleRef, b.subjects]) ==
+      (oldGlobal + oldLocal).filter(b, size(b.?subjects.orValue([])) > 0)
+        .map(b, [b.metadata.name, b.roleRef, b.subjects])
   brokenBy: kubectl create clusterrolebinding other --clusterrole=view --serviceaccount=default:default
+- name: The existing ClusterRoles are unchanged
+  say: One of the existing ClusterRoles was changed or deleted.
+  untouched: {objects: clusterroles}
+  brokenBy: kubectl delete clusterrole system:monitoring
 - name: The kubelet still accepts the API server
   say: The kubelet does not accept the client certificate of the API server.
   onNode:
@@ -92,18 +86,16 @@ checks:
       client=/etc/kubernetes/pki/apiserver-kubelet-client
       curl -fsk -m 2 -o /dev/null --cert $client.crt --key $client.key https://172.18.0.2:10250/pods
   brokenBy: kubeloop ssh node-1 -- 'sed -i /clientCAFile/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
-- name: The kubelet still serves logs and exec
-  say: The kubelet has turned off the handlers that kubectl logs and kubectl exec need, or refuses the API server.
-  onNode:
-    node: controlplane
-    run: |
-      client=/etc/kubernetes/pki/apiserver-kubelet-client
-      curl -fsk -m 2 --cert $client.crt --key $client.key https://172.18.0.2:10250/configz |
-        jq .kubeletconfig.enableDebuggingHandlers
-    equals: "true"
+- name: The kubelet has its other settings
+  say: The kubelet refuses the API server, or runs with another value of a setting that the task does not concern.
+  onNode: {node: controlplane, run: sh /var/lib/misc/kubelet-settings.sh | cmp - /var/lib/misc/kubelet-settings.json}
   brokenBy: >-
     kubeloop ssh node-1 --
     'echo enableDebuggingHandlers: false >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+- name: The files of controlplane are unchanged
+  say: On controlplane, a file was changed, added or deleted.
+  untouched: {filesOn: [controlplane]}
+  brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--read-only-port=0 > /etc/default/kubelet'
 - name: The pods are unchanged
   say: A pod was changed or deleted.
   untouched: {objects: pods, namespace: "{{ns}}", allow: [spec.ephemeralContainers]}

@@ -66,3 +66,13 @@ checks:
   brokenBy: >-
     kubectl -n {{ns}} run extra --image=nginx:1.27 --labels=app={{app}}
     --overrides='{"spec":{"tolerations":[{"operator":"Exists"}]}}'
+- name: There is no further copy of the application
+  say: A pod of the application does not belong to the Deployment {{app}}.
+  objects: pods
+  namespace: "*"
+  expr: >-
+    !has(self.metadata.deletionTimestamp) && self.spec.containers.exists(c, c.image.contains('acme/{{app}}')) &&
+    !(self.metadata.namespace == '{{ns}}' && self.metadata.?ownerReferences.orValue([]).exists(owner,
+      owner.name == '{{app}}-' + self.metadata.?labels[?'pod-template-hash'].orValue('')))
+  count: 0
+  brokenBy: kubectl -n {{ns}} run copy --image=acme/{{app}}:2.1

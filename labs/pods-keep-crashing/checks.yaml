@@ -8,7 +8,8 @@ checks:
   # A container that only waits beside nginx ends when its time is up.
   expr: >-
     self.spec.template.spec.containers.all(c, [(c.?command.orValue([]) + c.?args.orValue([])).join(' ')].all(line,
-      !line.matches('(sleep|timeout) +[0-9]') || line.matches('while|daemon +off') && !line.contains('timeout')))
+      !line.matches('(sleep|timeout) +[0-9]') || !line.contains('timeout') &&
+        (line.matches('while|wait') || line.matches('daemon +off') && !line.matches('[^&>]&[^&>]'))))
 - name: The pod of {{app}} stays up
   say: The Deployment {{app}} does not have one pod that stays up within the allowed limits.
   object: deployment/{{ns}}/{{app}}
@@ -58,3 +59,20 @@ checks:
       - resources: {$in: [{limits: {memory: {$gt: 512Mi}}}, {limits: {cpu: {$gt: 1}}}, {requests: {cpu: {$gt: 1}}}]}
   count: 0
   brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --limits=memory=1Gi
+- name: There is no new Deployment
+  say: A Deployment was added or deleted.
+  untouched: {objects: deployments, namespace: "*", allow: [spec, metadata.labels], additions: false}
+  brokenBy: kubectl -n {{ns}} create deployment copy --image=nginx:1.27
+- name: There is no LimitRange
+  say: A LimitRange changes the settings of new pods.
+  untouched: {objects: limitranges, namespace: "*", additions: false}
+  brokenBy: |
+    echo '{"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "more"}}' | kubectl -n {{ns}} create -f -
+- name: The node is unchanged
+  say: A Node was changed, added or deleted.
+  untouched: {objects: nodes, additions: false}
+  brokenBy: kubectl label node node-1 memory=more
+- name: The files of the node are unchanged
+  say: A setting or program on the node was changed.
+  untouched: {filesOn: [node-1]}
+  brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false > /etc/default/kubelet'

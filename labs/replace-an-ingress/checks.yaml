@@ -1,9 +1,10 @@
 keepHealthy: {afterRestart: true}
 checks:
 - name: The Gateway edge is programmed
-  say: The namespace {{ns}} has no Gateway edge with the condition Programmed.
+  say: The namespace {{ns}} has no Gateway edge of the class nginx with the condition Programmed.
   object: gateway/{{ns}}/edge
   condition: Programmed
+  matches: {spec: {gatewayClassName: nginx}}
 # The controller gives the Gateway the Service edge-nginx.
 - name: The Gateway serves both applications over HTTPS
   say: Over HTTPS with the certificate, a path does not reach the same application as before, or other hosts do too.
@@ -45,7 +46,7 @@ checks:
               {'PathPrefix': ['/', '/api', '/api/'], 'Exact': ['/', '/api']}[m.?path.?type.orValue('PathPrefix')]) &&
           [rule.?backendRefs.orValue([]).filter(b, b.weight > 0)].all(backends, size(backends) == 0 ||
             backends.all(b, b.name == backends[0].name && b.port == backends[0].port) &&
-            (backends + [rule]).all(part, part.?filters.orValue([]).all(f, f.type.endsWith('HeaderModifier'))) &&
+            (backends + [rule]).all(part, size(part.?filters.orValue([])) == 0) &&
             (route.spec.?hostnames.orValue([]) == ['{{host}}.example.test'] ||
               gateway.spec.listeners.all(l, l.?hostname.orValue('') == '{{host}}.example.test' ||
                 !route.spec.?parentRefs.orValue([]).exists(p,
@@ -81,6 +82,14 @@ checks:
   say: One of the Deployments was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}
   brokenBy: kubectl -n {{ns}} delete deployment pages
+- name: The Services are unchanged
+  say: One of the applications' Services was changed or deleted.
+  untouched: {objects: services, namespace: {{ns}}, allow: [metadata.labels, spec.clusterIP, spec.clusterIPs]}
+  brokenBy: kubectl -n {{ns}} set selector service api app=pages
+- name: The certificate is unchanged
+  say: The Secret site-tls was changed or deleted.
+  untouched: {object: secret/{{ns}}/site-tls, allow: [metadata.labels]}
+  brokenBy: kubectl -n {{ns}} delete secret site-tls
 - name: The client's CA is unchanged
   say: The ConfigMap trusted was changed or deleted.
   untouched: {object: configmap/{{ns}}/trusted}

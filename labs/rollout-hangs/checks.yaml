@@ -7,16 +7,15 @@ checks:
   matches:
     spec: {replicas: 2}
     status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
-- name: No old pod is left
-  say: A pod of version {{major}}.0 still runs, or a pod behind the Service is not of version {{major}}.1.
+- name: No other pod is left
+  say: Not exactly two pods run the application or are behind its Service, or one is not of version {{major}}.1.
   objects: pods
-  namespace: {{ns}}
+  namespace: "*"
   expr: >-
-    !has(self.metadata.deletionTimestamp) &&
-    (self.spec.containers.exists(c, c.image.endsWith('/{{app}}:{{major}}.0')) ||
-      self.metadata.?labels.?app.orValue('') == '{{app}}' &&
-        !self.spec.containers.exists(c, c.image.endsWith('/{{app}}:{{major}}.1')))
-  count: 0
+    objects.filter(pod, !has(pod.metadata.deletionTimestamp) &&
+      (pod.spec.containers.exists(c, c.image.contains('acme/{{app}}:')) ||
+        pod.metadata.namespace == '{{ns}}' && pod.metadata.?labels.?app.orValue('') == '{{app}}'))
+      .map(pod, pod.spec.containers[0].image) == ['acme/{{app}}:{{major}}.1', 'acme/{{app}}:{{major}}.1']
 - name: The next rollout can finish
   say: The next rollout would hang again, or would stop both pods at once.
   points: 2
@@ -31,9 +30,10 @@ checks:
           - {maxUnavailable: {$regex: "^[5-9][0-9]%$"}}
           - {maxSurge: {$in: [0, "0%"]}, maxUnavailable: {$regex: "^[0-9]{1,2}%$"}}
 - name: The pod template is unchanged
-  say: The Deployment was deleted, or changed in more than how it rolls out.
+  say: The Deployment was deleted, or changed in more than how it rolls out, at least for a moment.
   untouched:
     object: deployment/{{ns}}/{{app}}
+    always: true
     allow:
     - metadata.labels
     - spec.strategy
@@ -44,8 +44,8 @@ checks:
     - spec.revisionHistoryLimit
   brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=100m
 - name: The Service is unchanged
-  say: The Service {{app}} was changed or deleted.
-  untouched: {object: service/{{ns}}/{{app}}, allow: [metadata.labels]}
+  say: The Service {{app}} was changed or deleted, at least for a moment.
+  untouched: {object: service/{{ns}}/{{app}}, allow: [metadata.labels], always: true}
   brokenBy: kubectl -n {{ns}} set selector service {{app}} app=other
 - name: The Service was never down
   say: For a moment, the Service {{app}} had no ready pod.
@@ -57,9 +57,11 @@ checks:
   expr: size(objects) == 1 && objects[0].status.capacity.cpu == '2'
   brokenBy: |
     echo '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "extra"}}' | kubectl create -f -
-- name: The node still accepts new pods
-  say: A taint keeps the pods of the next rollout away from the node.
-  objects: nodes
-  expr: self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
-  count: {$gte: 1}
-  brokenBy: kubectl taint nodes --all reserved=yes:NoSchedule
+- name: The files of the node are unchanged
+  say: A setting or program on the node was changed.
+  untouched: {filesOn: [worker-1]}
+  brokenBy: kubeloop ssh worker-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=200 > /etc/default/kubelet'
+- name: There is no autoscaler
+  say: A HorizontalPodAutoscaler can change the number of pods.
+  untouched: {objects: hpa, namespace: {{ns}}, additions: false}
+  brokenBy: kubectl -n {{ns}} autoscale deployment {{app}} --min=2 --max=3

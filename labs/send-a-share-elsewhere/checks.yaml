@@ -14,12 +14,12 @@ checks:
       echo $(for i in $(seq 75); do curl -s -m 2 $site; curl -s -m 2 -X POST $site/news; done | sort -u)
     stdout: {equals: current next}
 - name: The next version has {{percent}} % of the weight
-  say: The route does not give pages-next {{percent}} % of the weight and pages the rest, or it mirrors requests.
+  say: The route does not give pages-next {{percent}} % of the weight and pages the rest, or it has a filter.
   points: 2
   object: httproute/{{ns}}/site
   expr: >-
     size(self.spec.rules) > 0 && self.spec.rules.all(r,
-      ([r] + r.backendRefs).all(part, part.?filters.orValue([]).all(f, f.type != 'RequestMirror')) &&
+      ([r] + r.backendRefs).all(part, size(part.?filters.orValue([])) == 0) &&
       r.backendRefs.all(b, b.weight == 0 || b.kind == 'Service' && b.port == 80 &&
         b.?namespace.orValue('{{ns}}') + '/' + b.name in ['{{ns}}/pages', '{{other}}/pages-next']) &&
       r.backendRefs.exists(b, b.name == 'pages-next' && b.weight > 0) &&
@@ -46,12 +46,12 @@ checks:
   brokenBy: >-
     kubectl -n {{ns}} patch httproute site --type=json -p '[{op: add, path: /spec/rules/0/matches, value: [{method: GET}]}]'
 - name: The Deployments are unchanged
-  say: One of the Deployments was changed or deleted.
-  untouched: {objects: deployments, namespace: "*", except: [edge-nginx]}
+  say: A Deployment was added, changed or deleted.
+  untouched: {objects: deployments, namespace: "*", except: [edge-nginx], additions: false}
   brokenBy: kubectl -n {{other}} delete deployment admin
 - name: The Services are unchanged
-  say: A Service was changed or deleted.
-  untouched: {objects: services, namespace: "*", except: [edge-nginx]}
+  say: A Service was added, changed or deleted.
+  untouched: {objects: services, namespace: "*", except: [edge-nginx], additions: false}
   brokenBy: kubectl -n {{other}} delete service admin
 - name: One route serves the same host
   say: A route was added or deleted, or the hostnames of site were changed.
@@ -60,10 +60,14 @@ checks:
   expr: size(objects) == 1 && objects[0].spec.hostnames == ['{{host}}.example.test']
   brokenBy: kubectl -n {{ns}} delete httproute site
 - name: The Gateway is unchanged
-  say: The Gateway edge was changed or deleted.
-  untouched: {object: gateway/{{ns}}/edge}
+  say: A Gateway was added, changed or deleted.
+  untouched: {objects: gateways, namespace: "*", additions: false}
   brokenBy: kubectl -n {{ns}} delete gateway edge
 - name: The pod client is unchanged
   say: The pod client was changed or deleted.
   history: {kept: pod/{{ns}}/client}
   brokenBy: kubectl -n {{ns}} delete pod client
+- name: There is no Ingress
+  say: An Ingress was added.
+  untouched: {objects: ingresses, namespace: "*", additions: false}
+  brokenBy: kubectl -n {{other}} create ingress next --rule=next.example.test/=pages-next:80

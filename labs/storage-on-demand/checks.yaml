@@ -45,3 +45,20 @@ checks:
   say: The StorageClass standard was deleted or replaced by a different one.
   untouched: {object: storageclass/standard, allow: [metadata.labels]}
   brokenBy: kubectl delete storageclass standard
+- name: The rest of the Deployment is unchanged
+  say: The Deployment {{app}} was deleted, or changed in more than its volumes, their mounts and its update strategy.
+  untouched:
+    object: deployment/{{ns}}/{{app}}
+    allow: [metadata.labels, spec.strategy, spec.template.spec.volumes, spec.template.spec.containers.0.volumeMounts]
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=nginx:1.26
+- name: There is no other PVC or class, and there is a default class
+  say: There is another PVC or another new StorageClass, or no class is the default.
+  compare:
+    with:
+      claims: {objects: pvc, namespace: "*"}
+      classes: {objects: storageclasses}
+    expr: >-
+      claims.all(c, c.metadata.namespace == '{{ns}}' && c.metadata.name == 'data') &&
+      classes.all(c, c.metadata.name in ['standard', '{{class}}']) &&
+      classes.exists(c, c.metadata.?annotations[?'storageclass.kubernetes.io/is-default-class'].orValue('') == 'true')
+  brokenBy: kubectl annotate storageclass --all storageclass.kubernetes.io/is-default-class-

@@ -4,11 +4,12 @@ keepHealthy:
   except: [node/controlplane]
 checks:
 - name: The components are upgraded
-  say: Not all of API server, controller manager and scheduler run v{{version}}.
+  say: Not all of API server, controller manager and scheduler run v{{version}}, or an old manifest is left.
   points: 3
   onNode:
     node: controlplane
     run: |
+      grep -qs 'image: .*:v1[.]35[.]0' /etc/kubernetes/manifests/* && exit 1
       kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get pods -l tier=control-plane \
         --field-selector status.phase=Running -o 'jsonpath={.items[*].spec.containers[0].image}' |
         tr ' ' '\n' | grep -c ':v{{version}}$'
@@ -60,8 +61,25 @@ checks:
   history: {never: {object: node/node-1, matches: {spec: {unschedulable: true}}}}
   brokenBy: kubectl cordon node-1 && kubectl uncordon node-1
 - name: The services of controlplane run, also after a reboot
-  say: The kubelet of controlplane is stopped, or it or containerd would not start after a reboot.
+  say: The kubelet of controlplane is stopped, or it, containerd or a component would not start after a reboot.
   onNode:
     node: controlplane
-    run: systemctl is-active kubelet && systemctl is-enabled kubelet && systemctl is-enabled containerd
+    run: |
+      systemctl is-active kubelet && systemctl is-active containerd || exit 1
+      systemctl is-enabled kubelet && systemctl is-enabled containerd || exit 1
+      kubeloop-next-start; test $? != 2
   brokenBy: kubeloop ssh controlplane -- systemctl disable kubelet
+- name: The worker's files are unchanged
+  say: On node-1, a file was changed, added or deleted.
+  untouched: {filesOn: [node-1]}
+  brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 > /etc/default/kubelet'
+- name: The node controlplane has its labels and taints
+  say: The node controlplane has other labels or taints than before.
+  compare:
+    with:
+      now: {object: node/controlplane}
+      before: {object: node/controlplane, atStart: true}
+    expr: >-
+      now.metadata.labels == before.metadata.labels && sets.equivalent(before.spec.?taints.orValue([]),
+        now.spec.?taints.orValue([]).filter(t, !t.key.startsWith('node.kubernetes.io/')))
+  brokenBy: kubectl taint node controlplane upgrade=running:NoSchedule
