@@ -14,10 +14,17 @@ checks:
     spec: {template: {spec: {$allowsNode: {name: added-later}}}}
     status: {numberReady: 3, updatedNumberScheduled: {$gte: 1}}
   # With OnDelete, a working pod of an older template may stay.
-  expr: >-
-    (self.status.updatedNumberScheduled == 3 || self.spec.updateStrategy.type == 'OnDelete') &&
-    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1[.]26$') &&
-      [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
+  expr: self.status.updatedNumberScheduled == 3 || self.spec.updateStrategy.type == 'OnDelete'
+- name: The agent is the same
+  say: The container of {{app}} was changed, or there is another DaemonSet.
+  compare:
+    with:
+      before: {objects: daemonsets, namespace: "*", atStart: true}
+      now: {objects: daemonsets, namespace: "*"}
+    expr: >-
+      now.all(set, before.exists(old, old.metadata.namespace == set.metadata.namespace &&
+        old.metadata.name == set.metadata.name && old.spec.template.spec.containers == set.spec.template.spec.containers))
+  brokenBy: kubectl -n {{ns}} set image daemonset/{{app}} main=nginx:1.27
 - name: The nodes are unchanged
   say: A node was changed, at least for a moment.
   untouched: {objects: nodes, always: true}

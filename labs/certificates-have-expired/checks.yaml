@@ -51,3 +51,18 @@ checks:
   say: The Deployment {{app}} was deleted, or changed in more than its replicas.
   untouched: {object: "deployment/default/{{app}}", allow: [spec.replicas]}
   brokenBy: kubectl set image deployment/{{app}} web=nginx:1.26
+- name: The cluster keeps its keys
+  say: The key of a CA, or the one that signs tokens, was replaced or removed.
+  onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/keys}
+  brokenBy: kubeloop ssh controlplane -- rm /etc/kubernetes/pki/front-proxy-ca.key
+- name: The control plane keeps its command lines
+  say: A flag in a manifest of the control plane was added, changed or removed.
+  onNode:
+    node: controlplane
+    # A manifest that is moved away for a restart fails another check.
+    run: |
+      for file in /etc/kubernetes/manifests/*; do
+        old=/var/lib/misc/flags-$(yq .metadata.name $file)
+        [ ! -f $old ] || yq '.spec.containers[0].command[]' $file | sort | cmp -s - $old || exit 1
+      done
+  brokenBy: kubeloop ssh controlplane -- sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-scheduler.yaml

@@ -37,18 +37,12 @@ checks:
     command: [cat, /proc/1/status]
     stdout: {matches: 'Seccomp:\s+2'}
 - name: Later containers get the default profile too
-  say: The kubelet's configuration does not give the default profile to new containers.
+  say: The kubelet does not give the default profile to new containers, or has not loaded its present configuration.
   onNode:
-    node: node-1
-    # The last setting wins: the file, its drop-ins, and then the flags.
+    node: controlplane
     run: |
-      flags=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } | grep -v '^ *#')
-      flag() { echo "$flags" | grep -oE -e "--$1[= ][^ \"']+" | tail -n 1 | sed "s/^--$1.//"; }
-      yq . "$(flag config)" > /dev/null || exit 1
-      {
-        cat "$(flag config)" "$(flag config-dir)"/*.conf | sed 's/#.*//' | grep -oE 'seccompDefault"?: *[A-Za-z]+'
-        echo "$flags" | grep -oE -e '--seccomp-default(=[A-Za-z0-9]+)?'
-      } | tail -n 1 | grep -iE '(-default|[=: ](true|t|1|yes|on))$'
+      kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw /api/v1/nodes/node-1/proxy/configz |
+        jq -e .kubeletconfig.seccompDefault && ssh node-1 kubeloop-next-start kubelet
 - name: The profile blocks nothing else
   say: The profile of {{app}}, as loaded or in its file, does more or less than fail the three calls and their variants.
   onNode:
@@ -56,7 +50,8 @@ checks:
     run: |
       fits() {
         jq -e '(.defaultAction == "SCMP_ACT_ALLOW" or .defaultAction == "SCMP_ACT_LOG") and
-          ["chmod", "chown", "symlink"] - [.syscalls[] | select(.action == "SCMP_ACT_ERRNO") | .names[]] == [] and
+          ["chmod", "chown", "symlink"] - [.syscalls[] |
+            select(.action == "SCMP_ACT_ERRNO" and .errnoRet != 0 and (.args // []) == []) | .names[]] == [] and
           all(.syscalls[] | select(.action != "SCMP_ACT_ALLOW" and .action != "SCMP_ACT_LOG");
             .action == "SCMP_ACT_ERRNO" and all(.names[]; test("chmod|chown|symlink")))' | grep true
       }
@@ -76,3 +71,28 @@ checks:
   say: The Deployment legacy was changed or deleted.
   untouched: {object: "deployment/{{ns}}/legacy"}
   brokenBy: kubectl -n {{ns}} set image deployment/legacy main=alpine:3.20
+- name: Only security contexts have changed
+  say: The Deployment {{app}} was deleted, or changed outside its security contexts.
+  untouched:
+    object: "deployment/{{ns}}/{{app}}"
+    allow: [spec.template.spec.securityContext, spec.template.spec.containers.0.securityContext]
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} main=alpine:3.20
+- name: The kubelet keeps its other settings
+  say: Another setting of the kubelet of node-1 was added, changed or removed.
+  onNode:
+    node: controlplane
+    # Both kubelets begin with the same settings. One that does not respond fails other checks.
+    run: |
+      settings() {
+        kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw /api/v1/nodes/$1/proxy/configz |
+          jq -cS '.kubeletconfig | del(.seccompDefault, .featureGates.SeccompDefault) |
+            with_entries(select(.value | IN((null, false, 0, "", {}, [])) | not))'
+      }
+      own=$(settings node-1) usual=$(settings controlplane)
+      [ -z "$own" ] || [ -z "$usual" ] || [ "$own" = "$usual" ]
+  brokenBy: |
+    kubeloop ssh node-1 -- 'sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+- name: The control-plane node keeps its files
+  say: A file on controlplane was added, changed or deleted.
+  untouched: {filesOn: [controlplane]}
+  brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--seccomp-default > /etc/default/kubelet'

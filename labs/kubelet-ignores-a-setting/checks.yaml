@@ -19,44 +19,29 @@ checks:
     quantity(self.status.capacity.memory).sub(quantity(self.status.allocatable.memory)).asInteger() / 1048576
       in [{{reserved}}, {{reserved}} + 100]
 - name: That memory is meant for the operating system
-  say: The running kubelet of node-1 reserves no memory for the operating system.
+  say: The running kubelet of node-1 does not reserve {{reserved}}Mi for the operating system.
   onNode:
     node: controlplane
-    run: kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw /api/v1/nodes/node-1/proxy/configz
-    matches: '"systemReserved": *[{][^}]*"memory": *"[1-9]'
+    run: |
+      kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw /api/v1/nodes/node-1/proxy/configz |
+        jq -r .kubeletconfig.systemReserved.memory |
+        awk '{ print /Gi/ ? $1 * 1024 : /Mi/ ? $1 + 0 : /Ki/ ? $1 / 1024 : $1 / 1048576 }'
+    equals: "{{reserved}}"
 - name: The kubelet starts at boot
   say: The kubelet of node-1 would not start when the node boots, or would then have other settings.
   onNode:
     node: node-1
-    # A check cannot reboot the node, so it puts together the flags and the configuration of the next start.
+    # kubeloop-next-start does not compare flags such as --node-ip. A reboot empties /tmp and /run.
     run: |
       systemctl is-enabled kubelet | grep -x enabled && systemctl is-enabled containerd || exit 1
-      joined() { grep -vE '^ *(#|$)' | tr -d '\\' | awk '{ printf "%s%s", (/^ *(\[|[A-Za-z_]+=)/ ? "\n" : " "), $0 }'; echo; }
-      unit() { systemctl cat kubelet | joined | sed -n "s/^$1=-\?//p"; }
-      files=$(unit EnvironmentFile | sed 's/^$/reset/' | tr '\n' ' ' | sed 's/.*reset//')
-      variables=$(unit Environment | sed 's/" *"/\n/g'; grep -hs . /dev/null $files | joined)
-      flags=$(for word in $(unit ExecStart | tail -n 1); do
-        case $word in
-          '$'*) echo "$variables" | tr -d "\"'" | sed -n "s/^ *$(echo $word | tr -d '${}')=//p" | tail -n 1 ;;
-          *) echo "$word" ;;
-        esac
-      done | tr '\n' ' ')
-      flag() { echo "$flags" | grep -oE -e "--$1[= ]+[^ ]+" | tail -n 1 | sed "s/^--$1[= ]*//"; }
-      folder=$(flag config-dir)
-      config=$(for file in $(flag config) ${folder:+$(find $folder -name '*.conf' | sort)}; do
-        yq -o json . $file
-      done | jq -s 'reduce .[] as $file ({}; . * $file)')
-      setting() { flag $1 | grep . || echo "$config" | jq -r "$2"; }
-      others() { jq -S 'del(.maxPods, .systemReserved.memory) | del(.[] | select(IN(null, 0, "", "0s", {}, [])))'; }
-      other_flags() { grep -oE -e '--[^ "]+' | grep -vE '^--(max-pods|system-reserved|config|config-dir)(=|$)' | sort -u; }
-      [ "$(echo "$config" | others)" = "$(others < /var/lib/misc/kubelet.json)" ] || exit 1
-      [ "$(echo "$flags" | other_flags)" = "$(other_flags < /var/lib/misc/kubelet.flags)" ] || exit 1
-      # A flag does not hide a value of the wrong type in the file.
-      echo "$config" | jq -e '(.maxPods | type) != "string"' && flag node-ip | grep . &&
-        [ "$(setting max-pods .maxPods)" = {{pods}} ] &&
-        setting system-reserved .systemReserved.memory | sed 's/.*memory=//; s/,.*//' |
-        awk '{ mebi = /Gi/ ? $1 * 1024 : /Mi/ ? $1 + 0 : /Ki/ ? $1 / 1024 : $1 / 1048576 }
-          END { exit mebi != {{reserved}} }'
+      kubeloop-next-start kubelet || exit 1
+      others() { grep -oE -e '--[^ "'"']+" | grep -vE '^--(max-pods|system-reserved|config|config-dir)(=|$)' | sort -u; }
+      running=$(tr '\0' ' ' < /proc/$(pidof -s kubelet)/cmdline)
+      written=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } | grep -v '^ *#')
+      for flags in "$running" "$written"; do
+        [ "$(echo "$flags" | others)" = "$(others < /var/lib/misc/kubelet.flags)" ] || exit 1
+      done
+      ! echo "$running" | grep -E -e '--config(-dir)?[= ]/(tmp|run)/'
 - name: The kubelet keeps its other settings
   say: Another setting of a kubelet was added, changed or removed.
   onNode:

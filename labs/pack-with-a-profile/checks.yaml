@@ -15,20 +15,26 @@ checks:
   object: deployment/default/workers
   matches: {spec: {template: {spec: {schedulerName: bin-packing}}}}
 - name: The pod of {{app}} runs
-  say: The Deployment {{app}} has no ready pod, or no scheduler would place its next one.
+  say: The Deployment {{app}} is not rolled out with a ready pod, or no scheduler would place its next one.
   points: 2
   object: deployment/default/{{app}}
+  rolledOut: true
   matches:
     spec: {template: {spec: {schedulerName: {$in: [bin-packing, default-scheduler]}}}}
     status: {availableReplicas: 1}
-- name: Only the profile of workers has changed
-  say: More than the profile of the Deployment workers was changed.
-  untouched: {object: deployment/default/workers, allow: [spec.template.spec.schedulerName]}
-  brokenBy: kubectl scale deployment workers --replicas=1
-- name: Only the profile of {{app}} has changed
-  say: More than the profile of the Deployment {{app}} was changed.
-  untouched: {object: deployment/default/{{app}}, allow: [spec.template.spec.schedulerName]}
+- name: Only profiles have changed
+  say: A Deployment was added or deleted, or changed in more than its profile.
+  untouched: {objects: deployments, namespace: "*", allow: [spec.template.spec.schedulerName], additions: false}
   brokenBy: kubectl set resources deployment {{app}} --requests=cpu=1
+- name: No extra pod holds CPUs
+  say: A pod that belongs to neither Deployment requests CPU.
+  objects: pods
+  expr: >-
+    objects.all(pod, pod.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'ReplicaSet') ||
+      pod.spec.containers.all(c, !c.?resources.?requests.?cpu.hasValue()))
+  brokenBy: >-
+    kubectl run filler --image=nginx:1.27 --override-type=strategic
+    --overrides='{"spec":{"containers":[{"name":"filler","resources":{"requests":{"cpu":"1"}}}]}}'
 - name: The nodes are unchanged
   say: A node was deleted, or is tainted or cordoned.
   untouched: {objects: nodes, allow: [metadata.labels]}

@@ -33,10 +33,10 @@ checks:
         jq -r '.spec | (.containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).localhostProfile')
       crictl inspect "$agent" | jq -e --rawfile file "/var/lib/kubelet/seccomp/$file" '
         .info.runtimeSpec.linux.seccomp | ["chmod", "chroot", "mount", "setns"] as $calls |
-        [.syscalls[]? | select(.action == "SCMP_ACT_LOG") | .names[]] as $logged |
+        [.syscalls[]? | select(.action == "SCMP_ACT_LOG" and (.args // []) == []) | .names[]] as $logged |
         [.syscalls[]? | select(.action == "SCMP_ACT_ALLOW") | .names[]] as $silent |
         . == ($file | fromjson) and [.defaultAction, .syscalls[]?.action] - ["SCMP_ACT_ALLOW", "SCMP_ACT_LOG"] == [] and
-        ($calls - $logged == [] or .defaultAction == "SCMP_ACT_LOG" and $silent - $calls == $silent)'
+        ($calls - $logged == [] or .defaultAction == "SCMP_ACT_LOG") and $silent - $calls == $silent'
 - name: node-2 records the agent's calls
   say: The log of node-2 lacks a call of its agent, or the profile is wrong or differs from its file.
   points: 2

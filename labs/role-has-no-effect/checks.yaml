@@ -28,7 +28,7 @@ checks:
   canOnly: {serviceAccount: default/scaler, rules: []}
   brokenBy: kubectl -n {{ns}} create rolebinding other --role scaler --serviceaccount default:scaler
 - name: No further account is bound
-  say: A binding names a service account other than the tool's.
+  say: A binding names a user, a group or a service account other than the tool's.
   compare:
     with:
       local: {objects: rolebindings, namespace: "*"}
@@ -41,15 +41,18 @@ checks:
         .filter(s, !(oldLocal + oldGlobal).exists(old, old.metadata.uid == b.metadata.uid && s in old.?subjects.orValue([])))
         .map(s, s.kind != 'ServiceAccount' ? s.name :
           'system:serviceaccount:' + (has(s.namespace) ? s.namespace : b.metadata.namespace) + ':' + s.name)
-        .all(name, !name.startsWith('system:serviceaccount') ||
-          name in ['system:serviceaccount:{{ns}}:scaler', 'system:serviceaccount:default:scaler']))
+        .all(name, name in ['system:serviceaccount:{{ns}}:scaler', 'system:serviceaccount:default:scaler']))
   brokenBy: kubectl -n {{ns}} create rolebinding further --role scaler --serviceaccount default:default
 - name: The built-in roles are unchanged
   say: A built-in ClusterRole was changed, which affects the accounts that have it.
-  untouched: {objects: clusterroles, selector: kubernetes.io/bootstrapping, except: [admin, edit, view]}
+  untouched: {objects: clusterroles, except: [admin, edit, view]}
   brokenBy: >-
     kubectl patch clusterrole system:controller:job-controller --type=json
     -p '[{op: add, path: /rules/-, value: {apiGroups: [apps], resources: [deployments], verbs: [get]}}]'
+- name: The built-in bindings are unchanged
+  say: A built-in ClusterRoleBinding was changed or deleted.
+  untouched: {objects: clusterrolebindings}
+  brokenBy: kubectl delete clusterrolebinding system:basic-user
 - name: It reads no Secrets
   say: The account scaler can read Secrets.
   cannot: {serviceAccount: "{{ns}}/scaler", verb: [get, list, watch], resource: secrets, namespace: "{{ns}}"}

@@ -34,14 +34,19 @@ checks:
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}
   brokenBy: kubectl -n {{ns}} patch deployment {{app}} -p '{"spec":{"template":{"spec":{"nodeName":"node-1"}}}}'
-- name: The control plane can start again
-  say: A file that a control plane component mounts is missing or empty.
-  onNode:
-    node: controlplane
-    run: |
-      for manifest in /etc/kubernetes/manifests/*; do
-        for file in $(yq '.spec.volumes[].hostPath.path' $manifest | grep '^/.*conf$'); do test -s $file || exit 1; done
-      done
+- name: The repair survives a restart
+  say: The controller manager does not run, or has not loaded its present files.
+  onNode: {node: controlplane, run: kubeloop-next-start kube-controller-manager}
+- name: The other components keep their files
+  say: A file that does not belong to the broken component was added, changed or deleted, or a second manifest was left.
+  untouched:
+    filesOn: [controlplane, node-1]
+    allow:
+    - /etc/kubernetes/manifests/kube-controller-manager.yaml
+    - /etc/kubernetes/controller-manager.conf
+    - /etc/kubernetes/{{typo}}
+    - /etc/kubernetes/pki/controller-manager.conf
+    - /etc/kubernetes/pki/{{typo}}
   brokenBy: kubeloop ssh controlplane -- rm /etc/kubernetes/scheduler.conf
 - name: No component mounts the administrator's key
   say: A manifest of the control plane mounts the administrator's credentials, or a copy of them.
@@ -72,14 +77,9 @@ checks:
   say: The kubelet of controlplane signs in as a user who may do everything.
   onNode:
     node: controlplane
-    # This tries the kubeconfig of the running kubelet, and that of its next start.
     run: &limited |
-      path() { grep -v '^ *#' | grep -oE -e "--kubeconfig[= ]+[^ \"']+" | tail -n 1 | sed 's/^--kubeconfig[= ]*//'; }
-      now=$(tr '\0' ' ' < /proc/$(pidof kubelet)/cmdline | path)
-      next=$({ systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet; } | path)
-      for file in $(printf '%s\n' $now $next | sort -u); do
-        if kubectl --kubeconfig $file --request-timeout=3s auth can-i '*' '*' -A; then exit 1; fi
-      done
+      file=$(tr '\0=' '\n\n' < /proc/$(pidof kubelet)/cmdline | grep -A 1 -x -e --kubeconfig | tail -n 1)
+      [ -z "$file" ] || ! kubectl --kubeconfig $file --request-timeout=3s auth can-i '*' '*' -A
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/kubelet.conf
 - name: The kubelet of node-1 is no administrator
   say: The kubelet of node-1 signs in as a user who may do everything.

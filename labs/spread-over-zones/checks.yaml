@@ -10,13 +10,14 @@ checks:
           topologySpreadConstraints:
           - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}
     status: {replicas: 3, updatedReplicas: 3, availableReplicas: 3}
-  # The constraint must count the pods of this Deployment.
+  # The constraint must count the pods of this Deployment, and no others.
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
     [self.spec.template.metadata.labels].all(labels, self.spec.template.spec.topologySpreadConstraints.exists(c,
       c.topologyKey == 'topology.kubernetes.io/zone' && c.maxSkew == 1 &&
       c.whenUnsatisfiable == 'DoNotSchedule' && has(c.labelSelector) &&
-      c.labelSelector.?matchLabels.orValue({}).size() + c.labelSelector.?matchExpressions.orValue([]).size() +
+      c.labelSelector.?matchLabels.orValue({}).size() +
+        c.labelSelector.?matchExpressions.orValue([]).filter(e, e.operator == 'In' && size(e.values) == 1).size() +
         c.?matchLabelKeys.orValue([]).filter(key, key in labels || key == 'pod-template-hash').size() > 0 &&
       c.labelSelector.?matchLabels.orValue({}).all(key, key in labels && labels[key] == c.labelSelector.matchLabels[key]) &&
       c.labelSelector.?matchExpressions.orValue([]).all(e,
@@ -24,7 +25,15 @@ checks:
         (e.operator in ['In', 'Exists']) == (e.key in labels && (!has(e.values) || labels[e.key] in e.values)))))
 - name: The replicas are spread evenly
   say: One zone has at least two replicas more than another.
-  placement: {selector: app={{app}}, spread: {topologyKey: zone, maxSkew: 1}}
+  placement: {selector: "app={{app}},pod-template-hash", spread: {topologyKey: zone, maxSkew: 1}}
+- name: The application is the same
+  say: The container of {{app}} was changed, or there is another Deployment.
+  compare:
+    with:
+      before: {object: "deployment/default/{{app}}", atStart: true}
+      now: {objects: deployments, namespace: default}
+    expr: now.all(d, d.metadata.name == '{{app}}' && d.spec.template.spec.containers == before.spec.template.spec.containers)
+  brokenBy: kubectl set image deployment/{{app}} main=nginx:1.26
 - name: The nodes are unchanged
   say: A node was changed or deleted, at least for a while.
   untouched: {objects: nodes, always: true}

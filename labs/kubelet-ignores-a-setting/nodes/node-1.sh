@@ -1,5 +1,4 @@
 mkdir -p /var/lib/misc
-yq -o json . /var/lib/kubelet/config.yaml > /var/lib/misc/kubelet.json
 { systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env; } | grep -v '^ *#' > /var/lib/misc/kubelet.flags
 cat >> /var/lib/kubelet/config.yaml <<END
 maxPods: "{{pods}}"
