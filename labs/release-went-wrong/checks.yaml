@@ -1,14 +1,14 @@
 keepHealthy: {afterRestart: true}
 checks:
 - name: The last good release runs
-  say: The Deployment {{app}} does not run two ready pods with the image and settings of the last good release.
+  say: The Deployment {{app}} is paused, or does not run two ready pods with the image and settings of the last good release.
   compare:
     with:
       deployment: {object: deployment/{{ns}}/{{app}}}
       releases: {objects: replicasets, namespace: {{ns}}, atStart: true}
     # The container may have another name, and the image its full name.
     expr: >-
-      deployment.status.observedGeneration == deployment.metadata.generation &&
+      deployment.status.observedGeneration == deployment.metadata.generation && !deployment.spec.?paused.orValue(false) &&
       ['replicas', 'updatedReplicas', 'availableReplicas'].all(count, deployment.status[count] == 2) &&
       [deployment.spec.template.spec].all(pod, releases.map(r, r.spec.template.spec).exists(good,
         good.containers[0].image == 'acme/{{app}}:1.1' &&
