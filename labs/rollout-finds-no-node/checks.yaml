@@ -1,9 +1,16 @@
 keepHealthy: {afterRestart: true}
 checks:
 - name: Both replicas run the new version
-  say: The rollout has not finished.
-  object: deployment/default/{{app}}
-  matches: {status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}}
+  say: The rollout has not finished, or the pods with the label app={{app}} are not exactly two with nginx:1.27.
+  compare:
+    with:
+      deployment: {object: "deployment/default/{{app}}"}
+      pods: {objects: pods, namespace: default, selector: "app={{app}}"}
+    # Another pod with this label would take a node from the next rollout.
+    expr: >-
+      ['replicas', 'updatedReplicas', 'availableReplicas'].all(count, deployment.status[count] == 2) &&
+      pods.filter(pod, !has(pod.metadata.deletionTimestamp)).map(pod, pod.spec.containers[0].image) ==
+        ['nginx:1.27', 'nginx:1.27']
 - name: Later rollouts will finish too
   say: The next rollout would hang in the same way, or stop both pods at once.
   object: deployment/default/{{app}}
@@ -22,10 +29,9 @@ checks:
     allow: [metadata.labels, spec.strategy, spec.progressDeadlineSeconds, spec.minReadySeconds,
       spec.revisionHistoryLimit]
   brokenBy: kubectl scale deployment {{app}} --replicas=3
-- name: Both nodes take pods
-  say: A node has a taint that would keep the pods of later rollouts away.
-  objects: nodes
-  expr: objects.all(node, node.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule'))
+- name: The nodes are unchanged
+  say: A node was added or deleted, is cordoned, or has other taints or labels.
+  untouched: {objects: nodes, additions: false}
   brokenBy: kubectl taint node node-1 old=true:NoSchedule
 - name: One pod was always ready
   say: For a while, no pod was ready.
