@@ -41,8 +41,14 @@ checks:
     with:
       stable: {object: "deployment/{{ns}}/{{app}}"}
       sets: {objects: replicasets, namespace: "{{ns}}"}
+      statefulSets: {objects: statefulsets, namespace: "{{ns}}"}
+      daemonSets: {objects: daemonsets, namespace: "{{ns}}"}
+      jobs: {objects: jobs, namespace: "{{ns}}"}
     # A waiting pod could take the place of the next pod that is replaced.
-    expr: stable.spec.replicas * 10 == 100 - {{percent}} && sets.map(set, set.spec.replicas).sum() <= 10
+    expr: >-
+      stable.spec.replicas * 10 == 100 - {{percent}} &&
+      (sets + statefulSets).map(set, set.spec.replicas).sum() <= 10 && size(daemonSets) == 0 &&
+      jobs.all(job, job.status.conditions.exists(c, c.status == 'True'))
 - name: Each Deployment selects only its own pods
   say: There is no Deployment {{app}}-canary, or one Deployment selects the pods of the other.
   object: "deployment/{{ns}}/{{app}}-canary"
