@@ -50,7 +50,7 @@ checks:
     node: controlplane
     run: |
       part=$(sed -n 2p /etc/kubernetes/pki/ca.key)
-      files='find / ( -path /proc -o -path /sys -o -path /dev -o -path /usr/bin -o -path /var/log ) -prune -o -type f'
+      files='find / ( -path /proc -o -path /sys -o -path /usr/bin -o -path /var/log/pods ) -prune -o -type f'
       ! ssh node-1 "files='$files'
         \$files -exec grep -lsF -e '$part' {} +
         \$files -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
@@ -61,7 +61,9 @@ checks:
     node: node-2
     run: |
       systemctl is-enabled kubelet && systemctl is-enabled containerd || exit 1
-      for file in $(grep -hos '=/etc/kubernetes/[-a-z./]*' /etc/kubernetes/manifests/* | cut -c2- | sort -u); do
-        test -s $file || exit 1
-      done
+      kubeloop-next-start; test $? != 2
   brokenBy: kubeloop ssh node-2 -- systemctl disable kubelet
+- name: The first control-plane node keeps its keys
+  say: controlplane has lost the key of a CA, or the administrator's kubeconfig.
+  onNode: {node: controlplane, run: cd /etc/kubernetes && ls admin.conf pki/ca.key pki/front-proxy-ca.key pki/etcd/ca.key}
+  brokenBy: kubeloop ssh controlplane -- rm /etc/kubernetes/pki/etcd/ca.key
