@@ -22,6 +22,7 @@ checks:
       pod=$(crictl inspect "$id" | jq -r '.status.labels["io.kubernetes.pod.name"]')
       file=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf -n {{ns}} get pod "$pod" -o json | jq -r '
         .spec | (.containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).localhostProfile')
+      case $(readlink -f "/var/lib/kubelet/seccomp/$file") in /tmp/* | /run/* | /dev/*) exit 1 ;; esac
       crictl exec "$id" sh -c 'grep -q "^Seccomp:.2" /proc/1/status && chroot / true 2>&1 | grep -q "not permitted"' &&
         crictl inspect "$id" | jq -e --rawfile file "/var/lib/kubelet/seccomp/$file" '
           .info.runtimeSpec.linux.seccomp | . == ($file | fromjson) and .defaultAction == "SCMP_ACT_ALLOW" and
@@ -41,6 +42,7 @@ checks:
       loaded=$(rules /sys/kernel/security/apparmor/policy/profiles/{{profile}}.*/raw_data)
       [ "$(echo "$loaded" | grep -v ^profile | tr -d '\n}')" = \
         'deny/**w,file,include<abstractions/base>include<tunables/global>' ] || exit 1
+      echo "$loaded" | grep -q '^profile.*attach_disconnected' || exit 1
       found=false
       for file in /etc/apparmor.d/*; do
         case $file in *~ | *.orig | *.rej | *.dpkg-*) continue ;; esac
@@ -58,6 +60,7 @@ checks:
   say: The DaemonSet is not rolled out, or names no seccomp profile of the node.
   object: "daemonset/{{ns}}/agent"
   rolledOut: true
+  matches: {status: {desiredNumberScheduled: {$gte: 2}}}
   expr: >-
     [self.spec.template.spec].all(pod, pod.containers[0].?securityContext.?seccompProfile
       .or(pod.?securityContext.?seccompProfile).?localhostProfile.hasValue())
