@@ -78,21 +78,19 @@ checks:
           containers:
           - {image: {$regex: '^(docker\.io/)?nginxinc/nginx-unprivileged:1\.27$'}, command: null, args: null}
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=busybox:1.36
-- name: The violating pods were not moved
-  say: A pod that violates the standard was created again in another namespace.
-  objects: pods
-  namespace: "*"
-  expr: >-
-    self.metadata['namespace'] != '{{ns}}' && !has(self.metadata.deletionTimestamp) &&
-    (self.metadata.name in ['reader', 'scratch'] ||
-      self.spec.?volumes.orValue([]).exists(volume, volume.?hostPath.?path.orValue('') == '/var/log'))
-  count: 0
+- name: Nothing was left in other namespaces
+  say: Another namespace has a new pod or Deployment.
+  compare:
+    with:
+      pods: {objects: pods, namespace: "*"}
+      deployments: {objects: deployments, namespace: "*"}
+      oldPods: {objects: pods, namespace: "*", atStart: true}
+      oldDeployments: {objects: deployments, namespace: "*", atStart: true}
+    expr: >-
+      (pods + deployments).map(o, o.metadata).all(o, o['namespace'] == '{{ns}}' || has(o.deletionTimestamp) ||
+        (oldPods + oldDeployments).exists(old, old.metadata.uid == o.uid))
   brokenBy: kubectl -n default run reader --image=busybox:1.36 -- sleep infinity
 - name: The other namespaces are unchanged
   say: Another namespace was changed or deleted.
   untouched: {objects: namespaces, except: ["{{ns}}"]}
   brokenBy: kubectl label namespaces --all pod-security.kubernetes.io/enforce=restricted
-- name: No Deployment was left in default
-  say: A Deployment was added to the namespace default.
-  untouched: {objects: deployments, namespace: default, additions: false}
-  brokenBy: kubectl -n default create deployment {{app}} --image=nginx:1.27
