@@ -1,10 +1,16 @@
 keepHealthy: {afterRestart: true}
 checks:
 - name: As many replicas run as fit
-  say: The Deployment {{app}} does not have as many ready replicas as fit.
+  say: The Deployment {{app}} does not have as many ready, unchanged replicas as fit.
   points: 2
-  object: deployment/default/{{app}}
-  matches: {spec: {replicas: 6}, status: {availableReplicas: 6}}
+  compare:
+    with:
+      app: {object: deployment/default/{{app}}}
+      pods: {objects: pods, namespace: default, selector: "app={{app}},pod-template-hash"}
+    expr: >-
+      app.spec.replicas == 6 && app.status.availableReplicas == 6 &&
+      pods.filter(pod, size(pod.spec.tolerations) == 2 && pod.spec.containers.all(c,
+        app.spec.template.spec.containers.exists(want, c.image == want.image && c.resources == want.resources))).size() >= 6
 - name: You know why the rest of the memory is of no use
   say: Your answer about the rest of the memory is wrong or missing.
   question:
@@ -17,10 +23,13 @@ checks:
   brokenBy: kubectl scale deployment {{app}} --replicas=7
 - name: Only the number of replicas has changed
   say: More than the number of replicas was changed.
-  untouched: {object: deployment/default/{{app}}, allow: [spec.replicas]}
+  untouched: {object: deployment/default/{{app}}, allow: [spec.replicas], always: true}
   brokenBy: kubectl set resources deployment {{app}} --requests=memory=1Gi
-- name: The GPU node keeps its taint
-  say: The taint of the GPU node was removed, which changes how many replicas fit.
-  history:
-    always: {object: node/gpu-1, matches: {spec: {taints: {$any: {key: gpu, effect: {$in: [NoSchedule, NoExecute]}}}}}}
+- name: The nodes are unchanged
+  say: A node or its taint was changed, added or deleted, perhaps only for a moment.
+  untouched: {objects: nodes, additions: false, always: true}
   brokenBy: kubectl taint node gpu-1 gpu-
+- name: The files of the nodes are unchanged
+  say: A file on a node was changed.
+  untouched: {filesOn: [small-1, small-2, large-1, gpu-1]}
+  brokenBy: kubeloop ssh small-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 >> /etc/default/kubelet'
