@@ -32,11 +32,10 @@ checks:
     # The probes for /health and /ready need the plugins with these names.
     expr: >-
       size(service.spec.selector) > 0 && (deployments + daemonSets).filter(d,
+        d.status.?replicas.orValue(0) == d.status.?updatedReplicas.orValue(0) &&
         service.spec.selector.all(key, value, d.spec.template.metadata.labels[?key].orValue('') == value) &&
         d.spec.template.spec.?volumes.orValue([]).all(v, !has(v.configMap) || configMaps.exists(config,
           config.metadata.name == v.configMap.name &&
-          (!config.?data.?Corefile.hasValue() || ['forward', 'kubernetes'].all(plugin,
-            config.data.Corefile.matches(r'(?m)^\s*(import|' + plugin + r')\b'))) &&
           (!config.?data.?Corefile.hasValue() || d.spec.template.spec.containers.all(c, ['health', 'ready'].all(plugin,
             config.data.Corefile.matches(r'(?m)^\s*' + plugin + r'\b') ||
             ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe,
@@ -57,3 +56,18 @@ checks:
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
   brokenBy: kubectl -n {{ns}} delete pod client
+- name: The Service of the name servers keeps its ports
+  say: The Service kube-dns is gone, or one of its ports was removed or redirected.
+  compare:
+    with:
+      now: {object: service/kube-system/kube-dns}
+      before: {object: service/kube-system/kube-dns, atStart: true}
+    expr: >-
+      before.spec.ports.all(old, now.spec.ports.exists(p,
+        p.port == old.port && p.protocol == old.protocol && p.targetPort in [old.targetPort, old.port, old.name]))
+  brokenBy: |
+    kubectl -n kube-system patch service kube-dns --type=json -p '[{"op": "remove", "path": "/spec/ports/1"}]'
+- name: The files of the nodes are unchanged
+  say: A file on a node was changed.
+  untouched: {filesOn: [controlplane, node-1, node-2]}
+  brokenBy: kubeloop ssh node-2 -- 'echo KUBELET_EXTRA_ARGS=--cluster-dns=8.8.8.8 > /etc/default/kubelet'
