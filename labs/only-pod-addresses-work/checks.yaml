@@ -18,10 +18,28 @@ checks:
       proxy.status.numberReady == 3 && proxy.status.updatedNumberScheduled == 3 &&
       accounts.exists(account, account.metadata.name == proxy.spec.template.spec.serviceAccountName) &&
       (proxy.spec.template.spec.volumes != before.spec.template.spec.volumes ||
-        files.data.exists(key, text, text.contains(oldFiles.data['kubeconfig.conf'].find('https://[a-z0-9.:-]+'))) &&
         proxy.spec.template.spec.containers.all(c, (c.?command.orValue([]) + c.?args.orValue([])).join(' ')
           .findAll('/var/lib/kube-proxy/[^ ]+').map(path, path.split('/')[4]).all(key, key in files.data &&
+            oldFiles.data.exists(name, old, old.split('\n').all(line, files.data[key].contains(line.trim()))) &&
             files.data[key].findAll('/var/lib/kube-proxy/[a-zA-Z0-9._-]+').all(path, path.split('/')[4] in files.data))))
+- name: The other settings are kept
+  say: A setting in kube-system that was not at fault was changed or removed.
+  compare:
+    with:
+      proxy: {object: daemonset/kube-system/kube-proxy}
+      before: {object: daemonset/kube-system/kube-proxy, atStart: true}
+      files: {object: configmap/kube-system/kube-proxy}
+      oldFiles: {object: configmap/kube-system/kube-proxy, atStart: true}
+    # A file may get another name, and further lines.
+    expr: >-
+      oldFiles.data.all(name, old, files.data.exists(key, text,
+        sets.contains(text.split('\n').map(line, line.trim()) + [''], old.split('\n').map(line, line.trim())))) &&
+      [proxy.spec.template.spec].all(pod, before.spec.template.spec.all(field, old,
+        field in ['containers', 'volumes'] || pod[field] == old) &&
+        before.spec.template.spec.containers[0].all(field, old,
+          field in ['command', 'volumeMounts'] || pod.containers[0][field] == old))
+  brokenBy: |
+    kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {hostNetwork: false}}}'
 - name: Later Services will work too
   say: A component of the cluster may no longer watch Services and their endpoints.
   can: {serviceAccount: kube-system/kube-proxy, verb: [list, watch], resource: [services, endpointslices]}
