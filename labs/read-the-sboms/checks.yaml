@@ -17,12 +17,14 @@ checks:
   rolledOut: true
   matches: {spec: {template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?acme/orders:2\.2$'}}]}}}}
 - name: No vulnerable image runs
-  say: A pod still runs a vulnerable image.
+  say: A pod still runs a vulnerable image, or a workload's pod has an image that its Deployment should not have.
   objects: pods
   namespace: "*"
   expr: >-
     !has(self.metadata.deletionTimestamp) && self.status.phase in ['Pending', 'Running'] &&
-    self.spec.containers.exists(c, c.image.matches('acme/(proxy:1[.][45]|orders:2[.][13])$'))
+    self.spec.containers.exists(c, c.image.matches('acme/(proxy:1[.][45]|orders:2[.][13])$') ||
+      self.metadata['namespace'] == '{{ns}}' && has(self.metadata.ownerReferences) &&
+        !c.image.matches('^(docker.io/)?acme/(shop:3.0|mailer:5.2|proxy:1.6|orders:2.2)$'))
   count: 0
 - name: Nothing else in shop has changed
   say: The Deployment shop was deleted, or changed in more than an affected image.
@@ -58,3 +60,20 @@ checks:
   say: A node was changed or deleted.
   untouched: {objects: nodes}
   brokenBy: kubectl label nodes --all patched=yes
+- name: The namespaces are unchanged
+  say: A namespace was changed, added or deleted.
+  untouched: {objects: namespaces, additions: false}
+  brokenBy: kubectl label namespace {{ns}} patched=yes
+- name: Nothing else was added
+  say: The namespace {{ns}} has a new workload, policy, ConfigMap or Secret.
+  compare:
+    with:
+      daemonSets: {objects: daemonsets, namespace: "{{ns}}"}
+      statefulSets: {objects: statefulsets, namespace: "{{ns}}"}
+      cronJobs: {objects: cronjobs, namespace: "{{ns}}"}
+      autoscalers: {objects: horizontalpodautoscalers, namespace: "{{ns}}"}
+      policies: {objects: networkpolicies, namespace: "{{ns}}"}
+      configMaps: {objects: configmaps, namespace: "{{ns}}", except: [kube-root-ca.crt]}
+      secrets: {objects: secrets, namespace: "{{ns}}"}
+    expr: size(daemonSets + statefulSets + cronJobs + autoscalers + policies + configMaps + secrets) == 0
+  brokenBy: kubectl -n {{ns}} create configmap affected --from-file=affected.txt
