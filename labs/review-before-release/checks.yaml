@@ -17,7 +17,7 @@ checks:
     with: *dockerfile
     expr: >-
       stages.all(stage, stage.steps.all(s,
-        !s.text.matches(r'PASSWORD\w*=["\x27]?[^"\x27\s]|^DB_PASSWORD +["\x27]?[^"\x27\s]') &&
+        !s.text.matches(r'(PASS|PWD)\w*=["\x27]?[^"\x27\s]|^DB_PASSWORD +["\x27]?[^"\x27\s]') &&
         !(s.instruction in ['copy', 'add'] && s.text.matches(r'(?i)[.]env|passw(ord)?\b|secret'))))
 - name: The image runs as the right user
   say: The Dockerfile cannot be parsed, or the user of the finished image is not {{uid}}, or does not exist.
@@ -34,17 +34,19 @@ checks:
 - name: The manifest holds no password
   say: deployment.yaml has the password, or a Secret.
   answer: {file: deployment.yaml, lacks: "{{password}}|(^|\n)[^#\n]*kind\"?: *[\"']?Secret"}
-# The next four checks apply to both the Deployment in the file and the one in the cluster.
+# The next four checks apply to both the Deployments in the file and the one in the cluster.
 - name: The pod gets the password from the Secret
-  say: In deployment.yaml or in the cluster, {{app}} does not get DB_PASSWORD from the Secret db.
+  say: In deployment.yaml or in the cluster, {{app}} has a literal password, or does not get DB_PASSWORD from the Secret db.
   compare:
     with: &both
       manifest: {file: deployment.yaml}
       live: {object: deployment/default/{{app}}}
       volumes: {objects: persistentvolumes}
     expr: >-
-      [live, manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment')[0]]
+      ([live] + manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment'))
       .map(d, d.spec.template.spec).all(pod,
+        (pod.containers + pod.?initContainers.orValue([])).all(c, c.?env.orValue([]).all(e,
+          !e.name.matches('(?i)pass|pwd') || e.?value.orValue('').matches('^($|[$/])'))) &&
         pod.containers.exists(c, c.image.contains('/{{app}}:') &&
           [c.env.filter(e, e.name == 'DB_PASSWORD').last().value()].all(e,
             e.valueFrom.secretKeyRef.name == 'db' && e.valueFrom.secretKeyRef.key == 'password' ||
@@ -54,7 +56,7 @@ checks:
   compare:
     with: *both
     expr: >-
-      [live, manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment')[0]]
+      ([live] + manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment'))
       .map(d, d.spec.template.spec).all(pod,
         pod.containers.all(c, c.?securityContext.?runAsUser.or(pod.?securityContext.?runAsUser).orValue(0) == {{uid}}))
 - name: The pod shares nothing with its node
@@ -62,7 +64,7 @@ checks:
   compare:
     with: *both
     expr: >-
-      [live, manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment')[0]]
+      ([live] + manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment'))
       .map(d, d.spec.template.spec).all(pod,
         ['hostPID', 'hostIPC', 'hostNetwork'].all(key, pod[?key].orValue(false) != true) &&
         (pod.containers + pod.?initContainers.orValue([])).all(c,
@@ -75,13 +77,23 @@ checks:
   compare:
     with: *both
     expr: >-
-      [live, manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment')[0]]
+      ([live] + manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment'))
       .map(d, d.spec.template.spec).all(pod,
         pod.containers.exists(c, c.image == 'registry.example.com/{{app}}:3.2.0' &&
+          (!has(c.command) || c.command.join(' ').contains('{{app}}')) &&
           c.env.exists(e, e.name == 'DB_USER' && e.value == '{{app}}') && c.securityContext.readOnlyRootFilesystem &&
           c.volumeMounts.exists(m, m.mountPath in ['/tmp', '/tmp/'] && !m.?readOnly.orValue(false) &&
             pod.volumes.exists(v, v.name == m.name &&
               !v.exists(source, source in ['configMap', 'secret', 'projected', 'downwardAPI', 'image'])))))
+- name: The manifest describes what runs
+  say: deployment.yaml does not describe the Deployment {{app}} of the cluster, or also has another workload.
+  compare:
+    with: *both
+    expr: >-
+      [manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind.matches('^(Deployment|Pod|.*Set|.*Job)$'))].all(found,
+        size(found) == 1 && found.all(d, d.apiVersion == 'apps/v1' && d.kind == 'Deployment' &&
+          d.metadata.name == '{{app}}' && d.metadata[?'namespace'].orValue('default') == 'default' &&
+          d.spec.selector == live.spec.selector && d.spec.?replicas.orValue(1) != 0))
 - name: The Deployment runs
   say: The Deployment {{app}} is not rolled out, or has no ready pod.
   object: deployment/default/{{app}}
@@ -187,6 +199,17 @@ checks:
       stages[1].steps.map(s, s.instruction == 'env', s.words.join(' ').findAll(r'\bLISTEN[= ]\S*')).flatten()
         .last().value().matches('[= ]((0.0.0.0)?:8080$|:?[$])')
   brokenBy: sed -i.orig /LISTEN/d Dockerfile
+- name: No other pod breaks the rules
+  say: A pod of the application that is not part of the Deployment {{app}} has the password, or shares with its node.
+  objects: pods
+  namespace: "*"
+  expr: >-
+    !(self.metadata['namespace'] == 'default' && self.metadata.?generateName.orValue('').matches('^{{app}}-[a-z0-9]+-$')) &&
+    !has(self.metadata.deletionTimestamp) && self.spec.containers.exists(c, c.image.contains('/{{app}}:') &&
+      (self.spec.?hostPID.orValue(false) || self.spec.?volumes.orValue([]).exists(v, has(v.hostPath)) ||
+        c.?env.orValue([]).exists(e, e.?value.orValue('') == '{{password}}')))
+  count: 0
+  brokenBy: kubectl run trial --image=registry.example.com/{{app}}:3.2.0 --env=DB_PASSWORD={{password}}
 - name: The Secret is unchanged
   say: The Secret db was changed or deleted.
   untouched: {object: secret/default/db}
