@@ -16,7 +16,9 @@ checks:
       (has(probe.httpGet)
         ? !has(probe.httpGet.host) && (c.image.contains('nginx') || probe.httpGet.port == 80) &&
           (probe.httpGet.path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$') ||
-            ['command', 'args', 'lifecycle', 'volumeMounts'].exists(field, field in c))
+            has(c.command) || has(c.args) || c.?lifecycle.?postStart.hasValue() ||
+            has(c.volumeMounts) && [self.spec.template.spec].all(pod,
+              has(pod.initContainers) || size(pod.containers) > 1 || pod.volumes.exists(v, !has(v.emptyDir))))
         : probe.exec.command.join(' ').matches('(curl|wget) .*(localhost|127[.]0[.]0[.]1|0[.]0[.]0[.]0|::1|[$])') &&
           !probe.exec.command.exists(word, word.matches('([|][|]|;) *(true|:|exit 0|echo[^;&]*$)') ||
             !probe.exec.command.join(' ').contains('pipefail') &&
@@ -55,7 +57,7 @@ checks:
   # At worst, the liveness probe comes just after the server hangs, and the readiness probe a whole period later.
   expr: >-
     self.spec.template.spec.containers.all(c, !has(c.livenessProbe) || !has(c.readinessProbe) ||
-      !(has(c.livenessProbe.httpGet) || c.livenessProbe.?exec.?command.orValue([]).exists(w, w.matches('curl|wget'))) ||
+      has(c.livenessProbe.exec) && !c.livenessProbe.exec.command.exists(w, w.matches('curl|wget|/dev/tcp')) ||
       [c.livenessProbe.periodSeconds, c.livenessProbe.timeoutSeconds].max() * c.livenessProbe.failureThreshold >
         [c.readinessProbe.periodSeconds, c.readinessProbe.timeoutSeconds].max() * c.readinessProbe.failureThreshold &&
       [[c.livenessProbe, c.readinessProbe].map(probe,
@@ -70,7 +72,7 @@ checks:
     namespace: {{ns}}
     selector: app={{app}}
     command: [curl, -fsS, -m, "2", "http://{{app}}/"]
-    stdout: {matches: '^<!DOCTYPE html>[\s\S]*<h1>Welcome to nginx!</h1>\s*</body>\s*</html>\s*$'}
+    stdout: {matches: '^<!DOCTYPE html>[\s\S]*<title>Welcome to nginx!</title>[\s\S]*<body>\s*<h1>Welcome to nginx!</h1>\s*</body>\s*</html>\s*$'}
 - name: The Service is unchanged
   say: The Service {{app}} was changed or deleted.
   untouched: {object: service/{{ns}}/{{app}}}
