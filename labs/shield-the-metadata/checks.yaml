@@ -73,10 +73,11 @@ checks:
 - name: Incoming connections stay allowed
   say: A policy restricts the incoming connections of some pods.
   objects: networkpolicies
-  namespace: "{{ns}}"
-  # Each policy for incoming connections allows them all, or one for all pods does.
+  namespace: "*"
+  # In a namespace, each policy for incoming connections allows them all, or one for all pods does.
   expr: >-
-    [objects.map(p, 'Ingress' in p.spec.policyTypes, p.spec)].all(specs,
+    objects.map(one, objects.map(p,
+      p.metadata['namespace'] == one.metadata['namespace'] && 'Ingress' in p.spec.policyTypes, p.spec)).all(specs,
       [specs.filter(spec, spec.?ingress.orValue([]).exists(rule, size(rule.?ports.orValue([])) == 0 &&
         (size(rule.?from.orValue([])) == 0 ||
           rule.from.exists(peer, peer.?ipBlock.?cidr.orValue('') == '0.0.0.0/0' && !has(peer.ipBlock.except)))))
