@@ -86,7 +86,7 @@ checks:
             $level == "Request" or ($level == "None" and ($what != ["apps", "deployments"] or $verb == "deletecollection"))
           else $level == "None" end; .)'
 - name: The policy is in the right file, and loaded
-  say: The API server does not use /etc/kubernetes/audit/policy.yaml of the node, or started before it was last saved.
+  say: The API server does not use /etc/kubernetes/audit/policy.yaml of the node, has loaded an older version, or has a second manifest without it.
   onNode:
     node: controlplane
     # The container may see the file under another path.
@@ -95,11 +95,25 @@ checks:
       file=$(tr '\0' '\n' < /proc/$pid/cmdline | grep -A 1 -E -e '^--audit-policy-file(=|$)' |
         sed 's/^--audit-policy-file=//' | grep -v ^- | tail -n 1)
       [ -n "$file" ] && cmp "/proc/$pid/root/$file" /etc/kubernetes/audit/policy.yaml || exit 1
-      started=$(crictl inspect "$(crictl ps -q --name kube-apiserver | head -n 1)" | jq -r .status.startedAt)
-      [ "$(stat -L -c %Y /etc/kubernetes/audit/policy.yaml)" -le "$(date -d "${started%.*}Z" +%s)" ]
+      for manifest in $(grep -ls 'component: kube-apiserver' /etc/kubernetes/manifests/*); do
+        grep -q -e --audit-policy-file $manifest || exit 1
+      done
+      kubeloop-next-start kube-apiserver
 - name: Old logs are kept for {{days}} days
   say: The running API server does not keep old logs for {{days}} days.
   object: pod/kube-system/kube-apiserver-controlplane
   expr: >-
-    (self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).join(' ')
-      .findAll('--audit-log-maxage[= ][^ ]+').last().orValue('').matches('[= ]{{days}}$')
+    [(self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).join(' ')].all(line,
+      line.findAll('--audit-log-maxage[= ][^ ]+').last().orValue('').matches('[= ]{{days}}$') &&
+      line.findAll('--audit-log-maxbackup[= ][^ ]+').last().orValue('=0').matches('[= ]0$'))
+- name: The other flags are unchanged
+  say: A flag of the API server that is not for auditing was changed, added or removed.
+  compare:
+    with:
+      now: {object: pod/kube-system/kube-apiserver-controlplane}
+      before: {object: pod/kube-system/kube-apiserver-controlplane, atStart: true}
+    expr: >-
+      sets.equivalent(before.spec.containers[0].command.filter(word, word.startsWith('--')),
+        (now.spec.containers[0].command + now.spec.containers[0].?args.orValue([]))
+          .filter(word, word.startsWith('--') && !word.startsWith('--audit-')))
+  brokenBy: kubeloop ssh controlplane -- sed -i /--enable-admission-plugins/d /etc/kubernetes/manifests/kube-apiserver.yaml
