@@ -15,12 +15,6 @@ checks:
       volumes: {$size: 1}
       # The API server adds these two.
       tolerations: {$size: 2, $all: {effect: NoExecute, tolerationSeconds: 300}}
-      affinity:
-        nodeAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution: null
-          preferredDuringSchedulingIgnoredDuringExecution:
-            $size: 1
-            $all: {weight: 1, preference: {matchExpressions: [{key: disk, operator: In, values: [ssd]}]}}
       containers:
       - {name: main, image: "nginx:1.27", imagePullPolicy: IfNotPresent, resources: {requests: {cpu: "1", memory: 1Gi}}}
   # The pod has only the fields of the file and those with a default.
@@ -28,7 +22,11 @@ checks:
     self.spec.all(field, field in ['affinity', 'containers', 'dnsPolicy', 'enableServiceLinks', 'ephemeralContainers',
       'nodeName', 'preemptionPolicy', 'priority', 'restartPolicy', 'schedulerName', 'securityContext', 'serviceAccount',
       'serviceAccountName', 'terminationGracePeriodSeconds', 'tolerations', 'volumes']) &&
-    size(self.spec.affinity) == 1 && size(self.spec.containers) == 1 && size(self.spec.securityContext) == 0 &&
+    self.metadata.?labels.orValue({}).all(key, key.startsWith('topology.kubernetes.io/')) &&
+    self.metadata.?annotations.orValue({}).all(key, key.contains('kubernetes.io/')) &&
+    self.spec.affinity == {'nodeAffinity': {'preferredDuringSchedulingIgnoredDuringExecution': [{'weight': dyn(1),
+      'preference': dyn({'matchExpressions': [{'key': dyn('disk'), 'operator': dyn('In'), 'values': dyn(['ssd'])}]})}]}} &&
+    size(self.spec.containers) == 1 && size(self.spec.securityContext) == 0 &&
     self.spec.containers.all(c, size(c.resources) == 1 && size(c.resources.requests) == 2 && c.all(field, field in [
       'image', 'imagePullPolicy', 'name', 'resources', 'terminationMessagePath', 'terminationMessagePolicy',
       'volumeMounts']))
@@ -65,3 +63,7 @@ checks:
   say: A file on a node was changed.
   untouched: {filesOn: ["{{pool}}-1", "{{pool}}-2", spare-1, plain-1]}
   brokenBy: kubeloop ssh plain-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 >> /etc/default/kubelet'
+- name: The other pods are unchanged
+  say: The pod large or medium was changed or deleted, perhaps only for a moment.
+  untouched: {objects: pods, namespace: default, except: [search], allow: [spec.ephemeralContainers], always: true}
+  brokenBy: kubectl set image pod/medium main=nginx:1.26
