@@ -13,9 +13,12 @@ checks:
   expr: >-
     self.spec.?startingDeadlineSeconds.orValue(10) >= 10 &&
     self.spec.jobTemplate.spec.?activeDeadlineSeconds.orValue(1) > 0 &&
+    self.spec.jobTemplate.spec.template.spec.containers.size() == 1 &&
+    !has(self.spec.jobTemplate.spec.template.spec.initContainers) &&
     self.spec.jobTemplate.spec.template.spec.containers.all(c,
       c.image.matches('^(docker.io/)?(library/)?busybox:1.36$') &&
-      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('echo +.?saved'))
+      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(
+        '^(.*sh( +-[a-z]+)+ +(set -[a-z]+[;\\s]+)?(exec +)?)?(/bin/|(/bin/)?busybox +)?echo +.?saved.?[;\\s]*$'))
 - name: Backups do not overlap, and enough are kept
   say: The CronJob does not run one backup at a time, or keeps another number of Jobs.
   object: cronjob/{{ns}}/backup
@@ -33,9 +36,18 @@ checks:
     expr: >-
       trial.status.conditions.exists(c, c.type == 'Complete' && c.status == 'True') &&
       trial.spec.?ttlSecondsAfterFinished.orValue(86400) >= 86400 &&
+      [cron.spec.jobTemplate.spec.?activeDeadlineSeconds.orValue(60)].all(limit,
+        limit >= 60 || limit >= trial.spec.activeDeadlineSeconds) &&
       trial.metadata.annotations['cronjob.kubernetes.io/instantiate'] == 'manual' &&
       trial.metadata.?ownerReferences.orValue([]).all(owner, owner.name == 'backup') &&
       trial.spec.template.spec == cron.spec.jobTemplate.spec.template.spec
 - name: The trial ran the command
   say: No pod of the Job trial has printed "saved".
   logs: {namespace: {{ns}}, selector: job-name=trial, matches: '^(saved\s*)+$'}
+- name: There is no other CronJob
+  say: The cluster has a CronJob with another name or in another namespace.
+  objects: cronjobs
+  namespace: "*"
+  expr: self.metadata.name != 'backup' || self.metadata['namespace'] != '{{ns}}'
+  count: 0
+  brokenBy: kubectl -n default create cronjob backup --image=busybox:1.36 --schedule=@daily -- echo saved
