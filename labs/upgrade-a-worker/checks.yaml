@@ -37,7 +37,7 @@ checks:
       backup=/etc/kubernetes/tmp/kubeadm-kubelet-config/config.yaml
       kubeadm version -o short | grep -qx v1.35.0 && kubelet --version | grep -q 'v1.35.0$' &&
         [ -f $backup ] && ! [ /usr/bin/kubeadm -nt $backup ] &&
-        systemctl -q is-active kubelet && settings=$(yq -o json . $config | jq -S .) &&
+        kubeloop-next-start kubelet > /dev/null && settings=$(yq -o json . $config | jq -S .) &&
         [ "$settings" = "$(ssh node-2 yq -o json . $config | jq -S .)" ] &&
         kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node node-1 -o 'jsonpath={.status.capacity.pods}'
     equals: "110"
@@ -47,6 +47,18 @@ checks:
   object: node/node-1
   shows: {STATUS: Ready, VERSION: v1.35.0}
   expr: self.spec.?taints.orValue([]).all(t, t.effect == 'PreferNoSchedule')
+- name: The Deployment is unchanged
+  say: The Deployment {{app}} is not as it was.
+  untouched: {object: "deployment/default/{{app}}", allow: [metadata.labels]}
+  brokenBy: kubectl scale deployment {{app}} --replicas=2
+- name: The other Nodes are unchanged
+  say: controlplane or node-2 is cordoned, or has other taints.
+  untouched: {objects: nodes, except: [node-1], allow: [metadata.labels]}
+  brokenBy: kubectl taint node node-2 upgrade=next:NoSchedule
+- name: The other nodes keep their files
+  say: A program or a setting was changed on controlplane or node-2.
+  untouched: {filesOn: [controlplane, node-2]}
+  brokenBy: kubeloop ssh node-2 -- sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list
 - name: The Node was kept
   say: The Node node-1 was deleted.
   history: {kept: node/node-1}
