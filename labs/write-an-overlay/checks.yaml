@@ -17,20 +17,34 @@ checks:
   say: The Deployment prod-{{app}} does not have {{replicas}} ready replicas of nginx:1.27.
   object: "deployment/production/prod-{{app}}"
   matches:
-    spec: {replicas: {{replicas}}, template: {spec: {containers: [{image: {$regex: "^(docker.io/)?(library/)?nginx:1[.]27$"}}]}}}
-    status: {updatedReplicas: {{replicas}}, readyReplicas: {{replicas}}}
-- name: The Deployment is the one that the overlay builds
-  say: The overlay does not build the Deployment prod-{{app}} that is in the cluster.
+    spec:
+      replicas: {{replicas}}
+      template:
+        spec:
+          containers:
+            $any: {image: {$regex: "^(docker.io/)?(library/)?nginx:1[.]27$"}}
+            $none: {image: {$regex: "nginx:1[.]26$"}}
+    status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, readyReplicas: {{replicas}}}
+- name: The Deployment and the Service are those that the overlay builds
+  say: The overlay does not build the Deployment or the Service prod-{{app}} that is in the cluster.
   compare:
-    with: {built: {kustomize: production}, live: {object: "deployment/production/prod-{{app}}"}}
+    with:
+      built: {kustomize: production}
+      live: {object: "deployment/production/prod-{{app}}"}
+      service: {object: "service/production/prod-{{app}}"}
     expr: >-
+      built.exists(o, o.kind == 'Service' && o.spec.selector == service.spec.selector &&
+        o.spec.ports.map(p, p.port) == service.spec.ports.map(p, p.port) &&
+        o.spec.ports.map(p, p.?targetPort.orValue(p.port)) == service.spec.ports.map(p, p.targetPort)) &&
       built.exists(o, o.kind == 'Deployment' && o.metadata.name == live.metadata.name &&
         o.spec.replicas == live.spec.replicas &&
         o.spec.template.metadata.labels == live.spec.template.metadata.labels &&
+        o.spec.template.spec.containers.map(c, c.?env.orValue([]).map(e, e.name + '=' + e.?value.orValue(''))) ==
+          live.spec.template.spec.containers.map(c, c.?env.orValue([]).map(e, e.name + '=' + e.?value.orValue(''))) &&
         o.spec.template.spec.containers.map(c, [c.name, c.image, c.?envFrom.orValue([])]) ==
           live.spec.template.spec.containers.map(c, [c.name, c.image, c.?envFrom.orValue([])]))
 - name: The generated ConfigMap has all settings
-  say: The overlay's ConfigMap lacks the new log level or another setting, or is not the one that the Deployment uses.
+  say: The overlay's ConfigMap does not have exactly the right settings, or is not the one that the Deployment uses.
   compare:
     with:
       built: {kustomize: production}
@@ -38,7 +52,7 @@ checks:
       live: {object: "deployment/production/prod-{{app}}"}
     expr: >-
       built.exists(o, o.kind == 'ConfigMap' && o.metadata.name.matches('^prod-settings(-[a-z0-9]{10})?$') &&
-        o.data.LOG_LEVEL == '{{level}}' && o.data.LANGUAGE == 'en' &&
+        o.data == {'LOG_LEVEL': '{{level}}', 'LANGUAGE': 'en'} &&
         maps.exists(m, m.metadata.name == o.metadata.name && m.data == o.data) &&
         live.spec.template.spec.containers.exists(c, c.envFrom.exists(e, e.configMapRef.name == o.metadata.name)))
 - name: The pods see the settings
@@ -49,13 +63,12 @@ checks:
     command: [sh, -c, echo $LOG_LEVEL $LANGUAGE]
     stdout: {equals: "{{level}} en"}
 - name: The application runs only once
-  say: The cluster has a Deployment of {{app}} with another name or in another namespace.
-  objects: deployments
-  namespace: "*"
-  expr: >-
-    self.metadata.name.contains('{{app}}') &&
-    (self.metadata.name != 'prod-{{app}}' || self.metadata['namespace'] != 'production')
-  count: 0
+  say: The cluster has a Deployment or Service of {{app}} with another name or in another namespace.
+  compare:
+    with: {deployments: {objects: deployments, namespace: "*"}, services: {objects: services, namespace: "*"}}
+    expr: >-
+      (deployments + services).map(o, o.metadata).all(m,
+        !m.name.contains('{{app}}') || m.name == 'prod-{{app}}' && m['namespace'] == 'production')
   brokenBy: kubectl -n production apply -k base
 - name: The base's manifests are unchanged
   say: base/app.yaml was edited.
