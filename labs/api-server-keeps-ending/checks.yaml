@@ -1,9 +1,13 @@
 keepHealthy: {afterRestart: true}
 checks:
 - name: The API server responds, and has its data
-  say: The API server does not respond, or the Deployment {{app}} is gone.
+  say: The API server does not respond, or the Deployment {{app}} is no longer the same.
   points: 3
-  object: deployment/{{ns}}/{{app}}
+  compare:
+    with:
+      now: {object: "deployment/{{ns}}/{{app}}"}
+      before: {object: "deployment/{{ns}}/{{app}}", atStart: true}
+    expr: now.metadata.uid == before.metadata.uid
 - name: Users need permissions
   say: The API server does not respond, or lets a user without roles read Secrets.
   cannot: {user: stranger, verb: [get, list], resource: secrets, namespace: {{ns}}}
@@ -34,18 +38,23 @@ checks:
       ! tr '\0' ' ' < /proc/$(pidof -s kube-apiserver)/cmdline | grep -oE -e '--etcd-servers[= ][^ ]+' |
         cut -c 16- | tr , '\n' | grep -vE '^(https://)?(127.0.0.1|localhost|172.18.0.1|controlplane):2379/?$'
 - name: The fix is permanent
-  say: The API server does not respond, or the directory of the manifests holds a further file.
+  say: The API server does not respond or runs with outdated files, or the directory of the manifests holds a further file.
   onNode:
     node: controlplane
     run: |
-      curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez &&
+      curl -sk -m 5 -o /dev/null https://172.18.0.1:6443/livez && kubeloop-next-start kube-apiserver &&
         find /etc/kubernetes/manifests ! -type d ! -empty | wc -l
     equals: "4"
-- name: The kubelets run
-  say: The kubelet of controlplane or node-1 is stopped.
-  # Its node stays Ready for up to a minute, and its containers keep running.
-  onNode: {node: controlplane, run: systemctl is-active kubelet && ssh node-1 systemctl is-active kubelet}
-  brokenBy: kubeloop ssh controlplane -- systemctl stop kubelet
+- name: The credentials of the control plane are unchanged
+  say: A kubeconfig, a certificate or a key has another content, mode or owner, or a user other than root can change a manifest.
+  onNode:
+    node: controlplane
+    run: |
+      sha256sum -c /var/lib/misc/files.sha256 &&
+        stat -c '%a %u %g %n' $(cut -d ' ' -f 4 /var/lib/misc/files.modes) | cmp -s - /var/lib/misc/files.modes &&
+        ! stat -L -c '%u %g %A' /etc/kubernetes/manifests /etc/kubernetes/manifests/* |
+          grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|w.$'
+  brokenBy: kubeloop ssh controlplane -- chmod 644 /etc/kubernetes/pki/apiserver-etcd-client.key
 - name: The other manifests are unchanged
   say: The manifest of etcd, the scheduler or the controller manager was changed or moved.
   onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/manifests.sha256}

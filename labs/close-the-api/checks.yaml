@@ -30,9 +30,7 @@ checks:
   onNode:
     node: controlplane
     run: |
-      for path in $(yq '.spec.volumes[].hostPath.path' "$(grep -l -e --etcd-servers /etc/kubernetes/manifests/*)"); do
-        [ $path = null -o -e $path ] || exit 1
-      done
+      kubeloop-next-start kube-apiserver || exit 1
       server=/proc/$(pidof -s kube-apiserver)
       file=$(tr '\0=' '\n\n' < $server/cmdline | grep -x -A 1 -e --authentication-config | tail -n 1)
       yq -o json .anonymous "$server/root$file" | jq -r 'select(.enabled) | [.conditions[].path] | unique | join(" ")'
@@ -111,15 +109,30 @@ checks:
       wideBefore: {objects: clusterroles, atStart: true}
       localBefore: {objects: roles, namespace: "*", atStart: true}
     expr: >-
-      (wide + local).all(role, (wideBefore + localBefore).all(old, old.metadata.uid != role.metadata.uid ||
+      (wide + local).all(role, (wideBefore + localBefore).all(old,
+        old.metadata.name != role.metadata.name || old.metadata.?namespace != role.metadata.?namespace ||
         old.?rules == role.?rules || role.?rules.orValue([]).all(rule,
           old.rules.exists(had, rule.all(key, values, sets.contains(had[?key].orValue([]), values))))))
   brokenBy: >-
     kubectl patch clusterrole system:node-proxier --type=json
     -p '[{"op": "add", "path": "/rules/0/verbs/-", "value": "delete"}]'
-- name: Bootstrap tokens are still accepted
-  say: The API server's manifest no longer enables bootstrap tokens, which new nodes need.
-  onNode:
-    node: controlplane
-    run: grep -E '^[^#]*--enable-bootstrap-token-auth(=true|[^=]|$)' /etc/kubernetes/manifests/*
-  brokenBy: kubeloop ssh controlplane -- sed -i /enable-bootstrap-token-auth/d /etc/kubernetes/manifests/kube-apiserver.yaml
+- name: The other bindings are unchanged
+  say: A ClusterRoleBinding that gave nothing to users without credentials was changed or deleted.
+  untouched: {objects: clusterrolebindings, except: ["{{binding}}", "system:public-info-viewer"]}
+  brokenBy: kubectl delete clusterrolebinding system:node-proxier
+- name: The API server keeps its other settings
+  say: The API server has lost a probe or an unrelated flag, one of them was changed, or a further admission plugin is disabled.
+  compare:
+    with:
+      before: {object: pod/kube-system/kube-apiserver-controlplane, atStart: true}
+      now: {objects: pods, namespace: kube-system, selector: component=kube-apiserver}
+    expr: >-
+      [before.spec.containers[0]].all(old, now.map(pod, pod.spec.containers[0]).all(c,
+        ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe, c[?probe].?httpGet == old[?probe].?httpGet) &&
+        [c.?command.orValue([]) + c.?args.orValue([])].all(flags,
+          old.command.all(flag, flag in flags || !flag.startsWith('--') || flag.contains('-admission-plugins=')) &&
+          flags.all(flag, !flag.startsWith('--disable-admission-plugins=') || flag.matches('=(NodeRestriction)?$')))))
+  brokenBy: |
+    kubeloop ssh controlplane -- sed -i /enable-bootstrap-token-auth/d /etc/kubernetes/manifests/kube-apiserver.yaml
+    until kubectl -n kube-system get pod kube-apiserver-controlplane -o yaml > pod.yaml &&
+      ! grep -q enable-bootstrap-token-auth pod.yaml; do sleep 1; done

@@ -42,3 +42,9 @@ checks:
   points: 2
   explain: true
   reaches: {namespace: default, to: "{{app}}.{{ns}}:{{port}}"}
+- name: No copy is left elsewhere
+  say: Another namespace has a Deployment or Service named {{app}}.
+  compare:
+    with: {deployments: {objects: deployments, namespace: "*"}, services: {objects: services, namespace: "*"}}
+    expr: (deployments + services).all(o, o.metadata.name != '{{app}}' || o.metadata['namespace'] == '{{ns}}')
+  brokenBy: kubectl -n default create deployment {{app}} --image=nginx:1.27

@@ -19,20 +19,21 @@ checks:
     stdout:    # the image's page, line by line
       matches: '^<!DOCTYPE html>\n<html>\n<head>\n<title>Welcome to nginx!</title>\n</head>\n<body>\n<h1>Welcome to nginx!</h1>\n</body>\n</html>\s*$'
 - name: Root cannot make them writable again
-  say: A pod with app={{app}} has another image, or root could change its files, also through a volume or a new mount.
+  say: A pod with app={{app}} is not ready, has another image or command, or root could change its files, also through a volume or a new mount.
   points: 2
   compare:
     with:
       deployment: {object: "deployment/{{ns}}/{{app}}"}
-      pods: {objects: pods, namespace: "{{ns}}", selector: "app={{app}}"}
+      pods: {objects: pods, namespace: "*", selector: "app={{app}}"}
     expr: >-
+      pods.all(p, has(p.metadata.deletionTimestamp) || p.status.containerStatuses.all(c, c.ready)) &&
       (pods.filter(p, !has(p.metadata.deletionTimestamp)) + [deployment.spec.template]).map(p, p.spec).all(pod,
-        pod.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.27$')) &&
+        pod.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.27$') && !has(c.command) && !has(c.args)) &&
         pod.containers.filter(c, c.image.contains('nginx')).all(c,
           c.securityContext.readOnlyRootFilesystem &&
           !c.securityContext.?privileged.orValue(false) &&
           !c.securityContext.?capabilities.?add.orValue([]).exists(a,
-            a.matches('(?i)^(ALL|(CAP_)?SYS_(ADMIN|MODULE))$')) &&
+            a.matches('(?i)^(ALL|(CAP_)?SYS_(ADMIN|MODULE|RAWIO))$')) &&
           c.?volumeMounts.orValue([]).all(m, !m.mountPath.matches('^/(etc/nginx|usr|s?bin|lib|docker-entrypoint)') ||
             pod.volumes.exists(v, v.name == m.name && (has(v.configMap) || has(v.secret) || has(v.projected))) ||
             c.volumeMounts.all(other, other.name != m.name || other.?readOnly.orValue(false) ||
@@ -44,23 +45,29 @@ checks:
   matches:
     spec: {template: {spec: {containers: [{securityContext: {readOnlyRootFilesystem: true}}]}}}
     status: {readyReplicas: {$gte: 1}}
-- name: Image and command are the same
-  say: The Deployment was deleted, or has another image or command.
+- name: Image, command and probe are kept
+  say: The Deployment was deleted, has another image or command, or has no readiness probe over HTTP.
   object: "deployment/{{ns}}/{{app}}"
   matches:
     spec:
       template:
         spec:
-          containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}, command: null, args: null}]
+          containers:
+          - image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}
+            command: null
+            args: null
+            readinessProbe: {httpGet: {$exists: true}}
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=nginx:1.26
 - name: Nothing of the node is mounted
-  say: The Deployment mounts a directory of the node, directly or through a PersistentVolume.
+  say: The Deployment or a pod with app={{app}} mounts a directory of the node, directly or through a PersistentVolume.
   compare:
     with:
       deployment: {object: "deployment/{{ns}}/{{app}}"}
+      pods: {objects: pods, namespace: "*", selector: "app={{app}}"}
       volumes: {objects: persistentvolumes}
     expr: >-
-      deployment.spec.template.spec.?volumes.orValue([]).all(v, !has(v.hostPath) &&
+      (pods.filter(p, !has(p.metadata.deletionTimestamp)) + [deployment.spec.template])
+        .map(p, p.spec.?volumes.orValue([])).flatten().all(v, !has(v.hostPath) &&
         !volumes.exists(pv, (has(pv.spec.hostPath) || has(pv.spec.local)) &&
           !pv.metadata.?annotations[?'pv.kubernetes.io/provisioned-by'].hasValue() &&
           has(v.persistentVolumeClaim) && pv.spec.?claimRef.?name.orValue('') == v.persistentVolumeClaim.claimName))

@@ -45,58 +45,37 @@ checks:
     resource: caches.store.example.com
     namespace: "{{ns}}"
 - name: The cache is Ready
-  say: There is no cache {{cache}} with {{members}} members in {{ns}} whose phase is Ready.
-  object: "caches.store.example.com/{{ns}}/{{cache}}"
-  matches: {spec: {cluster: {members: {{members}}}}, status: {phase: Ready}}
+  say: There is no cache {{cache}} with {{members}} members in {{ns}} whose phase is Ready, or there is another cache.
+  objects: caches.store.example.com
+  namespace: "*"
+  expr: >-
+    objects.map(c, [c.metadata['namespace'], c.metadata.name, c.status.phase]) == [['{{ns}}', '{{cache}}', 'Ready']] &&
+    objects[0].spec.cluster.members == {{members}}
 - name: The operator runs the members
   say: No Deployment that belongs to the cache has {{members}} ready pods.
   object: "deployment/{{ns}}/{{cache}}"
   matches: {metadata: {ownerReferences: [{kind: Cache}]}, status: {readyReplicas: {{members}}}}
-- name: The operator is restricted to {{ns}}
-  say: The operator may create Deployments in other namespaces.
-  cannot: {serviceAccount: operators/cache-operator, verb: create, resource: deployments.apps, outside: "{{ns}}"}
-  brokenBy: kubectl create rolebinding wide --clusterrole=cache-operator --serviceaccount=operators:cache-operator
-- name: The operator cannot borrow another account
-  say: The operator may run programs in kube-system, and so act as the ServiceAccounts there.
-  cannot:
-    serviceAccount: operators/cache-operator
-    verb: [create, update, patch]
-    resource: [pods, deployments.apps, replicasets.apps, statefulsets.apps, daemonsets.apps, jobs.batch, cronjobs.batch,
-               pods/exec, pods/ephemeralcontainers]
-    namespace: kube-system
-  brokenBy: |
-    kubectl -n kube-system create role pods --verb=create --resource=pods
-    kubectl -n kube-system create rolebinding pods --role=pods --serviceaccount=operators:cache-operator
-- name: The operator gets no Secrets or tokens
-  say: A role of the operator lets it read Secrets, or create tokens for ServiceAccounts.
-  compare:
-    with:
-      roles: {objects: roles, namespace: "*"}
-      clusterRoles: {objects: clusterroles}
-      bindings: {objects: rolebindings, namespace: "*"}
-      clusterBindings: {objects: clusterrolebindings}
-    expr: >-
-      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name.endsWith('cache-operator'))).all(b,
-        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
-          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
-          role.?rules.orValue([]).exists(rule, sets.intersects(rule.?apiGroups.orValue([]), ['', '*']) &&
-            (sets.intersects(rule.resources, ['secrets', '*']) &&
-               sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']) ||
-             sets.intersects(rule.resources, ['serviceaccounts/token', '*/token', '*']) &&
-               sets.intersects(rule.verbs, ['create', '*'])))))
-  brokenBy: >-
-    kubectl -n {{ns}} create role one --verb get --resource secrets --resource-name web &&
-    kubectl -n {{ns}} create rolebinding one --role one --serviceaccount operators:cache-operator
-- name: The operator deletes nothing
-  say: The operator may delete objects, or gain further permissions.
+- name: The operator has no other permissions
+  say: The operator may do more than read, create and change Caches and Deployments in {{ns}}.
   explain: true
   canOnly:
     serviceAccount: operators/cache-operator
     rules:
-    - {verb: [get, list, watch, create, update, patch], resource: ["*", "/*"]}
-  brokenBy: |
-    kubectl -n {{ns}} create role remove --verb=delete --resource=deployments
-    kubectl -n {{ns}} create rolebinding remove --role=remove --serviceaccount=operators:cache-operator
+    - verb: [get, list, watch, create, update, patch]
+      resource: ["*.store.example.com", deployments.apps, deployments/*]
+      namespace: "{{ns}}"
+  brokenBy: kubectl create rolebinding wide --clusterrole=cache-operator --serviceaccount=operators:cache-operator
+- name: The existing ClusterRoles are unchanged
+  say: A built-in ClusterRole was changed or deleted.
+  untouched: {objects: clusterroles}
+  brokenBy: kubectl label clusterrole cache-operator rbac.authorization.k8s.io/aggregate-to-edit=true
+- name: There is only one operator
+  say: There is a second Deployment of the operator.
+  objects: deployments
+  namespace: "*"
+  expr: self.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'WATCH_NAMESPACE'))
+  count: {$lte: 1}
+  brokenBy: kubectl -n operators get deployment cache-operator -o yaml | sed '/namespace:/s/operators/default/' | kubectl create -f -
 - name: Other ServiceAccounts gain nothing
   say: ServiceAccounts other than the operator's have new permissions.
   explain: true

@@ -7,6 +7,8 @@ checks:
     spec:
       schedule: {$schedule: "30 3 * * *"}
       concurrencyPolicy: Allow
+      successfulJobsHistoryLimit: 3
+      failedJobsHistoryLimit: 1
       jobTemplate:
         spec:
           template:
@@ -14,10 +16,12 @@ checks:
   expr: >-
     !self.spec.?suspend.orValue(false) && self.spec.?timeZone.orValue('UTC') in ['UTC', 'Etc/UTC'] &&
     !has(self.spec.startingDeadlineSeconds) &&
-    [self.spec.jobTemplate.spec].all(job, job.?parallelism.orValue(1) == 1 && job.?completions.orValue(1) == 1 &&
-      job.?backoffLimit.orValue(6) == 6 && !has(job.activeDeadlineSeconds) && !has(job.template.spec.initContainers) &&
-      job.template.spec.containers.all(c,
-        (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(r'^(\S*sh -\w*c )?\S*echo cleaned$')))
+    [self.spec.jobTemplate.spec].all(job, job.all(key, value, key == 'template' ||
+        key + '=' + string(value) in ['parallelism=1', 'completions=1', 'backoffLimit=6', 'suspend=false']) &&
+      job.template.spec.all(key, key in ['containers', 'restartPolicy', 'dnsPolicy', 'schedulerName', 'securityContext',
+        'terminationGracePeriodSeconds']) &&
+      size(job.template.spec.containers) == 1 && job.template.spec.containers.all(c,
+        (c.?command.orValue([]) + c.?args.orValue([])).join(',').matches(r'^([\w/]*sh,-\w*c,[\w/]*echo |[\w/]*echo,)cleaned$')))
 - name: The PDB protects the pods
   say: No PodDisruptionBudget {{app}} keeps one of the application's pods available, and selects no others.
   object: "pdb/{{ns}}/{{app}}"
@@ -35,7 +39,7 @@ checks:
     spec:
       minReplicas: 2
       maxReplicas: 5
-      metrics: [{resource: {name: cpu, target: {averageUtilization: {{cpu}}}}}]
+      metrics: [{resource: {name: cpu, target: {type: Utilization, averageUtilization: {{cpu}}}}}]
   expr: >-
     size(self.spec.metrics) == 1 && {'scaleUp': 0, 'scaleDown': 300}.all(way, seconds,
       self.spec.?behavior[?way].?selectPolicy.orValue('Max') == 'Max' &&
@@ -57,12 +61,12 @@ checks:
     !has(self.spec.defaultBackend) && !has(self.spec.tls) &&
     self.spec.rules.all(rule, rule.host == '{{app}}.example.test' &&
       rule.http.paths.exists(p, p.?path.orValue('/') == '/' && p.pathType != 'Exact') &&
-      rule.http.paths.all(p, p.backend.service.name == '{{app}}')) &&
-    !self.metadata.?annotations.orValue({}).exists(key, value,
-      key.matches('/(rewrite-target|app-root|auth-(type|url)|.*-source-range|(permanent|temporal)-redirect)$') ||
-      key.endsWith('/force-ssl-redirect') && value == 'true' || key.endsWith('/backend-protocol') && value != 'HTTP')
+      rule.http.paths.all(p, p.backend.service.name == '{{app}}' &&
+        (p.backend.service.port.?number.orValue(0) == 8080 || p.backend.service.port.name == 'http'))) &&
+    self.metadata.?annotations.orValue({}).all(key, value, !key.startsWith('nginx.ingress.kubernetes.io/') ||
+      value in ['false', 'HTTP'] || key.matches('/(ssl-redirect|use-regex)$'))
 - name: The objects are only in their namespace
-  say: One of the four objects is missing in {{ns}}, or has a copy in another namespace.
+  say: One of the four objects is missing in {{ns}}, or there is a further object of its kind.
   compare:
     with:
       crons: {objects: cronjobs, namespace: "*"}
@@ -70,10 +74,9 @@ checks:
       hpas: {objects: horizontalpodautoscalers, namespace: "*"}
       ingresses: {objects: ingresses, namespace: "*"}
     expr: >-
-      [crons, pdbs, hpas, ingresses].all(list,
-        list.filter(o, o.metadata.name in ['cleanup', '{{app}}']).map(o, o.metadata['namespace']) == ['{{ns}}'])
+      [crons, pdbs, hpas, ingresses].all(list, list.map(o, o.metadata['namespace']) == ['{{ns}}'])
 - name: The file is up to date
-  say: extras.yaml lacks one of the four objects, has an API version that was removed, or differs from the cluster.
+  say: extras.yaml does not hold exactly the four objects, has an API version that was removed, or differs from the cluster.
   compare:
     with:
       file: {file: extras.yaml}
@@ -84,23 +87,31 @@ checks:
     # The file may hold a List, and the HPA may be of either version.
     expr: >-
       [file.filter(d, d != null).map(d, d.?items.orValue([d])).flatten()].all(docs,
-        docs.all(o, !o.apiVersion.contains('beta') && o.metadata.?namespace.orValue('{{ns}}') == '{{ns}}') &&
+        docs.all(o, o.metadata.?namespace.orValue('{{ns}}') == '{{ns}}') &&
+        docs.all(o, o.apiVersion + ' ' + o.kind in ['batch/v1 CronJob', 'policy/v1 PodDisruptionBudget',
+          'autoscaling/v1 HorizontalPodAutoscaler', 'autoscaling/v2 HorizontalPodAutoscaler', 'networking.k8s.io/v1 Ingress']) &&
+        size(docs) == 4 &&
         docs.exists(o, o.apiVersion == 'batch/v1' && o.metadata.name == 'cleanup' &&
-          o.spec.schedule == cron.spec.schedule && !o.spec.?suspend.orValue(false) &&
-          o.spec.?timeZone == cron.spec.?timeZone && o.spec.?concurrencyPolicy.orValue('Allow') == 'Allow' &&
+          has(o.spec.schedule) && o.spec.all(key, value, key == 'jobTemplate' || value == cron.spec[key]) &&
+          o.spec.jobTemplate.spec.all(key, key in cron.spec.jobTemplate.spec) &&
           o.spec.jobTemplate.spec.template.spec.restartPolicy == 'Never' &&
           o.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args]) ==
             cron.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args])) &&
         docs.exists(o, o.apiVersion == 'policy/v1' && o.metadata.name == '{{app}}' &&
-          o.spec.minAvailable == pdb.spec.minAvailable && o.spec.selector == pdb.spec.selector) &&
+          o.spec == pdb.spec) &&
         docs.exists(o, o.metadata.name == '{{app}}' && o.spec.scaleTargetRef == hpa.spec.scaleTargetRef &&
           o.spec.minReplicas == hpa.spec.minReplicas && o.spec.maxReplicas == hpa.spec.maxReplicas &&
-          (o.apiVersion == 'autoscaling/v2' && o.spec.metrics == hpa.spec.metrics ||
-            o.apiVersion == 'autoscaling/v1' && o.spec.targetCPUUtilizationPercentage == {{cpu}})) &&
+          (o.apiVersion == 'autoscaling/v2' && o.spec.metrics == hpa.spec.metrics && o.spec.all(key, key in hpa.spec) ||
+            o.apiVersion == 'autoscaling/v1' && o.spec.targetCPUUtilizationPercentage == {{cpu}} && size(o.spec) == 4)) &&
         docs.exists(o, o.apiVersion == 'networking.k8s.io/v1' && o.metadata.name == '{{app}}' &&
+          o.metadata.?annotations.orValue({}).all(key, !key.startsWith('nginx.') || key in ingress.metadata.annotations) &&
           o.spec.rules == ingress.spec.rules && o.spec.all(key, key in ['rules', 'ingressClassName']) &&
           (!has(o.spec.ingressClassName) || o.spec.ingressClassName == ingress.spec.ingressClassName)))
 - name: The Service is unchanged
   say: The Service was changed or deleted.
   untouched: {object: "service/{{ns}}/{{app}}"}
   brokenBy: kubectl -n {{ns}} delete service {{app}}
+- name: The Deployment is unchanged
+  say: The Deployment was changed or deleted.
+  untouched: {object: "deployment/{{ns}}/{{app}}", allow: [spec.replicas]}
+  brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=10m

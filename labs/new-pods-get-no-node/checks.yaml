@@ -18,7 +18,7 @@ checks:
   onNode:
     node: controlplane
     run: |
-      [ -n "$(crictl ps -q --name kube-scheduler)" ] &&
+      [ -n "$(crictl ps -q --name kube-scheduler)" ] && kubeloop-next-start kube-scheduler &&
         yq -o json . "$(grep -ls 'component.*kube-scheduler' /etc/kubernetes/manifests/* | head -n 1)" |
         jq -S '.spec | .containers[0] |=
           (.command = ((.command + .args) | map(select(startswith("-"))) | sort) | del(.args))' |
@@ -51,18 +51,18 @@ checks:
         ! stat -L -c '%u %g %A' /etc/kubernetes/manifests /etc/kubernetes/manifests/* |
           grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|w.$'
   brokenBy: kubeloop ssh controlplane -- chmod 644 /etc/kubernetes/scheduler.conf
-- name: The other settings of its node are unchanged
-  say: A setting of the kubelet or of the system was changed on controlplane.
+- name: The other settings of the nodes are unchanged
+  say: A setting of the kubelet or of the system was changed on a node.
   # Backup copies of the manifest often go to these directories.
-  untouched: {filesOn: [controlplane], allow: [/etc/kubernetes, /opt]}
+  untouched: {filesOn: [controlplane, node-1], allow: [/etc/kubernetes, /opt, /etc/crictl.yaml]}
   brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--v=2 > /etc/default/kubelet'
 - name: The control plane has no further component
   say: A Deployment was added to kube-system, or deleted from it.
   untouched: {objects: deployments, namespace: kube-system, allow: [spec, metadata.labels], additions: false}
   brokenBy: kubectl -n kube-system create deployment second --image=nginx:1.27
-- name: The control plane node is unchanged
-  say: The labels or taints of the node controlplane were changed.
-  untouched: {object: node/controlplane}
+- name: The nodes are unchanged
+  say: The labels or taints of a node were changed.
+  untouched: {objects: nodes}
   brokenBy: kubectl taint node controlplane node-role.kubernetes.io/control-plane:NoSchedule-
 - name: The component has no new permissions
   say: The component that failed was given new permissions.
@@ -74,3 +74,10 @@ checks:
     node: controlplane
     run: '[ "$(grep -ls control-plane /etc/kubernetes/manifests/* | wc -l)" -le 4 ]'
   brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp kube-scheduler.yaml kube-scheduler.yaml.bak'
+- name: The component has no second copy
+  say: A second pod runs the component that failed.
+  objects: pods
+  namespace: "*"
+  expr: "!has(self.metadata.deletionTimestamp) && self.spec.containers.exists(c, c.image.contains('kube-scheduler'))"
+  count: {$lte: 1}
+  brokenBy: kubectl -n kube-system run second --image=registry.k8s.io/kube-scheduler:v1.34.0

@@ -9,12 +9,13 @@ checks:
   matches: {spec: {serviceAccountName: mailer, volumes: [{projected: {sources: [{serviceAccountToken: {$exists: true}}]}}]}}
   count: {$gte: 1}
 - name: The next pods of mailer have it too
-  say: The Deployment mailer does not use the ServiceAccount mailer, or its next pods would have no token for the API.
+  say: The Deployment mailer is not rolled out with the ServiceAccount mailer, or its next pods would have no token for the API.
   compare:
     with:
       mailer: {object: "deployment/{{ns}}/mailer"}
       account: {object: "serviceaccount/{{ns}}/mailer"}
     expr: >-
+      mailer.status.updatedReplicas == mailer.status.replicas &&
       [mailer.spec.template.spec].all(pod, pod.serviceAccountName == 'mailer' &&
         (pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
           pod.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) &&
@@ -97,3 +98,22 @@ checks:
     self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27$') && !has(c.command) && !has(c.args))
   count: 2
   brokenBy: kubectl -n {{ns}} set image deployment/web main=httpd:2.4
+- name: The built-in ClusterRoleBindings are unchanged
+  say: A built-in ClusterRoleBinding was changed or deleted.
+  untouched: {objects: clusterrolebindings}
+  brokenBy: kubectl delete clusterrolebinding system:basic-user
+- name: Nobody else gets new permissions
+  say: A binding gives new permissions to somebody other than the ServiceAccount mailer of {{ns}}.
+  compare:
+    with:
+      bindings: {objects: rolebindings, namespace: "*"}
+      clusterBindings: {objects: clusterrolebindings}
+      before: {objects: rolebindings, namespace: "*", atStart: true}
+      clusterBefore: {objects: clusterrolebindings, atStart: true}
+    expr: >-
+      (bindings + clusterBindings).all(b, b.?subjects.orValue([]).all(s,
+        s.kind == 'User' && s.name == 'system:serviceaccount:{{ns}}:mailer' ||
+        s.kind == 'ServiceAccount' && s.name == 'mailer' && s.?namespace.or(b.metadata.?namespace).orValue('') == '{{ns}}' ||
+        (before + clusterBefore).exists(old, old.roleRef == b.roleRef &&
+          old.metadata.?namespace == b.metadata.?namespace && s in old.?subjects.orValue([]))))
+  brokenBy: kubectl -n {{ns}} create rolebinding web --clusterrole edit --serviceaccount {{ns}}:web

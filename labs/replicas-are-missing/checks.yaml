@@ -24,7 +24,8 @@ checks:
     # of the quota. A rolling update must have room for a further pod, or remove one first.
     expr: >-
       !app.spec.?paused.orValue(false) && app.spec.replicas <= {{replicas}} &&
-      [([app.spec.template] + pods.filter(p, p.metadata.?labels.?app.orValue('') != '{{app}}' &&
+      [([app.spec.template] + pods.filter(p,
+          !p.metadata.?ownerReferences.orValue([]).exists(o, o.name.matches('^{{app}}-[a-z0-9]+$')) &&
           !has(p.metadata.deletionTimestamp) && p.status.phase in ['Pending', 'Running']))
         .map(p, (p.spec.?resources.?requests.?memory.hasValue() ? [p.spec] : p.spec.containers)
           .map(c, quantity(c.resources.?requests.?memory.or(c.resources.?limits.?memory).value()).asApproximateFloat())
@@ -57,3 +58,8 @@ checks:
   # The controller manager writes the certificate.
   untouched: {object: configmap/{{ns}}/kube-root-ca.crt, allow: [data.ca.crt], always: true}
   brokenBy: kubectl -n {{ns}} delete configmap kube-root-ca.crt
+- name: The application is the same
+  say: The Deployment {{app}} was deleted, or has another image or command.
+  object: deployment/{{ns}}/{{app}}
+  expr: self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27$') && !has(c.command) && !has(c.args))
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=httpd:2.4

@@ -49,8 +49,8 @@ checks:
       echo $(curl -s -m 2 {{host}}.example.test/) $(curl -s -m 2 -X POST {{host}}.example.test/apiary) \
         $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/news/api) \
         $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/apiary) \
-        $(curl -s -m 2 '{{host}}.example.test/Order-Items/a_b~c,d:e@f+g=%20')
-    stdout: {equals: pages pages pages pages pages}
+        $(curl -s -m 2 '{{host}}.example.test/Order-Items/a_b~c,d:e@f+g=%20') $(curl -s -m 2 {{host}}.example.test/API)
+    stdout: {equals: pages pages pages pages pages pages}
 - name: The Gateway serves only this host
   say: The Gateway edge does not serve the host, or serves other hosts too.
   exec-in:
@@ -64,36 +64,41 @@ checks:
       echo $(code {{host}} / none) $(code other / none) $(code other /api none) $(code other /api {{channel}})
     stdout: {equals: 200 404 404 404}
 - name: The routes name no further host
-  say: The Gateway edge has no route, or a route is for another host or in another namespace.
+  say: The Gateway edge has no route or is not the only one, or a route is for another host or in another namespace.
   compare:
-    with: {gateway: {object: gateway/{{ns}}/edge}, routes: {objects: httproutes, namespace: "*"}}
+    with:
+      gateway: {object: gateway/{{ns}}/edge}
+      gateways: {objects: gateways, namespace: "*"}
+      routes: {objects: httproutes, namespace: "*"}
     # The route or its listener may limit the hosts.
     expr: >-
+      size(gateways) == 1 &&
       size(routes) > 0 && routes.all(route, route.metadata['namespace'] == '{{ns}}') && routes.all(route,
         route.spec.?hostnames.orValue([]).distinct() == ['{{host}}.example.test'] ||
         route.spec.?parentRefs.orValue([]).all(parent, parent.name != 'edge' || gateway.spec.listeners.all(listener,
           parent.?sectionName.orValue(listener.name) != listener.name ||
           listener.?hostname.orValue('') == '{{host}}.example.test')))
 - name: Each rule leads to one of the Services
-  say: There is no route, or a rule splits its requests or leads to another Service.
+  say: There is no route, or a rule splits its requests or leads to another Service or port.
   objects: httproutes
   namespace: {{ns}}
   expr: >-
     size(objects) > 0 && objects.all(route, route.spec.rules.all(rule,
-      rule.?backendRefs.orValue([]).filter(b, b.weight > 0).map(b, b.name).distinct() in
-        [['pages'], ['api'], ['api-next']]))
+      rule.?backendRefs.orValue([]).filter(b, b.weight > 0).map(b, b.name + ':' + string(b.port)).distinct() in
+        [['pages:80'], ['api:{{port}}'], ['api-next:{{port}}']]))
 - name: The rules make no exceptions
-  say: There is no route, or a rule copies requests, or sends a further path or header to the wrong Service.
+  say: There is no route, or a rule copies or rewrites requests, or sends a further path or header to the wrong Service.
   objects: httproutes
   namespace: {{ns}}
   # Requests can try only a few paths and headers.
   expr: >-
     size(objects) > 0 && objects.map(route, route.spec.rules).flatten().all(rule,
-      !rule.?filters.orValue([]).exists(f, f.type == 'RequestMirror') &&
+      ([rule] + rule.?backendRefs.orValue([])).all(part,
+        part.?filters.orValue([]).all(f, f.type == 'ResponseHeaderModifier')) &&
       rule.?backendRefs.orValue([]).filter(b, b.weight > 0).all(b, rule.?matches.orValue([]).all(m,
         (m.path.type == 'RegularExpression' || m.path.value.matches('^/api(/|$)') == (b.name != 'pages')) &&
         (b.name != 'api-next' || m.headers.exists(h, h.name.lowerAscii() == 'x-channel' &&
-          (h.value == '{{channel}}' || h.type == 'RegularExpression'))))))
+          (h.value == '{{channel}}' || h.type == 'RegularExpression' && h.value.matches('^[(^]*{{channel}}[)$]*$')))))))
 - name: The rules cover all requests
   say: A Service gets only some of its paths or methods, or a longer path hides the rule for the header.
   objects: httproutes

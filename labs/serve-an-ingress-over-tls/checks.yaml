@@ -34,25 +34,26 @@ checks:
       i.spec.?ingressClassName.or(i.metadata.?annotations[?'kubernetes.io/ingress.class']).orValue('') == 'nginx')
   brokenBy: kubectl -n {{ns}} create ingress other --class=other --rule='other.test/*=pages:80'
 - name: The site keeps its host
-  say: An Ingress in {{ns}} serves other hosts than {{host}}.example.test.
+  say: An Ingress serves other hosts than {{host}}.example.test, or is not in {{ns}}.
   objects: ingresses
-  namespace: {{ns}}
+  namespace: "*"
   expr: >-
-    objects.all(i, !has(i.spec.defaultBackend) &&
-      !('nginx.ingress.kubernetes.io/server-alias' in i.metadata.?annotations.orValue({})) &&
+    objects.all(i, i.metadata['namespace'] == '{{ns}}' && !has(i.spec.defaultBackend) &&
+      i.spec.?tls.orValue([]).all(tls, tls.?hosts.orValue([]).all(h, h in ['{{host}}.example.test', '*.example.test'])) &&
       i.spec.rules.all(rule, rule.?host.orValue('') == '{{host}}.example.test'))
   brokenBy: kubectl -n {{ns}} create ingress all --class=nginx --rule='/*=pages:80'
 - name: The site keeps its paths and clients
-  say: An Ingress in {{ns}} changes or loses paths, sends one elsewhere, or turns some clients away.
+  say: An Ingress in {{ns}} changes or loses paths, sends one elsewhere, or has an annotation that changes whom or what it serves.
   objects: ingresses
   namespace: {{ns}}
   expr: >-
     objects.exists(i, i.spec.?rules.orValue([]).exists(rule, rule.?http.?paths.orValue([]).exists(p,
       p.pathType != 'Exact' && p.?path.orValue('/') in ['', '/', '/.*', '/(.*)']))) &&
     objects.all(i,
-      i.spec.?rules.orValue([]).all(rule, rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'pages')) &&
-      !i.metadata.?annotations.orValue({}).exists(key,
-        key.matches('^nginx.ingress.kubernetes.io/(rewrite-target|app-root|auth-(type|url|tls-secret)|.*-source-range)$')))
+      i.spec.?rules.orValue([]).all(rule, rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'pages' &&
+        (p.backend.service.port.?number.orValue(0) == 80 || p.backend.service.port.name == 'http'))) &&
+      i.metadata.?annotations.orValue({}).all(key, value, !key.startsWith('nginx.ingress.kubernetes.io/') || value == 'false' ||
+        key.matches('/((force-)?ssl-.*|hsts.*|backend-protocol|use-regex|preserve-trailing-slash|proxy-.*-(timeout|size))$')))
   brokenBy: kubectl -n {{ns}} annotate ingress site nginx.ingress.kubernetes.io/rewrite-target=/old
 - name: The controller uses plain HTTP to reach the pods
   say: An Ingress in {{ns}} makes the controller use a protocol that the pods do not accept.
@@ -72,3 +73,11 @@ checks:
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
   brokenBy: kubectl -n {{ns}} delete pod client
+- name: The Deployment is unchanged
+  say: The Deployment pages was changed or deleted.
+  untouched: {object: deployment/{{ns}}/pages}
+  brokenBy: kubectl -n {{ns}} set env deployment/pages TLS=on
+- name: The Service is unchanged
+  say: The Service pages was changed or deleted.
+  untouched: {object: service/{{ns}}/pages}
+  brokenBy: kubectl -n {{ns}} patch service pages -p '{"spec":{"type":"NodePort"}}'

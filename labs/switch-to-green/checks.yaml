@@ -4,14 +4,14 @@ checks:
   say: The Deployment {{app}}-green does not have 3 ready replicas of nginx:1.27.
   object: "deployment/{{ns}}/{{app}}-green"
   matches:
-    spec: {template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}}}
-    status: {updatedReplicas: 3, readyReplicas: 3}
+    spec: {replicas: 3, template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}}}
+    status: {replicas: 3, updatedReplicas: 3, readyReplicas: 3}
 - name: The green pods are checked like the blue ones
   say: The Deployment {{app}}-green does not have the readiness probe of the blue one.
   object: "deployment/{{ns}}/{{app}}-green"
   expr: >-
     self.spec.template.spec.containers.exists(c, has(c.readinessProbe) && has(c.readinessProbe.httpGet) &&
-      c.readinessProbe.httpGet.?path.orValue('/') == '/' &&
+      c.readinessProbe.httpGet.?path.orValue('/') == '/' && c.readinessProbe.httpGet.?scheme.orValue('HTTP') == 'HTTP' &&
       !has(c.readinessProbe.httpGet.host) && !has(c.readinessProbe.httpGet.httpHeaders) &&
       (c.readinessProbe.httpGet.port == 80 ||
         c.?ports.orValue([]).exists(p, p.containerPort == 80 && p.?name.orValue('') == c.readinessProbe.httpGet.port)))
@@ -42,8 +42,8 @@ checks:
       namespace: "{{ns}}"
       selector: kubernetes.io/service-name={{app}}
       expr: >-
-        has(self.endpoints) && self.endpoints != null && ['-blue-', '-green-'].all(
-          c, self.endpoints.exists(e, e.conditions.ready && e.targetRef.name.contains(c)))
+        has(self.endpoints) && self.endpoints != null && [true, false].all(blue,
+          self.endpoints.exists(e, e.conditions.ready && e.targetRef.name.startsWith('{{app}}-blue-') == blue))
       count: {$gte: 1}
   brokenBy: kubectl -n {{ns}} set selector service {{app}} app={{app}}
 - name: Green never had two versions
@@ -67,11 +67,13 @@ checks:
   brokenBy: >-
     kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
 - name: The Service always led to the web server's port
-  say: At one moment, port 80 of the Service was gone, or led to a port on which no pod listens.
+  say: At one moment, port 80 of the Service was gone or led to a port on which no pod listens, or the Service did not choose among all ready pods.
   history:
     always:
       object: "service/{{ns}}/{{app}}"
-      expr: self.spec.ports.exists(p, p.port == 80 && (p.targetPort == 80 || type(p.targetPort) == string))
+      expr: >-
+        self.spec.ports.exists(p, p.port == 80 && p.protocol == 'TCP' && (p.targetPort == 80 || type(p.targetPort) == string)) &&
+        !self.spec.?publishNotReadyAddresses.orValue(false) && self.spec.?internalTrafficPolicy.orValue('') != 'Local'
   brokenBy: >-
     kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
 - name: The blue version stays

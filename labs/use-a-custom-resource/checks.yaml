@@ -12,6 +12,12 @@ checks:
   say: The plan does not write to the encrypted target.
   object: "backupplan/{{ns}}/{{database}}"
   matches: {spec: {target: cellar}}
+- name: No further plan is left
+  say: There is a plan other than wiki and {{database}} in {{ns}}.
+  objects: backupplans
+  namespace: "*"
+  expr: objects.all(plan, plan.metadata['namespace'] == '{{ns}}' && plan.metadata.name in ['wiki', '{{database}}'])
+  brokenBy: kubectl -n {{ns}} get backupplans wiki -o yaml | sed s/wiki/trial/ | kubectl create -f -
 - name: The targets stay as they are
   say: A backup target was added, changed or deleted.
   untouched: {objects: backuptargets, additions: false}
@@ -21,6 +27,6 @@ checks:
   untouched: {object: "backupplan/{{ns}}/wiki"}
   brokenBy: kubectl -n {{ns}} delete backupplan wiki
 - name: The CRDs stay as they are
-  say: A CustomResourceDefinition was changed or deleted.
-  untouched: {objects: crds}
+  say: A CustomResourceDefinition was added, changed or deleted.
+  untouched: {objects: crds, additions: false}
   brokenBy: kubectl delete crd backupplans.vault.example.com

@@ -4,6 +4,8 @@ sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/kube-apiserver.yaml |
   grep -v etcd-servers | tr '=' ' ' | sort -u > /var/lib/misc/apiserver.flags
 yq -o json . /etc/kubernetes/manifests/kube-apiserver.yaml |
   jq -S '.spec | del(.containers[0].command, .containers[0].args)' > /var/lib/misc/apiserver.json
+find /etc/kubernetes -type f ! -path '*/manifests/*' -exec sha256sum {} + > /var/lib/misc/files.sha256
+find /etc/kubernetes -type f ! -path '*/manifests/*' -exec stat -c '%a %u %g %n' {} + > /var/lib/misc/files.modes
 old=$(crictl ps -q --name kube-apiserver)
 sed -i '/--etcd-servers=/s/:2379/:{{port}}/' /etc/kubernetes/manifests/kube-apiserver.yaml
 while crictl ps -q | grep -q "$old"; do sleep 0.05; done
