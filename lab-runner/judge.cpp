@@ -66,6 +66,8 @@ std::map<std::string, json> settings_of(const json& object, const std::vector<st
   if (const auto* labels = simulator::at(object, {"metadata", "labels"})) own["metadata"]["labels"] = *labels;
   std::map<std::string, json> leaves;
   add_leaves(own, "", leaves);
+  // The controller manager of the running lab replaces the CA of the setup.
+  if (simulator::text_at(object, {"metadata", "name"}) == "kube-root-ca.crt") leaves.erase("data.ca.crt");
   std::erase_if(leaves, [&](const auto& leaf) {
     return leaf.first.ends_with("kubectl.kubernetes.io/restartedAt") ||
            std::ranges::any_of(allowed, [&](const auto& path) { return (leaf.first + ".").starts_with(path + "."); });

@@ -30,11 +30,12 @@ std::string exceeded_quota(const api::Pod& pod, const ClusterView& view) {
   return "";
 }
 
-// A node that is cordoned or not Ready has a rule of its own, so the taints for that do not count.
+// The taints that follow a node's conditions come and go, for example while its kubelet restarts. They do not count.
 bool would_take_pod(const json& object, const api::Pod& pod) {
   auto node = api::view_of<api::Node>(object);
   std::erase_if(node.spec.taints, [&pod](const api::Taint& taint) {
-    return taint.key.starts_with("node.kubernetes.io/") || (!pod.spec.nodeName.empty() && taint.effect != "NoExecute");
+    const bool is_passing = taint.key.starts_with("node.kubernetes.io/") && taint.key != api::kTaintNodeUnschedulable;
+    return is_passing || (!pod.spec.nodeName.empty() && taint.effect != "NoExecute");
   });
   return (pod.spec.nodeName.empty() || pod.spec.nodeName == node.metadata.name) &&
          api::matches_node_affinity(pod, node) && !api::find_untolerated(node.spec.taints, pod.spec.tolerations);

@@ -202,7 +202,7 @@ Words image_command(const KnownImage* image, const Words& arguments) {
   const std::string& first = arguments[0];
   const bool is_for_server =
       first.starts_with('-') || first.ends_with(".conf") || (image->adds_program && !image->has_program(first));
-  if (image->runs_arguments && is_for_server && !image->command.empty()) line.push_back(image->command[0]);
+  if (image->takes_options && is_for_server && !image->command.empty()) line.push_back(image->command[0]);
   return line;
 }
 

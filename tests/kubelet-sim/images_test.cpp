@@ -148,6 +148,7 @@ TEST_CASE("containers end or cannot start for the same mistakes as on a real clu
       {"{image: busybox, args: [slep, '5']}", "exec: \"slep\": executable file not found in $PATH"},
       {"{image: 'registry.k8s.io/pause:3.9', command: [sh]}", "exec: \"sh\": executable file not found in $PATH"},
       {"{image: nginx, args: [ngnix]}", "exit 127 after 0s"},   // there, a script runs the arguments
+      {"{image: nginx, args: [-g, 'daemon off;']}", "exit 127 after 0s"},
       {"{image: nginx, command: [nginx]}", "exit 0 after 0s"},  // it goes to the background
       {"{image: busybox, command: [sh, -c, slep 5]}", "exit 127 after 0s"},
       {"{image: busybox, command: [sh, -c, sleep, '3600']}", "exit 1 after 0s"},

@@ -153,11 +153,13 @@ try 'kubectl delete secret key' 'kubectl create secret generic key --from-litera
 try 'kubectl create quota q --hard=pods=1' 'kubectl delete quota q'
 try 'kubectl create quota q --hard=pods=0' 'kubectl delete quota q'
 try 'kubectl taint node node-1 a=b:NoSchedule' 'kubectl taint node node-1 a-'
+try 'kubectl cordon node-1' 'kubectl uncordon node-1'
 try 'kubectl label ns default pod-security.kubernetes.io/enforce=restricted' 'kubectl label ns default pod-security.kubernetes.io/enforce-'
 try "kubeloop ssh node-1 -- 'echo maxPods: many >> /var/lib/kubelet/config.yaml'")x";
   std::string output;
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
-  CHECK(output == "fine\nwould not start\nfine\nwould exceed the\nwould match no\nwould be refused\nwould fail at\n");
+  CHECK(output == 
+        "fine\nwould not start\nfine\nwould exceed the\nwould match no\nwould match no\nwould be refused\nwould fail at\n");
 }
 
 TEST_CASE("kubeloop-next-start tells whether components run with their present files") {
@@ -172,6 +174,8 @@ try 'echo maxPods: 50 >> /var/lib/kubelet/config.yaml'
 try 'systemctl restart kubelet; sleep 1; cp scheduler.conf /tmp; sed -i s/6443/6444/ scheduler.conf'
 try 'mv /tmp/scheduler.conf .; rm pki/apiserver-etcd-client.key' kube-apiserver
 try true etcd
+try ': > scheduler.conf' kube-scheduler | tail -1
+try 'echo KUBELET_EXTRA_ARGS=--node-labels=a=b > /etc/default/kubelet' kubelet
 try true nginx 2>&1 | tail -1)x";
   std::string output;
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
@@ -179,7 +183,18 @@ try true nginx 2>&1 | tail -1)x";
         "0\nkubelet would start with another value of maxPods\n1\n"
         "kube-scheduler runs with an older version of /etc/kubernetes/scheduler.conf\n1\n"
         "kube-apiserver would not start: open /etc/kubernetes/pki/apiserver-etcd-client.key: no such file or directory\n"
-        "2\n0\n3\n");
+        "2\n0\n2\nkubelet would start with another value of --node-labels\n1\n3\n");
+}
+
+TEST_CASE("the CA that a running lab publishes does not count as a changed ConfigMap") {
+  const SloppyLab lab;
+  lab.write("checks.yaml",
+            "checks:\n- {name: a, say: b, object: configmap/default/sizes}\n"
+            "- {name: c, say: d, untouched: {objects: configmaps, namespace: default, always: true}}\n");
+  const std::string script = "sleep 2; kubeloop lab solution | bash; kubeloop lab check > /dev/null; echo code $?";
+  std::string output;
+  REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
+  CHECK(output == "configmap/sizes created\ncode 0\n");
 }
 
 TEST_CASE("a constraint protects the files of a node, but allows backups and what it names") {

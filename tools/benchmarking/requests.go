@@ -16,6 +16,7 @@ const (
 	manyClients   = 16
 	watchers      = 300
 	watchedEvents = 200
+	writePause    = 25 * time.Millisecond
 	benchSpace    = "/api/v1/namespaces/bench"
 )
 
@@ -44,6 +45,7 @@ func measureRequests(t *trial, s side, creates int) ([]sample, error) {
 	const pods = benchSpace + "/pods"
 	for _, first := range [][2]string{
 		{"/api/v1/namespaces", `{"metadata":{"name":"bench"}}`},
+		{"/api/v1/namespaces", `{"metadata":{"name":"bench-paced"}}`},
 		{benchSpace + "/serviceaccounts", `{"metadata":{"name":"default"}}`},
 		{pods, paddedPod(`"name":"one"`)},
 	} {
@@ -54,11 +56,17 @@ func measureRequests(t *trial, s side, creates int) ([]sample, error) {
 	if err := t.settle(); err != nil {
 		return nil, err
 	}
-	events, err := measureEvents(t, c)
-	if err != nil {
-		return nil, err
+	var samples []sample
+	for _, one := range []watchLoad{
+		{fmt.Sprintf("event to one of %d watchers", watchers), benchSpace, 0},
+		{fmt.Sprintf("the same at %d writes per second", time.Second/writePause), benchSpace + "-paced", writePause},
+	} {
+		events, err := one.measure(t, c)
+		if err != nil {
+			return nil, err
+		}
+		samples = append(samples, events)
 	}
-	samples := []sample{events}
 	pod, created := paddedPod(`"generateName":"p-"`), creates/4+creates
 	list := "list of " + commas(created) + " pods"
 	for _, one := range []load{
@@ -126,16 +134,24 @@ func (l load) run(ctx context.Context) ([]float64, error) {
 	return latencies, together(ctx, jobs...)
 }
 
-// measureEvents creates ConfigMaps one after the other, so each watcher gets them in that order. The latency of an
-// event counts from the start of its request.
-func measureEvents(t *trial, c *client) (sample, error) {
+// A watchLoad creates ConfigMaps one after the other, so each watcher gets them in that order.
+type watchLoad struct {
+	workload, space string
+	pause           time.Duration // at least, between the starts of two creates
+}
+
+// The latency of an event counts from the start of its request.
+func (l watchLoad) measure(t *trial, c *client) (sample, error) {
 	watching, stop := context.WithCancel(t.ctx)
 	defer stop() // closes the watches
 	sent, arrived := make([]time.Time, watchedEvents), make([]time.Time, watchers*watchedEvents)
 	jobs := []func(context.Context) error{func(ctx context.Context) error {
 		for i := range sent {
+			if i > 0 {
+				time.Sleep(time.Until(sent[i-1].Add(l.pause)))
+			}
 			sent[i] = time.Now()
-			if err := c.send(ctx, benchSpace+"/configmaps", configMap); err != nil {
+			if err := c.send(ctx, l.space+"/configmaps", configMap); err != nil {
 				t.fail(err) // the watchers would wait in vain
 				return err
 			}
@@ -144,7 +160,7 @@ func measureEvents(t *trial, c *client) (sample, error) {
 		return nil
 	}}
 	for i := 0; i < watchers; i++ {
-		stream, err := c.open(watching, benchSpace+"/configmaps?watch=1&resourceVersion=0", "")
+		stream, err := c.open(watching, l.space+"/configmaps?watch=1&resourceVersion=0", "")
 		if err != nil {
 			return sample{}, err
 		}
@@ -154,7 +170,7 @@ func measureEvents(t *trial, c *client) (sample, error) {
 	if err := t.settle(); err != nil {
 		return sample{}, err
 	}
-	return t.measure(fmt.Sprintf("event to one of %d watchers", watchers), len(arrived), func() ([]float64, error) {
+	return t.measure(l.workload, len(arrived), func() ([]float64, error) {
 		if err := together(watching, jobs...); err != nil {
 			return nil, err
 		}

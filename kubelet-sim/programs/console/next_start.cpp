@@ -41,6 +41,11 @@ std::optional<Prediction> predict_kubelet(Machine& machine) {
   if (!next) return Prediction{NextStart::kFails, "would not start: " + next.error()};
   if (!next->cut_off_by.empty() && machine.setup().cut_off_by.empty())
     return Prediction{NextStart::kFails, "would not reach the API server: " + next->cut_off_by};
+  // These flags have no field in the configuration.
+  for (const std::string flag : {"--hostname-override", "--kubeconfig", "--node-ip", "--node-labels"}) {
+    if (option_value(command, {flag}) != option_value(machine.kubelet().command, {flag}))
+      return Prediction{NextStart::kDiffers, "would start with another value of " + flag};
+  }
   const auto now = effective_kubelet_settings(machine.setup()), then = effective_kubelet_settings(*next);
   if (now == then) return Prediction();
   std::string field = nlohmann::json::diff(now, then).at(0).at("path");
@@ -81,7 +86,10 @@ Prediction compare_loaded_files(Machine& machine, const NodeContainer& container
     if (on_node.empty()) continue;
     const auto now = read_node_config(*machine.system->files, on_node);
     if (!now) return {NextStart::kFails, "would not start: " + now.error()};
-    if (!has_same_meaning(text, *now)) worst = {NextStart::kDiffers, "runs with an older version of " + on_node};
+    if (has_same_meaning(text, *now)) continue;
+    if (now->empty() || (api::parse_yaml(text, "") && !api::parse_yaml(*now, "")))
+      return {NextStart::kFails, fmt::format("would not start: {} is empty or malformed", on_node)};
+    worst = {NextStart::kDiffers, "runs with an older version of " + on_node};
   }
   return worst;
 }

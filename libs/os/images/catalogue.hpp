@@ -44,7 +44,8 @@ struct KnownImage {
   bool listens_as_declared = false;  // its ports follow from its flags, so the container's are trusted
   std::vector<ServedPort> ports;
   bool runs_arguments = false;  // its entrypoint is a script that runs its arguments,
-  bool adds_program = false;    // and puts the program of the command before them if they begin with none
+  bool takes_options = false;   // and puts the program of the command before them if they begin with an option,
+  bool adds_program = false;    // or with no program
   std::vector<std::string> entrypoint, command;
   std::vector<ServerNeed> needs;
 

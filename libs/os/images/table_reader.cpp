@@ -144,7 +144,8 @@ class TableReader {
     if (error.empty()) error = read_ports(image, table_words(columns[4]));
     if (!error.empty()) return error;
     image.adds_program = columns[5] == "script+";
-    image.runs_arguments = columns[5] == "script" || image.adds_program;
+    image.takes_options = columns[5] == "script" || image.adds_program;
+    image.runs_arguments = columns[5] == "script-" || image.takes_options;
     if (!image.runs_arguments) image.entrypoint = split_command(columns[5]);
     image.command = split_command(columns[6]);
     if (!columns[4].empty()) add_main_server(image);
