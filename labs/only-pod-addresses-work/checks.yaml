@@ -30,14 +30,18 @@ checks:
       before: {object: daemonset/kube-system/kube-proxy, atStart: true}
       files: {object: configmap/kube-system/kube-proxy}
       oldFiles: {object: configmap/kube-system/kube-proxy, atStart: true}
-    # A file may get another name, and further lines.
+    # A file may get another name, and further lines. Every flag stays, and only --config may get another value.
     expr: >-
       oldFiles.data.all(name, old, files.data.exists(key, text,
         sets.contains(text.split('\n').map(line, line.trim()) + [''], old.split('\n').map(line, line.trim())))) &&
       [proxy.spec.template.spec].all(pod, before.spec.template.spec.all(field, old,
         field in ['containers', 'volumes'] || pod[field] == old) &&
         before.spec.template.spec.containers[0].all(field, old,
-          field in ['command', 'volumeMounts'] || pod.containers[0][field] == old))
+          field in ['command', 'volumeMounts'] || pod.containers[0][field] == old)) &&
+      [proxy.spec.template.spec.containers[0]].all(c,
+        [(c.?command.orValue([]) + c.?args.orValue([]) + ['']).join(' ').replace('=', ' ')].all(line,
+          before.spec.template.spec.containers[0].command.all(flag, !flag.startsWith('--') ||
+            line.contains(flag.startsWith('--config=') ? '--config ' : flag.replace('=', ' ') + ' '))))
   brokenBy: |
     kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {hostNetwork: false}}}'
 - name: Later Services will work too
