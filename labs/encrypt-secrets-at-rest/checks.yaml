@@ -45,6 +45,11 @@ checks:
         # A random key may be printable, such as hexadecimal digits, but does not consist of separate words.
         ! echo "$key" | base64 -d | tr '\n_.!-' '     ' | tr -c 'A-Za-z0-9 ' '#' |
           grep -qE '^[A-Za-z][a-z]*( +[A-Za-z][a-z]*)+[0-9 ]*$' || exit 1
+        # Nor of joined ones: it has no word that people like in keys, and cannot be pronounced.
+        text=$(echo "$key" | base64 -d | tr -c ' -~' '#')
+        ! echo "$text" | grep -qiE 'secret|passw[o0]rd|encrypt|kubernetes|changeme|qwerty' || exit 1
+        ! echo "$text" | grep -E '^[0-9]*([A-Z]?[a-z]{2,}[ _.!-]*)+[0-9!]*$' | grep -E '[g-z]' |
+          grep -qviE '[b-df-hj-np-tv-xz]{4}' || exit 1
         # Nor does it count up, like the example for secretbox, or repeat a character.
         ! echo "$key" | base64 -d | tr -c 'A-Za-z0-9' '#' | grep -qiE 'abcdefgh|12345678|a{8}|x{8}|0{8}|1{8}' || exit 1
       done
