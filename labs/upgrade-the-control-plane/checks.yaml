@@ -38,6 +38,10 @@ checks:
 - name: The packages are upgraded and on hold
   say: Not all of kubeadm, kubelet and kubectl are at {{version}} and on hold.
   onNode: {node: controlplane, run: "dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* {{version}}-'", equals: "3"}
+- name: No backup copy can be loaded
+  say: The kubelet of controlplane finds an extra file among its manifests.
+  onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}
+  brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp etcd.yaml etcd.yaml.bak'
 - name: The worker was left alone
   say: A Kubernetes package of node-1 was changed or is no longer on hold, or kubeadm has upgraded that node.
   onNode:
