@@ -50,6 +50,11 @@ checks:
 - name: The kubelet of node-1 is restricted to its own node
   say: The kubelet of node-1 can change the node controlplane or its status, or cannot change its own.
   onNode: {node: node-1, run: *changes, matches: *onlyItsOwn}
+- name: Users keep their binding for public information
+  say: The ClusterRoleBinding system:public-info-viewer no longer gives its role to authenticated users.
+  object: clusterrolebinding/system:public-info-viewer
+  matches: {roleRef: {name: "system:public-info-viewer"}, subjects: [{kind: Group, name: "system:authenticated"}]}
+  brokenBy: kubectl patch clusterrolebinding system:public-info-viewer --type=json -p '[{"op":"remove","path":"/subjects/0"}]'
 - name: The probes get responses
   say: The API server refuses a request without credentials for /livez, /readyz or /healthz.
   onNode:
