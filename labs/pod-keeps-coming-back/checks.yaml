@@ -31,6 +31,20 @@ checks:
 - name: The new pod survives a restart
   say: The kubelet of node-2 has no pod {{new}}, or would start with other settings.
   onNode: {node: node-2, run: "crictl pods | grep -q ' {{new}}-node-2 ' && kubeloop-next-start kubelet"}
+- name: The other pods are unchanged
+  say: A pod time-sync has another spec or other labels.
+  objects: pods
+  namespace: default
+  # The scripts in nodes/ add these pods too late for atStart, so this lists their fields and the defaults.
+  expr: >-
+    objects.filter(pod, pod.metadata.name.startsWith('time-sync')).all(pod,
+      size(pod.metadata.?labels.orValue({})) == 0 && pod.spec.restartPolicy == 'Always' &&
+      pod.spec.dnsPolicy == 'ClusterFirst' && pod.spec.terminationGracePeriodSeconds == 30 &&
+      pod.spec.all(key, pod.spec[key] == {} || key in ['containers', 'dnsPolicy', 'enableServiceLinks', 'nodeName',
+        'preemptionPolicy', 'priority', 'restartPolicy', 'schedulerName', 'terminationGracePeriodSeconds', 'tolerations']) &&
+      pod.spec.containers.all(c, c.name == 'main' && c.imagePullPolicy == 'IfNotPresent' && c.all(key, c[key] == {} ||
+        key in ['name', 'image', 'imagePullPolicy', 'terminationMessagePath', 'terminationMessagePolicy'])))
+  brokenBy: kubeloop ssh node-2 -- 'sed -i s/main/other/ {{folder}}/time-sync.yaml'
 - name: node-1 keeps its other pod
   say: The kubelet of node-1 no longer runs the pod time-sync, or would start with other settings.
   onNode: {node: node-1, run: &kept "crictl ps | grep -q ' time-sync-node-' && kubeloop-next-start kubelet"}
