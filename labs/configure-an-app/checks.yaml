@@ -27,7 +27,8 @@ checks:
         pod.volumes.exists(v, v.name == m.name && ([v] + v.?projected.?sources.orValue([])).exists(s,
           s.?secret.?secretName.or(s.?secret.?name).orValue('') == 'login' &&
           s.secret.?items.orValue([{'key': 'password', 'path': 'password'}]).exists(item,
-            item.key == 'password' && item.path == m.?subPath.orValue('password')))))))
+            item.key == 'password' && (m.mountPath.endsWith('/password') ? item.path == m.?subPath.orValue('') :
+              '/' + item.path == ('/' + m.?subPath.orValue('') + '/password').replace('//', '/'))))))))
 - name: The container has its log level
   say: In the running container, LOG_LEVEL is not {{level}}.
   exec-in: {namespace: {{ns}}, selector: app={{app}}, container: app, command: [printenv, LOG_LEVEL],
