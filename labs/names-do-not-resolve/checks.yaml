@@ -42,7 +42,9 @@ checks:
               c[?probe].?httpGet.?path.orValue('') != '/' + plugin)))))))
         .map(d, d.status.?updatedReplicas.or(d.status.?updatedNumberScheduled).orValue(0)).sum() >= 2
 - name: Future name servers can load their configuration
-  say: The stored Corefile has a syntax error, or does not serve the cluster's names and all others on port 53.
+  say: >-
+    The Service kube-dns selects no Deployment of CoreDNS, or the stored Corefile has a syntax error, or does not serve
+    the cluster's names and all others on port 53.
   compare:
     with: {blocks: {corefile: service/kube-system/kube-dns}}
     expr: >-
