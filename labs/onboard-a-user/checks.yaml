@@ -49,7 +49,12 @@ checks:
       ].all(users, size(users) == 1 && size(users[0]) == 2 && users[0].all(key, key.startsWith('client-')))
 - name: No credentials are left in comments
   say: "{{user}}.conf is missing, or has a key or a token in a comment."
-  answer: {file: "{{user}}.conf", lacks: '#[[:blank:][:punct:]]*(client-key-data|token)[":[:blank:]]+[A-Za-z0-9+/._-]{16}'}
+  answer:
+    file: "{{user}}.conf"
+    # A value after its field's name, or without one: a private key as PEM or in Base64, or a JWT.
+    lacks: "#[[:blank:][:punct:]]*(client-key-data|token)[\":[:blank:]]+[A-Za-z0-9+/._-]{16}|\
+      #[^\n]*((client-key-data|token)[\"' ]*[:=][\"'[:blank:]]*[A-Za-z0-9+/._-]{16}|\
+      BEGIN [A-Z ]*PRIVATE KEY|LS0tLS1CRUdJTiB(SU0Eg|FQyB|QUklW)|eyJ[A-Za-z0-9_-]+[.]eyJ)"
 - name: The ClusterRoleBindings are unchanged
   say: A ClusterRoleBinding was added, changed or deleted.
   untouched: {objects: clusterrolebindings, additions: false}
