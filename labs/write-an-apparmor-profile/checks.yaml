@@ -89,9 +89,12 @@ checks:
       root=/proc/$(crictl inspect "$id" | jq .info.pid)/root
       policy=/sys/kernel/security/apparmor/policy/profiles/{{profile}}.0/raw_data
       test -d $root/data && test -f $policy || exit 1
-      examples() { sed -E "s/#.*//; s/$1/\1/g; s/[*?]+/x/g" $policy | grep -oE '/[-A-Za-z0-9_./]*[A-Za-z0-9]'; }
+      examples() {
+        sed -E "s/#.*//; s,@[{]PROC[}],/proc,g; s,@[{]sys[}],/sys,g; s/$1/\1/g; s/[*?]+/x/g" $policy |
+          grep -oE '/[-A-Za-z0-9_./]*[A-Za-z0-9]'
+      }
       for file in $({ examples '[{]([^{},]*),[^{} ]*[}]'; examples '[{][^{} ]*,([^{},]*)[}]'; } | sort -u |
-          grep -vE '^/(data/{{output}}|dev|proc|sys)/'); do
+          grep -vE '^/(data/{{output}}|dev|proc/[^/]+/fd)/'); do
         new= path=$file
         while [ ! -e $root$path ]; do new=$root$path path=${path%/*}; done
         mkdir -p $root${file%/*}
