@@ -17,18 +17,25 @@ checks:
       kubeadm certs check-expiration | grep -Ec 'UTC +(3[56][0-9]d|[0-9]+y) '
     equals: "14"
 - name: kubectl works on the node
-  say: kubectl does not work for root on controlplane, or not as an administrator.
+  say: kubectl does not work as an administrator for root on controlplane, in a login shell or in another new shell.
   onNode:
     node: controlplane
     # KUBECONFIG may be set for root's shell. Only /etc/environment needs no export.
-    # A startup file may return early unless PS1 is set.
+    # A startup file may return early unless PS1 is set. Ubuntu's ~/.profile reads ~/.bashrc.
     run: |
       if [ -f /etc/environment ]; then set -a; . /etc/environment; set +a; fi
       PS1='# '
-      for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_profile ~/.bashrc; do
-        if [ -f "$file" ]; then . "$file"; fi
-      done > /dev/null 2>&1
-      env kubectl --request-timeout=3s auth can-i '*' '*'
+      works_after() {
+        for file in "$@"; do
+          if [ -f "$file" ]; then . "$file"; fi
+        done > /dev/null 2>&1
+        env kubectl --request-timeout=3s auth can-i '*' '*'
+      }
+      login="/root/.bashrc /root/.profile"
+      for file in ~/.bash_login ~/.bash_profile; do
+        if [ -f "$file" ]; then login=$file; fi
+      done
+      (works_after /etc/bash.bashrc ~/.bashrc) && (works_after /etc/profile /etc/bash.bashrc /etc/profile.d/*.sh $login)
 - name: The control plane works
   say: The Deployment {{app}} does not have 2 ready pods.
   points: 2
