@@ -31,3 +31,12 @@ checks:
   say: The ConfigMap importer was changed or deleted.
   untouched: {object: configmap/{{ns}}/importer, always: true}
   brokenBy: kubectl -n {{ns}} delete configmap importer
+- name: The importer's files are unchanged
+  say: A file in /state of the pod importer was added, changed or removed.
+  exec-in:
+    namespace: {{ns}}
+    pod: importer
+    container: app
+    command: [sh, -c, 'test -f /state/skip && ! test -s /state/skip && ls -A /state']
+    stdout: {equals: skip}
+  brokenBy: kubectl -n {{ns}} exec importer -- touch /state/other
