@@ -56,8 +56,12 @@ checks:
           grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|w.$'
   brokenBy: kubeloop ssh controlplane -- chmod 644 /etc/kubernetes/pki/apiserver-etcd-client.key
 - name: The other manifests are unchanged
-  say: The manifest of etcd, the scheduler or the controller manager was changed or moved.
-  onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/manifests.sha256}
+  say: The manifest of etcd, the scheduler or the controller manager was changed or moved, or has other permissions.
+  onNode:
+    node: controlplane
+    run: |
+      sha256sum -c /var/lib/misc/manifests.sha256 &&
+        ! stat -c %a $(cut -d ' ' -f 3 /var/lib/misc/manifests.sha256) | grep -vx 600
   brokenBy: kubeloop ssh controlplane -- sed -i s/2381/2382/ /etc/kubernetes/manifests/etcd.yaml
 - name: The nodes keep their other settings
   say: Another setting was changed on a node.

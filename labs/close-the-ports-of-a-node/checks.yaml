@@ -58,6 +58,17 @@ checks:
   say: Pods cannot reach the Service cache.
   reaches: {namespace: default, to: "cache.{{ns}}:6379"}
   brokenBy: kubectl -n {{ns}} delete service cache
+- name: The Services lead to their own pods
+  say: The Service admin or cache selects the pods of the other one.
+  compare:
+    with:
+      services: {objects: services, namespace: "{{ns}}"}
+      pods: {objects: pods, namespace: "{{ns}}"}
+    expr: >-
+      services.filter(s, s.metadata.name in ['admin', 'cache'] && has(s.spec.selector)).all(s,
+        pods.filter(p, s.spec.selector.all(key, p.metadata.?labels[?key].orValue('') == s.spec.selector[key])).all(p,
+          p.spec.containers.exists(c, c.image.contains(s.metadata.name == 'admin' ? 'nginx' : 'redis'))))
+  brokenBy: kubectl -n {{ns}} expose deployment cache --name=admin --port=80 --target-port=6379
 - name: The disks are still watched
   say: The service disk-health does not run, or would not start at boot.
   onNode:

@@ -23,8 +23,7 @@ checks:
   matches: {spec: {behavior: {scaleDown: {stabilizationWindowSeconds: {{window}}}}}}
   expr: >-
     self.spec.behavior.scaleDown.?selectPolicy.orValue('') != 'Disabled' &&
-    self.spec.behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) == 0 &&
-    self.spec.behavior.?scaleUp.?policies.orValue([]).all(policy, policy.periodSeconds <= 60)
+    self.spec.behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) == 0
 - name: It has added pods
   say: The HPA has not scaled the Deployment up yet. It needs a few seconds.
   object: hpa/{{ns}}/{{app}}

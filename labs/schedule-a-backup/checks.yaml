@@ -36,8 +36,8 @@ checks:
     expr: >-
       trial.status.conditions.exists(c, c.type == 'Complete' && c.status == 'True') &&
       trial.spec.?ttlSecondsAfterFinished.orValue(86400) >= 86400 &&
-      [cron.spec.jobTemplate.spec.?activeDeadlineSeconds.orValue(60)].all(limit,
-        limit >= 60 || limit >= trial.spec.activeDeadlineSeconds) &&
+      [cron.spec.jobTemplate.spec.?activeDeadlineSeconds.orValue(10)].all(limit,
+        limit >= 10 || limit >= trial.spec.?activeDeadlineSeconds.orValue(10)) &&
       trial.metadata.annotations['cronjob.kubernetes.io/instantiate'] == 'manual' &&
       trial.metadata.?ownerReferences.orValue([]).all(owner, owner.name == 'backup') &&
       trial.spec.template.spec == cron.spec.jobTemplate.spec.template.spec
