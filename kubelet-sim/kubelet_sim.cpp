@@ -31,9 +31,7 @@ namespace {
 
 // The identity of the process itself, used for its two watches.
 client::ClientIdentity process_identity() {
-  client::ClientIdentity identity;
-  identity.actor = "kubelet-sim";
-  return identity;
+  return {.actor = "kubelet-sim"};
 }
 
 client::ListOptions bound_pods() {

@@ -23,8 +23,10 @@ std::string exceeded_quota(const api::Pod& pod, const ClusterView& view) {
     if (simulator::namespace_of(object) != pod.metadata.namespace_) continue;
     const auto quota = api::view_of<api::ResourceQuota>(object);
     auto hard = api::read_amounts(quota.spec.hard), used = api::read_amounts(quota.status.used);
-    for (const auto& [name, amount] : api::charge_of(item, quota.spec, quota.spec.hard)) {
-      if (used[name] > hard[name]) return fmt::format("would exceed the limit {} of the ResourceQuota {}", name, key);
+    // Not only for what the template requests, since a LimitRange may add more.
+    for (const auto& [name, most] : hard) {
+      if (api::is_covered(item, quota.spec) && api::concerns(item, name) && used[name] > most)
+        return fmt::format("would exceed the limit {} of the ResourceQuota {}", name, key);
     }
   }
   return "";

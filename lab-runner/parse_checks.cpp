@@ -264,7 +264,7 @@ LabCheck parse_health_constraint(Source& source, const json& value) {
     health.is_about_restarts = fields.boolean("afterRestart");
     fields.finish();
   } else if (value != true) {
-    source.fail("KL103", pointer, "\"keepHealthy\" must be true, false, or a mapping with \"except\" or \"afterRestart\"");
+    source.fail("KL103", pointer, R"("keepHealthy" must be true, false, or a mapping with "except" or "afterRestart")");
   }
   LabCheck check{"What worked at the start still works", "Something that worked at the start is broken.",
                  source.line(pointer)};

@@ -15,11 +15,15 @@ BatchingTransport::BatchingTransport(Env env, http::Transport& hub) : env_(std::
 awaitable<Result<http::Response>> BatchingTransport::send(http::Request request) {
   // A status from the scheduler must not arrive after its binding of that pod.
   const bool may_wait = request.method == "POST" || request.headers.get("Kubeloop-Actor").starts_with("kubelet-sim/");
-  const bool is_eligible =
-      is_supported_ && may_wait && request.body.size() < kBatchBytes && http::may_be_batched(request);
+  const bool is_eligible = may_wait && request.body.size() < kBatchBytes && http::may_be_batched(request);
   if (is_eligible) count_request();
   if (!is_eligible || !is_gathering() || waiting_.size() >= kMaxWaitingRequests) return hub_.send(std::move(request));
   return send_in_batch(std::move(request));
+}
+
+bool BatchingTransport::is_gathering() const {
+  const Instant now = env_.clock.now();
+  return now >= paused_until_ && (is_sending_ || now < busy_until_);
 }
 
 void BatchingTransport::count_request() {
@@ -43,7 +47,7 @@ awaitable<Result<http::Response>> BatchingTransport::send_in_batch(http::Request
 }
 
 awaitable<void> BatchingTransport::send_waiting() {
-  while (!waiting_.empty()) {
+  while (!waiting_.empty() && is_gathering()) {
     if (waiting_.size() < http::kMaxBatchRequests) co_await full_.wait_until(env_, env_.clock.now() + kBatchDelay);
     Calls calls;
     std::string body;
@@ -54,12 +58,20 @@ awaitable<void> BatchingTransport::send_waiting() {
       http::append_to_batch(body, waiting_.front()->request);
       calls.push_back(std::move(waiting_.front()));
     }
-    if (!calls.empty()) co_await send_batch(std::move(calls), std::move(body));
+    if (calls.empty()) continue;
+    const auto answered = std::make_shared<Signal>();
+    tasks_.spawn("batch", send_batch(std::move(calls), std::move(body), answered));
+    const bool is_in_time = co_await answered->wait_until(env_, env_.clock.now() + kSlowBatch);
+    if (!is_in_time) paused_until_ = env_.clock.now() + kPauseAfterSlowBatch;
+  }
+  for (const auto& call : std::exchange(waiting_, {})) {
+    call->must_go_alone = true;
+    call->done.notify();
   }
   is_sending_ = false;
 }
 
-awaitable<void> BatchingTransport::send_batch(Calls calls, std::string body) {
+awaitable<void> BatchingTransport::send_batch(Calls calls, std::string body, std::shared_ptr<Signal> answered) {
   http::Request request("POST", std::string(http::kBatchPath));
   request.headers.add("User-Agent", std::string(calls[0]->request.headers.get("User-Agent")));
   request.headers.add("Content-Type", http::kBatchType);
@@ -67,7 +79,7 @@ awaitable<void> BatchingTransport::send_batch(Calls calls, std::string body) {
   const auto answer = co_await hub_.send(std::move(request));
   // A server that refuses the batch has handled none of it. kube-apiserver answers 403 or 404.
   const bool is_refused = answer && answer->code / 100 == 4;
-  if (is_refused && answer->code != 401 && answer->code != 429) is_supported_ = false;
+  if (is_refused && answer->code != 401 && answer->code != 429) paused_until_ = Instant::max();
   Result<std::vector<http::Response>> responses;
   if (answer && answer->code == 200) responses = http::read_batched_responses(answer->text());
   const bool is_complete = responses && responses->size() == calls.size();
@@ -79,6 +91,7 @@ awaitable<void> BatchingTransport::send_batch(Calls calls, std::string body) {
     if (!answer) call.response = failure(answer.error());
     call.done.notify();
   }
+  answered->notify();
 }
 
 }  // namespace kubeloop::client

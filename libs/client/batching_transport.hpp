@@ -15,6 +15,8 @@ class BatchingTransport final : public http::Transport {
   // More than this many such requests in a second make the component busy.
   static constexpr int kBusyRate = 100;
   static constexpr Duration kBatchDelay = std::chrono::milliseconds(40);
+  // A batch is as slow as its slowest request, which may wait for a webhook. After such a batch there is a pause.
+  static constexpr Duration kSlowBatch = std::chrono::seconds(2), kPauseAfterSlowBatch = std::chrono::minutes(1);
   static constexpr std::size_t kMaxWaitingRequests = 20'000;  // further ones are sent by themselves
 
   // `hub` must outlive this. Call stop() before destroying it.
@@ -22,7 +24,7 @@ class BatchingTransport final : public http::Transport {
 
   // A 201 Created for a request that went in a batch has no body.
   awaitable<Result<http::Response>> send(http::Request request) override;
-  bool is_gathering() const override { return is_supported_ && (is_sending_ || env_.clock.now() < busy_until_); }
+  bool is_gathering() const override;
   awaitable<void> stop() { return tasks_.stop_and_join(); }
 
  private:
@@ -37,12 +39,12 @@ class BatchingTransport final : public http::Transport {
   void count_request();
   awaitable<Result<http::Response>> send_in_batch(http::Request request);
   awaitable<void> send_waiting();
-  awaitable<void> send_batch(Calls calls, std::string body);
+  awaitable<void> send_batch(Calls calls, std::string body, std::shared_ptr<Signal> answered);
 
   Env env_;
   http::Transport& hub_;
-  bool is_supported_ = true, is_sending_ = false;
-  Instant counted_since_{}, busy_until_{};
+  bool is_sending_ = false;
+  Instant counted_since_{}, busy_until_{}, paused_until_{};
   int count_ = 0;
   std::deque<std::shared_ptr<Call>> waiting_;
   Signal full_;

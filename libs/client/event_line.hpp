@@ -1,5 +1,5 @@
-// Runs the writes of one component's Events in order. While its transport gathers requests into batches, which keep
-// that order, a new Event does not wait for the response to the one before.
+// Runs the writes of one component's Events in order. While its transport gathers requests into batches, a new
+// Event does not wait for the response to the one before, and so overtakes it if that is held up or must be repeated.
 #pragma once
 #include "libs/base/signal.hpp"
 #include "libs/base/task_group.hpp"

@@ -24,23 +24,29 @@ const Check* check_of_step(const Step& step) {
   return sustained ? &sustained->check : nullptr;
 }
 
-// As the scenario spells them.
-std::vector<std::string> written_kinds(const Step& step) {
-  if (const auto* patch = std::get_if<PatchStep>(&step.action)) return {patch->object.kind};
-  if (const auto* removal = std::get_if<DeleteStep>(&step.action)) return {removal->object.kind};
-  if (const auto* create = std::get_if<CreateStep>(&step.action)) return {text_at(create->what.manifest, {"kind"})};
-  if (const auto* load = std::get_if<LoadStep>(&step.action)) return {text_at(load->what.manifest, {"kind"})};
-  std::vector<std::string> kinds;
-  if (const auto* apply = std::get_if<ApplyStep>(&step.action)) {
-    for (const auto& object : apply->objects) kinds.push_back(text_at(object, {"kind"}));
-  }
-  return kinds;
+ObjectPath path_of_manifest(const nlohmann::json& object) {
+  return {text_at(object, {"kind"}), namespace_of(object), text_at(object, {"metadata", "name"})};
+}
+
+// A path without a name stands for many objects.
+std::vector<ObjectPath> written_objects(const Step& step) {
+  if (const auto* patch = std::get_if<PatchStep>(&step.action)) return {patch->object};
+  if (const auto* removal = std::get_if<DeleteStep>(&step.action)) return {removal->object};
+  if (const auto* create = std::get_if<CreateStep>(&step.action)) return {path_of_manifest(create->what.manifest)};
+  if (const auto* load = std::get_if<LoadStep>(&step.action)) return {path_of_manifest(load->what.manifest)};
+  std::vector<ObjectPath> paths;
+  if (const auto* apply = std::get_if<ApplyStep>(&step.action))
+    std::ranges::transform(apply->objects, std::back_inserter(paths), path_of_manifest);
+  return paths;
 }
 
 bool writes_near_heartbeats(const Step& step) {
-  return std::ranges::any_of(written_kinds(step), [](const std::string& kind) {
-    const api::KindInfo* known = find_served_kind(kind);
-    return known != nullptr && may_touch_heartbeats(known->group_resource());
+  return std::ranges::any_of(written_objects(step), [](const ObjectPath& path) {
+    const api::KindInfo* kind = find_served_kind(path.kind);
+    if (!kind) return false;
+    const bool may_be_their_namespace =
+        kind->plural == "namespaces" && (path.name.empty() || path.name == "kube-node-lease");
+    return may_be_their_namespace || may_touch_heartbeats(kind->group_resource());
   });
 }
 
@@ -66,7 +72,7 @@ Duration least_step_duration(const Step& step) {
 }  // namespace
 
 bool may_touch_heartbeats(std::string_view resource) {
-  return resource == "leases.coordination.k8s.io" || resource.ends_with("bindings.rbac.authorization.k8s.io") ||
+  return resource == "leases.coordination.k8s.io" || resource.ends_with(".rbac.authorization.k8s.io") ||
          resource.ends_with(".admissionregistration.k8s.io") || resource.ends_with(".flowcontrol.apiserver.k8s.io");
 }
 

@@ -16,7 +16,7 @@ struct BatchServer final : http::Transport {
   awaitable<Result<http::Response>> send(http::Request request) override {
     co_await sleep_for(env, 1ms);
     if (request.target != http::kBatchPath) co_return create(request);
-    ++batches;
+    if (++batches == 1) co_await sleep_for(env, first_batch_takes);
     if (std::exchange(loses_next_batch, false)) co_return failure(503, "ServiceUnavailable", "connection reset");
     if (!knows_batches) co_return http::status_response(403, "Forbidden", "no such path");
     const auto parts = http::read_batched_requests(request.body).value();
@@ -33,6 +33,7 @@ struct BatchServer final : http::Transport {
   const Env& env;
   bool knows_batches = true, loses_next_batch = false;
   int batches = 0;
+  Duration first_batch_takes{};
   std::vector<int> created;
 };
 
@@ -72,6 +73,16 @@ TEST_CASE("a few Events go by themselves, and many in batches, in their order") 
   CHECK(busy.server.created == many);
   CHECK(busy.server.batches == 7);
   CHECK_FALSE(busy.batching.is_gathering());
+}
+
+TEST_CASE("a slow batch holds up only its own requests") {
+  BatchWorld world;
+  world.server.first_batch_takes = 10min;
+  world.record(900, 0ms);
+  CHECK(world.server.batches == 1);
+  CHECK(world.server.created.size() > BatchingTransport::kBusyRate + http::kMaxBatchRequests);
+  world.loop.run_until(world.loop.now() + 10min);
+  CHECK(world.server.created.size() == 900);
 }
 
 TEST_CASE("no Event is lost when a server knows no batches, or one does not arrive") {

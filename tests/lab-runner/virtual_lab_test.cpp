@@ -145,7 +145,8 @@ TEST_CASE("with afterRestart, keepHealthy notices what would stop the next pod, 
   lab.write("checks.yaml",
             "keepHealthy: {afterRestart: true}\nchecks:\n- {name: a, say: b, object: configmap/default/sizes}\n");
   const std::string script = R"x(
-try() { eval "$1" &> /dev/null; sleep 2; kubeloop lab check | grep -oE 'would \w+ \w+' || echo fine; eval "$2" &> /dev/null; }
+try() { eval "$1" &> /dev/null; sleep 2; kubeloop lab check | grep -oE 'would \w+ \w+' || echo fine
+  eval "$2" &> /dev/null; }
 kubectl create secret generic key --from-literal=a=1 > /dev/null
 kubectl create deployment web --image=nginx:1.27 > /dev/null
 try 'kubectl set env deployment/web --from=secret/key; sleep 15'
@@ -154,12 +155,14 @@ try 'kubectl create quota q --hard=pods=1' 'kubectl delete quota q'
 try 'kubectl create quota q --hard=pods=0' 'kubectl delete quota q'
 try 'kubectl taint node node-1 a=b:NoSchedule' 'kubectl taint node node-1 a-'
 try 'kubectl cordon node-1' 'kubectl uncordon node-1'
-try 'kubectl label ns default pod-security.kubernetes.io/enforce=restricted' 'kubectl label ns default pod-security.kubernetes.io/enforce-'
+label=pod-security.kubernetes.io/enforce
+try "kubectl label ns default $label=restricted" "kubectl label ns default $label-"
 try "kubeloop ssh node-1 -- 'echo maxPods: many >> /var/lib/kubelet/config.yaml'")x";
   std::string output;
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
-  CHECK(output == 
-        "fine\nwould not start\nfine\nwould exceed the\nwould match no\nwould match no\nwould be refused\nwould fail at\n");
+  CHECK(output ==
+        "fine\nwould not start\nfine\nwould exceed the\nwould match no\nwould match no\n"
+        "would be refused\nwould fail at\n");
 }
 
 TEST_CASE("kubeloop-next-start tells whether components run with their present files") {
@@ -182,7 +185,8 @@ try true nginx 2>&1 | tail -1)x";
   CHECK(output ==
         "0\nkubelet would start with another value of maxPods\n1\n"
         "kube-scheduler runs with an older version of /etc/kubernetes/scheduler.conf\n1\n"
-        "kube-apiserver would not start: open /etc/kubernetes/pki/apiserver-etcd-client.key: no such file or directory\n"
+        "kube-apiserver would not start: "
+        "open /etc/kubernetes/pki/apiserver-etcd-client.key: no such file or directory\n"
         "2\n0\n2\nkubelet would start with another value of --node-labels\n1\n3\n");
 }
 

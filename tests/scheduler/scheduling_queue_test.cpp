@@ -308,7 +308,8 @@ TEST_CASE("a volume that is reserved for a claim causes a retry of only the pods
   for (const auto& [reserved_for, retried] : {std::pair("", 2), {"default/b", 1}, {"default/other", 0}}) {
     QueueWorld world;
     for (const std::string name : {"a", "b"}) {
-      world.add(name, 0s, spec(R"({"volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": ")" + name + "\"}}]}"));
+      const json volume = {{"name", "v"}, {"persistentVolumeClaim", {{"claimName", name}}}};
+      world.add(name, 0s, spec(R"({"volumes": [)" + volume.dump() + "]}"));
       world.reject(1s, {"VolumeBinding"});
     }
     world.move_all({.source = EventSource::kVolume, .actions = action::kAdd, .reserved_for = reserved_for}, 30s);

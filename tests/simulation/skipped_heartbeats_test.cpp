@@ -36,7 +36,8 @@ HeartbeatRun run_heartbeats(const std::string& steps, bool plays_all, std::uint6
       const nlohmann::json object = stored->copy_document();
       const std::string name = object.at("metadata").at("name");
       if (object.at("kind") == "Node") run.seen["nodes"][name] = object.at("status").at("conditions");
-      if (object.at("kind") == "Lease" && key.contains("/kube-node-lease/")) run.seen["leases"][name] = object.at("spec");
+      if (object.at("kind") == "Lease" && key.contains("/kube-node-lease/"))
+        run.seen["leases"][name] = object.at("spec");
     }
   };
   run.report = run_in_virtual_time(heartbeat_scenario(steps), options);
@@ -78,8 +79,10 @@ TEST_CASE("a kubelet that stops while heartbeats are left out is noticed at the 
 
 TEST_CASE("what could notice a missing heartbeat keeps all of them") {
   for (const char* step :
-       {"always: {objects: nodes, condition: Ready}", "component: {kill: scheduler}", "delete: {object: lease/kube-node-lease/node-1}",
-        "delete: {object: clusterrolebinding/system:node}", "delete: {object: validatingadmissionpolicy/a}"}) {
+       {"always: {objects: nodes, condition: Ready}", "component: {kill: scheduler}",
+        "delete: {object: lease/kube-node-lease/node-1}",
+        "delete: {object: clusterrolebinding/system:node}", "delete: {object: validatingadmissionpolicy/a}",
+        "delete: {object: namespace/kube-node-lease}", "delete: {objects: namespaces, selector: a=b}"}) {
     CAPTURE(step);
     CHECK(needs_all_heartbeats(heartbeat_scenario(std::string("  - ") + step)));
   }

@@ -114,7 +114,8 @@ int run_next_start(Machine& machine, Shell& shell, const Words& line) {
   const auto known = split(kRestartablePrograms, ' ');
   const bool checks_all = line.size() == 1;
   NextStart worst = NextStart::kSame;
-  for (const std::string& program : checks_all ? Words(known.begin(), known.end()) : Words(line.begin() + 1, line.end())) {
+  const Words programs = checks_all ? Words(known.begin(), known.end()) : Words(line.begin() + 1, line.end());
+  for (const std::string& program : programs) {
     if (std::ranges::count(known, program) == 0) {
       shell.fail(fmt::format("{}: {:?} is not one of: {}", line[0], program, kRestartablePrograms));
       return 3;
