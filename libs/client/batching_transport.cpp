@@ -16,9 +16,10 @@ awaitable<Result<http::Response>> BatchingTransport::send(http::Request request)
   // A status from the scheduler must not arrive after its binding of that pod.
   const bool may_wait = request.method == "POST" || request.headers.get("Kubeloop-Actor").starts_with("kubelet-sim/");
   const bool is_eligible = may_wait && request.body.size() < kBatchBytes && http::may_be_batched(request);
+  // Decided before counting, so that is_gathering() has told the caller what happens.
+  const bool goes_in_batch = is_eligible && is_gathering() && waiting_.size() < kMaxWaitingRequests;
   if (is_eligible) count_request();
-  if (!is_eligible || !is_gathering() || waiting_.size() >= kMaxWaitingRequests) return hub_.send(std::move(request));
-  return send_in_batch(std::move(request));
+  return goes_in_batch ? send_in_batch(std::move(request)) : hub_.send(std::move(request));
 }
 
 bool BatchingTransport::is_gathering() const {

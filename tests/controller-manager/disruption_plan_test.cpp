@@ -233,12 +233,15 @@ TEST_CASE("pod events update the pod counts of a budget") {
   CHECK(index.covering(*guarded_pod("z", true)) == Names{"b"});
   CHECK(index.covering(*guarded_pod("z", true, false, "db")).empty());
   // A new selector recounts the pods. An empty one covers all pods of the namespace, a missing one covers none.
+  pods = {{"ns/x", guarded_pod("x", true, false, "web", "")},
+          {"ns/y", guarded_pod("y", true, false, "db")},
+          {"other/a", guarded_pod("a", true)}};
   one.spec.selector->matchLabels["app"] = "db";
   index.set(one, pods);
   CHECK(index.find("ns", "b")->count == 1);
   one.spec.selector->matchLabels.clear();
   index.set(one, pods);
-  CHECK(index.find("ns", "b")->count == 3);
+  CHECK(index.find("ns", "b")->count == 2);
   one.spec.selector.reset();
   index.set(one, pods);
   CHECK(index.find("ns", "b")->count == 0);

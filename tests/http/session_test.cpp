@@ -250,9 +250,10 @@ TEST_CASE("session: an upgraded connection carries bytes in both directions unti
   CHECK(wire.has_ended);
 }
 
-TEST_CASE("session: the header and first chunk of a stream are sent at once; later chunks are sent together") {
+TEST_CASE("session: a busy server sends the header and first chunk of a stream at once, and later chunks together") {
   auto feed = std::make_shared<Feed>();
   Wire wire(feeding(feed));
+  wire.host->busy_until = Instant::max();
   wire.send("GET /watch HTTP/1.1\r\n\r\n");
   CHECK(wire.take() == kWatchHead);
   feed->chunks = {"{\"a\":1}\n", "{}\n"};

@@ -79,7 +79,7 @@ TEST_CASE("a kubelet that stops while heartbeats are left out is noticed at the 
 
 TEST_CASE("what could notice a missing heartbeat keeps all of them") {
   for (const char* step :
-       {"always: {objects: nodes, condition: Ready}", "component: {kill: scheduler}",
+       {"always: {objects: nodes, condition: Ready, count: 3}", "component: {kill: scheduler}",
         "delete: {object: lease/kube-node-lease/node-1}",
         "delete: {object: clusterrolebinding/system:node}", "delete: {object: validatingadmissionpolicy/a}",
         "delete: {object: namespace/kube-node-lease}", "delete: {objects: namespaces, selector: a=b}"}) {
