@@ -96,7 +96,7 @@ def custom_resources(count: int) -> Steps:
     definition = manifest("apiextensions.k8s.io/v1", "CustomResourceDefinition", "widgets.example.com", spec={
         "group": "example.com", "scope": "Namespaced", "names": {"kind": "Widget", "plural": "widgets"},
         "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}]})
-    widgets = [manifest("example.com/v1", "Widget", f"widget-{i}", spec={"size": i}) for i in range(count * 5)]
+    widgets = [manifest("example.com/v1", "Widget", f"widget-{i}", spec={"size": i}) for i in range(count)]
     return settle([definition, *widgets], objects="widgets", count=len(widgets))
 
 
