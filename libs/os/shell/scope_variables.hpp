@@ -23,7 +23,7 @@ class ScopeVariables {
   Map::iterator find(std::string_view name) const { return with(name).find(name); }
   bool contains(std::string_view name) const { return find(name) != end(); }
   ShellVariable& operator[](const std::string& name) { return with(name)[name]; }
-  std::pair<Map::iterator, bool> try_emplace(const std::string& name, ShellVariable value) {
+  std::pair<Map::iterator, bool> try_emplace(const std::string& name, ShellVariable&& value) {
     return with(name).try_emplace(name, std::move(value));
   }
   Map::iterator begin() const { return all().begin(); }
