@@ -39,7 +39,7 @@ spec:
             - name: gpu
               exactly:
                 deviceClassName: gpu
-                tolerations: [{key: example.com/overheated, operator: Exists, effect: NoExecute, tolerationSeconds: 30}]
+                tolerations: [{key: example.com/overheated, operator: Exists, effect: NoExecute, tolerationSeconds: 180}]
       - apiVersion: v1
         kind: Pod
         metadata: {name: strict}
@@ -64,5 +64,5 @@ spec:
   - wait: {object: pod/default/strict, absent: true, within: 20s}
   - name: the other pod still runs
     wait: {object: pod/default/tolerant, condition: Ready, within: 1s}
-  - wait: {object: pod/default/tolerant, event: {reason: DeviceTaintManagerEviction}, within: 60s}
+  - wait: {object: pod/default/tolerant, event: {reason: DeviceTaintManagerEviction}, within: 210s}
   - wait: {object: pod/default/tolerant, absent: true, within: 60s}
