@@ -92,13 +92,7 @@ StoredObjectPtr dry_run_result(const Write& write, const StoredObjectPtr& curren
   out->key = write.key;
   out->header = write.header;
   out->object = write.object;
-  if (!current) {
-    // The stored text has a place for the revision, and this object gets none.
-    nlohmann::json document = write.object->copy_document();
-    document["metadata"].erase("resourceVersion");
-    out->object = std::make_shared<api::Object>(std::move(document));
-    return out;
-  }
+  if (!current) return out;
   out->revision = current->revision;
   out->create_revision = current->create_revision;
   write.object->set_revision(current->revision);

@@ -13,6 +13,7 @@ namespace {
 using nlohmann::json;
 
 constexpr std::string_view kRevision = "resourceVersion";
+constexpr std::string_view kEmptyRevision = R"("resourceVersion":"")";
 
 // Empties a document from its leaves up. nlohmann's destructor first moves all values into a list, to avoid recursion;
 // the depth of our documents is limited.
@@ -43,12 +44,11 @@ std::shared_ptr<json> share_document(json document) {
 // Appends the metadata with an empty resourceVersion in its sorted position. Returns the offset at which the revision
 // belongs.
 std::size_t append_metadata(std::string& out, const json& metadata) {
-  constexpr std::string_view kHole = "\"resourceVersion\":\"\"";
   std::size_t hole = 0;
   char separator = '{';
   auto put_hole = [&] {
     out += separator;
-    out += kHole;
+    out += kEmptyRevision;
     hole = out.size() - 1;
     separator = ',';
   };
@@ -115,8 +115,20 @@ class Digits {
   const char* end_;
 };
 
-// Appends `text` with the revision at its offset `hole`, and leaves room for a separator.
+// Appends `text` without the empty resourceVersion at its offset `hole`.
+void append_without_revision(std::string& out, std::string_view text, std::size_t hole) {
+  std::string_view before = text.substr(0, hole + 1 - kEmptyRevision.size()), after = text.substr(hole + 1);
+  if (before.ends_with(',')) {
+    before.remove_suffix(1);
+  } else if (after.starts_with(',')) {
+    after.remove_prefix(1);
+  }
+  out.append(before).append(after);
+}
+
+// Appends `text` with the revision, if there is one, at its offset `hole`, and leaves room for a separator.
 void append_with_revision(std::string& out, std::string_view text, std::size_t hole, std::uint64_t revision) {
+  if (revision == 0) return append_without_revision(out, text, hole);
   const Digits digits(revision);
   out.reserve(out.size() + text.size() + digits.text().size() + 1);
   out.append(text.substr(0, hole)).append(digits.text()).append(text.substr(hole));
@@ -199,6 +211,11 @@ void Object::append_to(std::string& out, bool with_kind) const {
 }
 
 std::size_t Object::size_without_kind() const {
+  if (revision_ == 0 && !is_complete()) {
+    std::string text;
+    append_to(text, false);
+    return text.size();
+  }
   if (packed_) return 1 + packed_.size() - packed_metadata_at_ + Digits(revision_).text().size();
   const StoredText& stored = *this->stored();
   if (stored.revision_at == 0) return stored.json.size();

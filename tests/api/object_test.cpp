@@ -53,6 +53,20 @@ TEST_CASE("the revision is in the text, the document and the views, whichever wa
   }
 }
 
+TEST_CASE("an object without a revision has no resourceVersion in its text") {
+  for (const char* metadata : {"{}", R"({"name":"web"})", R"({"uid":"u"})", R"({"name":"web","uid":"u"})"}) {
+    json pod = small_pod();
+    pod["metadata"] = json::parse(metadata);
+    const Object object(pod);
+    CHECK(json::parse(object.text()) == pod);
+    std::string item, partial;
+    object.append_to(item, false);
+    CHECK(item.size() == object.size_without_kind());
+    object.append_metadata_to(partial, "v1");
+    CHECK(json::parse(partial)["metadata"] == pod["metadata"]);
+  }
+}
+
 TEST_CASE("a view is decoded once and is the same from text and from a document") {
   Object object(small_pod());
   object.set_revision(1);
