@@ -52,6 +52,6 @@ export function controls({player, source}) {
       'title': 'Also heartbeats, Events and the start of the cluster (H)',
       ...pressed(showsQuiet),
     }),
-    button('tab', 'keys', '?', {'data-key': 'keys', 'aria-label': 'Keys and signs', 'title': 'Keys and signs (?)'}),
+    button('tab', 'keys', '?', {'data-key': 'keys', 'aria-label': 'Keys and icons', 'title': 'Keys and icons (?)'}),
   );
 }

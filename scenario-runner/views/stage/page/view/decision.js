@@ -62,7 +62,7 @@ export function decisionDetails(decision, isScored) {
   return [
     section(
       `Filters: ${decision.feasible} of ${counted(decision.nodes, 'node')} left`,
-      decision.filtered ? refusals(decision) : h('p', null, 'No filter refuses a node.'),
+      decision.filtered ? refusals(decision) : h('p', null, 'No filter rejects a node.'),
     ),
     scores.length > 0 &&
       section(

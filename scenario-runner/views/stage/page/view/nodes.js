@@ -25,7 +25,7 @@ function tile(moment, node, isNamed, isInFocus) {
   const pods = counted(node.pods.length, 'pod');
   const state = node.isSilent ? 'silent' : statusWord(node);
   const points = verdict?.points === undefined ? '' : `${verdict.points}${verdict.wins ? ' ★' : ' points'}`;
-  const words = verdict?.reason ? '✕ refused' : points || (isHealthy(node) ? pods : '! ' + state);
+  const words = verdict?.reason ? '✕ rejected' : points || (isHealthy(node) ? pods : '! ' + state);
   const signs = isNamed
     ? node.pods
         .toSorted(byKey)

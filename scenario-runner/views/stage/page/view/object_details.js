@@ -14,8 +14,8 @@ const SHOWN_PORTS = 3;
 const COMPONENTS = {
   '@apiserver': [
     'API server',
-    'The only door to the cluster. It checks each request, stores the objects, and tells those who watch. No ' +
-      'other part talks to the store, or to another part.',
+    'The only entry point. It checks each request, stores the objects, and notifies watchers. No ' +
+      'other component talks to the store, or to another component.',
   ],
   '@etcd': [
     'Store',
@@ -184,7 +184,7 @@ function selectedDetails(moment) {
       h(
         'p.s-faint',
         null,
-        key ? `At this step there is no ${key}.` : 'Click on anything on the stage, or type a name.',
+        key ? `At this step there is no ${key}.` : 'Click on anything in the diagram, or type a name.',
       ),
     ];
   const {resource} = partsOf(key);

@@ -56,7 +56,7 @@ function stepList({player}) {
 function legend() {
   return [
     section(
-      'Between the parts',
+      'Between the components',
       h(
         'ul.s-list',
         null,

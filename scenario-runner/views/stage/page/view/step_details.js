@@ -12,19 +12,19 @@ const BACKGROUND = {
   ask: [
     'A request',
     'A client never talks to a node, a controller or the store. It sends an HTTPS request to the API server, ' +
-      'where three gates stand before the store.',
+      'which checks it in three stages before storing it.',
   ],
   authentication: [
-    'The first gate',
-    'A certificate or a token says who has sent the request. If it is not valid, the answer is 401.',
+    'The first stage',
+    'A certificate or a token says who has sent the request. If it is not valid, the response is 401.',
   ],
   authorization: [
-    'The second gate',
-    'Roles say which verbs a user may use on which resources. If no role allows it, the answer is 403.',
+    'The second stage',
+    'Roles say which verbs a user may use on which resources. If no role allows it, the response is 403.',
   ],
   admission: [
-    'The third gate',
-    'Plugins, policies and webhooks see the object itself. First they may change it, then they may refuse it.',
+    'The third stage',
+    'Plugins, policies and webhooks see the object itself. First they may change it, then they may reject it.',
   ],
   filter: [
     'Filtering',
@@ -32,7 +32,7 @@ const BACKGROUND = {
   ],
   watch: [
     'A watch event',
-    'Nobody is given an order. Each part keeps a request open, on which the API server tells it of every ' +
+    'No component gives orders. Each keeps a watch open, on which the API server reports every ' +
       'change, and decides by itself what to do.',
   ],
 };
@@ -74,7 +74,7 @@ function change(moment, step) {
         ? 'The object is gone from the store.'
         : step.event
           ? 'An Event is an object of its own, for people to read. It expires after an hour.'
-          : 'Nothing that the picture shows has changed.',
+          : 'Nothing that the diagram shows has changed.',
     ),
   );
 }
@@ -96,7 +96,7 @@ export function stepDetails(moment) {
     step.kind === 'write' && change(moment, step),
     Boolean(step.facts?.length) &&
       section(
-        step.code ? `Refused with code ${step.code}` : 'At the gates',
+        step.code ? `Rejected with code ${step.code}` : 'Request checks',
         h(
           'ul.s-list',
           null,
