@@ -182,11 +182,11 @@ bool print_recorded(const RecordedRun& run, const SchedRecording& all, Terminal&
   terminal.line(placement_line(run));
   if (const std::size_t count = run.homeless.size(); count > 0) {
     const auto named = std::span(run.homeless).first(std::min(count, kListedPods));
-    terminal.line(fmt::format("  running in the dump, but without a node here: {}{}", fmt::join(named, ", "),
+    terminal.line(fmt::format("  running in the dump, but not scheduled here: {}{}", fmt::join(named, ", "),
                               count > named.size() ? fmt::format(" and {} more", count - named.size()) : ""));
   }
   const bool is_empty = tests_nothing(run, all);
-  for (const auto& line : run.untested) {
+  for (const auto& line : summarize_untested(run.untested)) {
     if (run.is_imported || is_empty) terminal.line("  not tested: " + line);
   }
   if (!run.queue_difference.untested.empty()) terminal.line("  not tested: " + run.queue_difference.untested);
@@ -219,12 +219,15 @@ int run_sched_diff(SchedCommand command) {
   Terminal terminal;
   const auto sides = choose_sides(command);
   if (!sides) {
-    return refuse_usage(terminal,
-                        "sched diff compares two recordings, a recording with scenarios, or scenarios with one or two "
-                        "--config, --build, --scheduler or --kubernetes-version");
+    return refuse_usage(
+        terminal,
+        "sched diff needs exactly two things to compare. Use one of these forms:\n"
+        "  kubeloop sched diff RECORDING RECORDING\n"
+        "  kubeloop sched diff RECORDING SCENARIO...\n"
+        "  kubeloop sched diff SCENARIO... with --config, --build, --scheduler or --kubernetes-version");
   }
   if (command.is_lockstep && !(*sides)[1].recording.empty()) {
-    return refuse_usage(terminal, "with --lockstep, B must decide anew, so it needs scenarios, not a second recording");
+    return refuse_usage(terminal, "--lockstep runs the scheduler for B, so it needs scenarios, not a second recording");
   }
   // Another build gets paths, so that both run the same scenarios.
   auto paths = with_built_in_scenarios(command.selection.files);
@@ -235,8 +238,8 @@ int run_sched_diff(SchedCommand command) {
   if (!command.shrunk.empty()) {
     if (!can_shrink(*sides, *runs))
       return refuse_usage(terminal,
-                          "--shrink needs one replay.yaml as `import` writes it, and both sides must decide anew: give "
-                          "them by --config, --scheduler or --kubernetes-version");
+                          "--shrink needs one replay.yaml from `import`, and does not work with recordings: set A and "
+                          "B with --config, --scheduler or --kubernetes-version");
     if (auto free = check_has_no_state(command.shrunk); !free) return terminal.fail(free.error());
   }
   Comparison comparison(command, *sides, *runs, terminal);

@@ -88,7 +88,7 @@ Result<simulator::RecordedRun> record_one(simulator::Scenario& scenario, const S
 
 std::string Side::name() const {
   if (!recording.empty()) return recording;
-  const std::string own = build.empty() ? "this build" : build;
+  const std::string own = build.empty() ? "built-in scheduler" : build;
   const std::string version = release ? " on Kubernetes " + release->text() : "";
   return (program.line.empty() ? own : program.line) + (config.empty() ? "" : " with " + config) + version;
 }

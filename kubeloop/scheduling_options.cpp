@@ -100,7 +100,8 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
   diff.add("--shrink", sched.shrunk,
            "reduce a replay to a few nodes and pods that still differ, and write it to this directory")
       .named("DIR");
-  diff.add("--all", sched.lists_all, "list all pods that changed, not only the first 20 of each scenario");
+  diff.add("--all", sched.lists_all,
+           "list all pods that changed (default: 20 per scenario), and all that was not tested");
 }
 
 void define_sched(CommandLine& line, SchedCommand& sched) {
@@ -163,7 +164,7 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
       .excludes(fewest)
       .excludes(page);
   command
-      .add("--plays", what_if.plays,
+      .add("--runs,--plays", what_if.plays,
            "number of runs with different tie-breaks and timing (default: 16, fewer for large clusters)")
       .in_range(1, 1000);
   command.add("--config", what_if.config, "a KubeSchedulerConfiguration").named("FILE");

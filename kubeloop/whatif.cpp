@@ -19,7 +19,7 @@ constexpr std::size_t kListedFates = 30;  // of each sort, without --all
 Result<void> read_manifests(const std::string& path, std::vector<nlohmann::json>& manifests) {
   const auto documents = simulator::read_manifests(path, Pipes::kRemember);
   if (!documents) return failure(documents.error());
-  if (documents->empty()) return failure(400, "BadRequest", path + ": the file has no manifests");
+  if (documents->empty()) return failure(400, "BadRequest", path + ": the file contains no manifests");
   for (const auto& one : *documents) {
     nlohmann::json manifest = one->document.value;
     if (!manifest.is_object() || !manifest["kind"].is_string() || !manifest["apiVersion"].is_string() ||

@@ -53,7 +53,8 @@ TEST_CASE_FIXTURE(RegressionHome, "all ways to compare name the pod that a weigh
   CHECK(manual.contains(in_lockstep.substr(in_lockstep.find("prod-replay:"))));
   const std::string outage = run(4, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone", "east"});
   CHECK(read_text(source_folder() + "/docs/guides/whatif.md").contains(outage));
-  expect(0, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone=east", "--removal=delete"}, "It works");
+  expect(0, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone=east", "--removal=delete"},
+         "PASS: no workload");
   CHECK(read_text(file("junit.xml")).contains(R"(tests="1" failures="1")"));
   expect(4, {"sched", "diff", a, replay, "--config", roomy}, change);
   expect(4, {"sched", "diff", replay, "--config", profile("{}"), "--config", roomy}, change);
@@ -63,7 +64,7 @@ TEST_CASE_FIXTURE(RegressionHome, "all ways to compare name the pod that a weigh
   const auto report = nlohmann::json::parse(run(4, {"sched", "diff", a, b, "-o", "json"}));
   CHECK(report["runs"][0]["changed"][0]["b"]["totals"].size() == 2);
 
-  expect(2, {"sched", "diff", replay}, "compares two recordings");
+  expect(2, {"sched", "diff", replay}, "needs exactly two things to compare");
   expect(1, {"sched", "diff", a, write("cut.json", read_text(a).substr(0, 150))}, "cut.json: not a recording");
   expect(1, {"sched", "diff", replay, "--build", "/bin/false"}, "has recorded nothing");
 }
@@ -77,7 +78,7 @@ TEST_CASE_FIXTURE(RegressionHome, "in a large cluster the filter is named exactl
   - sleep: 1s)");
   const auto blind = profile("plugins: {multiPoint: {disabled: [{name: TaintToleration}]}}");
   const std::string output = run(4, {"sched", "diff", large, "--config", blind});
-  CHECK_MESSAGE(contains(output, "default/web-#1: node-\\d+ -> big-1\n    TaintToleration: A refuses big-1"), output);
+  CHECK_MESSAGE(contains(output, "default/web-#1: node-\\d+ -> big-1\n    TaintToleration: A rejects big-1"), output);
 }
 
 TEST_CASE_FIXTURE(RegressionHome, "a pod that no longer preempts is a difference") {
@@ -91,7 +92,7 @@ TEST_CASE_FIXTURE(RegressionHome, "a pod that no longer preempts is a difference
             spec: {priorityClassName: system-cluster-critical, containers: *big}}
   - sleep: 15s)");
   expect(4, {"sched", "diff", full, "--config", profile("plugins: {postFilter: {disabled: [{name: '*'}]}}")},
-         "default/high: node-1 -> Pending\n    DefaultPreemption: it evicts [default/low] in A, [] in B");
+         "default/high: node-1 -> Pending\n    DefaultPreemption: it preempts [default/low] in A, [] in B");
 }
 
 TEST_CASE_FIXTURE(RegressionHome, "an imported cluster stays as it was and replaces pods, also when it is redacted") {
@@ -173,7 +174,7 @@ TEST_CASE_FIXTURE(RegressionHome, "up starts the cluster of a file, with importe
   - wait: {objects: leases, namespace: kube-node-lease, count: 3, within: 1m}
   - assert: {objects: pods, namespace: shop, count: 2, condition: Ready})")});
   CHECK_MESSAGE(ran.code == 0, ran.all());
-  CHECK(cluster.home.kubeloop({"up", "--without", "kubelet-sim"}).err.contains("has a kubelet-sim"));
+  CHECK(cluster.home.kubeloop({"up", "--without", "kubelet-sim"}).err.contains("was created with a kubelet-sim"));
 }
 
 }  // namespace kubeloop::tests

@@ -1,5 +1,6 @@
 """`kubeloop sched diff`: lockstep, outcomes and their limits, and tests of nothing."""
 import json
+import re
 
 import clusters
 from clusters import GPU, kubeloop
@@ -33,6 +34,17 @@ class Lockstep(Case):
         golden = self.write("golden.json", kubeloop("sched", "record", replay).replace('"node":"a"', '"node":"b"'))
         self.assertEqual(self.diff(golden, replay, "--lockstep")["ties"], 1)
         self.assertEqual(len(self.diff(golden, replay, code=4)["changed"]), 1)
+
+    def test_unused_plugins_are_listed_only_on_request_and_older_wording_is_no_difference(self):
+        replay = self.replay([node("a"), pod("web")])
+        recording = kubeloop("sched", "record", replay)
+        older, count = re.subn('Filter plugins that rejected no node: ([^"]+)',
+                               r"the filters of \1: they refused no node", recording)
+        self.assertEqual(count, 1)
+        words = ("sched", "diff", self.write("old.json", older), self.write("new.json", recording))
+        self.assertIn("not tested:\n    plugins and features that these pods do not use;", kubeloop(*words))
+        self.assertNotIn("Filter plugins", kubeloop(*words))
+        self.assertIn("\n    Filter plugins that rejected no node: ", kubeloop(*words, "--all"))
 
     def test_a_lost_preference_is_no_tie_also_where_the_recording_lacks_most_nodes(self):
         nodes = [node(f"n{i:02}") for i in range(30)]
@@ -77,7 +89,7 @@ class Lockstep(Case):
         self.diff(self.folder / "replay.yaml", *options, "--shrink", small, code=4)
         self.assertLessEqual(self.diff(small / "replay.yaml", *options, code=4)["pods"], 5)
         self.assertLessEqual((small / "state.json").read_text().count('"kind":"Node"'), 3)
-        self.assertIn("exists already", kubeloop("sched", "generate", "-o", small, codes=(1,)))
+        self.assertIn("already exists", kubeloop("sched", "generate", "-o", small, codes=(1,)))
 
     def test_a_test_of_nothing_fails(self):
         replay = self.replay([node("a")])
@@ -126,7 +138,7 @@ class Outcomes(Case):
                             ("wait>+1m", 0)):
             broken = self.diff(*self.sides, "--fail-if", limit, code=code)["brokenLimits"]
             self.assertEqual([text.split()[0] for text in broken], [limit] if code else [])
-        for limit, cause in (("speed>1", "is none of pending"), ("pending", "not a limit"), ("nodes>", "not a limit")):
+        for limit, cause in (("speed>1", "use one of: pending"), ("pending", "not a limit"), ("nodes>", "not a limit")):
             self.assertIn(cause, kubeloop("sched", "diff", *self.sides, "--fail-if", limit, codes=(2,)))
 
     def test_the_page_has_both_placements_and_keeps_text_as_text(self):

@@ -77,7 +77,7 @@ class Others(Case):
                 ("sh -c 'echo one; echo two >&2; exit 3'", 30, "exit code 3; its log ends with: one | two"),
                 ("sh -c 'kill -9 $$'", 30, "was killed by signal 9; it has logged nothing"),
                 ("sh -c 'sleep 100'", 3, "has not asked the API server of $KUBECONFIG for pods within 3s"),
-                (GANGS, 15, "has neither bound nor refused the pod default/web"),
+                (GANGS, 15, "has neither bound nor rejected the pod default/web"),
                 ("./missing", 30, "No such file")):
             with self.subTest(command):
                 said = kubeloop("sched", "record", replay, "--scheduler", command, f"--scheduler-timeout={seconds}s",

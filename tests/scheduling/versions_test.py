@@ -122,7 +122,7 @@ class Imports(Case):
         devices["spec"]["devices"] = [{"name": "Not A Name"}]
         self.replay([of_version(node("a")), devices])
         self.assertEqual(self.state()["gaps"],
-                         ["ResourceSlice objects that are left out because kubeloop refuses their spec.devices (1)"])
+                         ["ResourceSlice objects that are left out because kubeloop rejects their spec.devices (1)"])
 
     def test_whatif_takes_it_too(self):
         words = ("whatif", self.dump(unbalanced("v1.36.4")), "--add-nodes", "1:cpu=1,memory=1Mi", "--plays=1")

@@ -60,7 +60,7 @@ class Releases(Asking):
             self.assertIn("no pod has to move", kubeloop(*words))
             pod_spec(manifest)["containers"][0]["args"] = ["--fast"]
             self.write("web.json", manifest)
-            self.assertIn("does not finish" if code else "2 before, 1 at the lowest", kubeloop(*words, codes=(code,)))
+            self.assertIn("does not finish" if code else "2 before, minimum 1,", kubeloop(*words, codes=(code,)))
 
     def test_missing_replicas_are_kept_also_if_the_dump_lacks_the_owners(self):
         self.web = deployment("web", 0, "1")
@@ -94,7 +94,7 @@ class Releases(Asking):
         self.objects[2:] = running(self.web, "a")
         self.web["spec"].update(minReadySeconds=4500, progressDeadlineSeconds=5000)
         pod_spec(self.web)["containers"][0]["image"] = "nginx:2"
-        self.apply(self.web, "--plays=1")
+        self.apply(self.web, "--runs=1")
 
     def test_the_minimum_of_an_hpa(self):
         scaler = thing("autoscaling/v1", "HorizontalPodAutoscaler", "web", "default", spec={

@@ -41,7 +41,7 @@ bool blame_filter(PodDifference& change) {
       const NodeRating* rating = rating_of(*own, other->node);
       if (!rating || rating->filter.empty() || (rating->filter == kNotExamined) != is_skipped) continue;
       change.plugin = rating->filter;
-      change.why = fmt::format("{} {} {}: {}", side, is_skipped ? "skips" : "refuses", other->node, rating->reason);
+      change.why = fmt::format("{} {} {}: {}", side, is_skipped ? "skips" : "rejects", other->node, rating->reason);
       return true;
     }
   }
@@ -59,7 +59,8 @@ void blame_score(PodDifference& change) {
     if (after - before <= most) continue;
     most = after - before;
     change.plugin = plugin;
-    change.why = fmt::format("it gives {} {:+} against {} in A, {:+} in B", b.node, before, a.node, after);
+    change.why =
+        fmt::format("the score of \"{}\" minus that of \"{}\" is {:+} in A, {:+} in B", b.node, a.node, before, after);
     const auto old_weight = of_plugin(a.weights, plugin), new_weight = of_plugin(b.weights, plugin);
     const bool are_known = find_plugin(a.weights, plugin) != 0 && find_plugin(b.weights, plugin) != 0;
     if (are_known && old_weight != new_weight) change.why += fmt::format(" (weight {} -> {})", old_weight, new_weight);
@@ -67,18 +68,17 @@ void blame_score(PodDifference& change) {
   if (most > 0) return;
   if (!change.is_estimated) {
     const bool is_tie = rating_of(b, a.node)->total == rating_of(b, b.node)->total;
-    change.why =
-        is_tie ? "a tie, which the order of the nodes decides" : "the totals differ, but no plugin's scores do";
+    change.why = is_tie ? "a tie, decided by the order of the nodes" : "the totals differ, but no plugin's scores do";
     return;
   }
-  change.why = "one run has not rated the other's node";
+  change.why = "one run did not score the node that the other selected";
   if (a.weights.empty() || b.weights.empty()) return;
   for (const auto& [plugin, weight] : plugins) {
     const auto before = points_for(a, b, a.node, plugin), after = points_for(b, a, b.node, plugin);
     if (std::abs(after - before) <= most) continue;
     most = std::abs(after - before);
     change.plugin = plugin;
-    change.why = fmt::format("it gives the winner {} in A, {} in B", before, after);
+    change.why = fmt::format("the selected node scores {} in A, {} in B", before, after);
   }
 }
 
@@ -89,7 +89,7 @@ PodDifference explain_difference(const PodDecision* a, const PodDecision* b) {
   } else if (a->victims != b->victims) {
     change.plugin = "DefaultPreemption";
     change.why =
-        fmt::format("it evicts [{}] in A, [{}] in B", fmt::join(a->victims, ", "), fmt::join(b->victims, ", "));
+        fmt::format("it preempts [{}] in A, [{}] in B", fmt::join(a->victims, ", "), fmt::join(b->victims, ", "));
   } else if (a->node == b->node) {
     change.plugin = "DynamicResources";
     change.why = fmt::format("it gets [{}] in A, [{}] in B", fmt::join(a->devices, ", "), fmt::join(b->devices, ", "));
@@ -99,7 +99,7 @@ PodDifference explain_difference(const PodDecision* a, const PodDecision* b) {
     const bool are_placed = !a->node.empty() && !b->node.empty();
     const bool is_silent = a->weights.empty() || b->weights.empty();
     if (are_placed && is_silent && change.is_estimated) {
-      change.why = fmt::format("{} has not told its scores for these nodes", b->weights.empty() ? "B" : "A");
+      change.why = fmt::format("{} did not report its scores for these nodes", b->weights.empty() ? "B" : "A");
     } else if (are_placed) {
       blame_score(change);
     }
@@ -115,7 +115,7 @@ std::vector<std::string> untested_in(const RecordedRun& a, const RecordedRun& b)
   for (const auto& line : b.untested) {
     if (std::ranges::count(a.untested, line) == 0) lines.push_back((a.outcome ? "in B, " : "") + line);
   }
-  if (!a.outcome && !b.outcome) lines.emplace_back("unknown: these recordings do not say it");
+  if (!a.outcome && !b.outcome) lines.emplace_back("unknown: the recordings do not contain the reason");
   return lines;
 }
 

@@ -9,6 +9,7 @@
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
+#include "scenario-runner/scheduling/regression/recording.hpp"
 #include "scheduler/cache.hpp"
 
 namespace kubeloop::simulator {
@@ -61,6 +62,16 @@ std::set<std::string> scored_resource_names(const json& configuration) {
 }
 
 }  // namespace
+
+std::vector<std::string> summarize_untested(std::vector<std::string> lines) {
+  const auto is_routine = [](const std::string& line) {
+    return line.contains(" plugins that ") ||
+           std::ranges::any_of(kUnexercised, [&line](std::string_view known) { return line.ends_with(known); });
+  };
+  if (std::erase_if(lines, is_routine) > 0)
+    lines.emplace_back("plugins and features that these pods do not use; `sched diff --all` lists them");
+  return lines;
+}
 
 void Coverage::note_pod(const std::string& scheduler_name, bool has_node, bool is_pinned) {
   if (has_node && is_pinned) {
@@ -153,10 +164,10 @@ std::vector<std::string> Coverage::untested(const std::set<std::string>& served)
 void Coverage::add_idle_plugins(std::vector<std::string>& lines) const {
   std::vector<std::string> idle, silent;
   std::ranges::set_difference(filters_, refusing_, std::back_inserter(idle));
-  if (!idle.empty()) lines.push_back(fmt::format("the filters of {}: they refused no node", fmt::join(idle, ", ")));
+  if (!idle.empty()) lines.push_back(fmt::format("Filter plugins that rejected no node: {}", fmt::join(idle, ", ")));
   std::ranges::set_difference(scoring_, deciding_, std::back_inserter(silent));
   if (!silent.empty()) {
-    lines.push_back(fmt::format("the scores of {}: they decided about no pod", fmt::join(silent, ", ")));
+    lines.push_back(fmt::format("Score plugins that decided no placement: {}", fmt::join(silent, ", ")));
   }
   for (const auto line : kUnexercised) {
     if (!exercised_.contains(line)) lines.emplace_back(line);

@@ -55,10 +55,11 @@ std::string outcomes_text(const RunDifference& run) {
   return differs || !run.changed.empty() ? text : "";
 }
 
-std::string untested_text(const RunDifference& run) {
+std::string untested_text(const RunDifference& run, bool lists_all = true) {
   if (!run.a) return "";
-  if (run.untested.empty()) return "  not tested: nothing that kubeloop knows of\n";
-  return fmt::format("  not tested:\n    {}\n", fmt::join(run.untested, "\n    "));
+  if (run.untested.empty()) return "  not tested: no known gaps\n";
+  return fmt::format("  not tested:\n    {}\n",
+                     fmt::join(lists_all ? run.untested : summarize_untested(run.untested), "\n    "));
 }
 
 ordered_json outcome_json(const RecordedRun* run) {
@@ -73,7 +74,7 @@ std::string run_difference_text(const RunDifference& run, std::size_t limit) {
   std::string text = run.scenario + ": " + run_headline(run) + "\n";
   for (std::size_t i = 0; i < std::min(limit, run.changed.size()); ++i) text += pod_difference_text(run.changed[i]);
   if (run.changed.size() > limit) text += fmt::format("  and {} more; --all lists them\n", run.changed.size() - limit);
-  return text + outcomes_text(run) + untested_text(run);
+  return text + outcomes_text(run) + untested_text(run, limit == SIZE_MAX);
 }
 
 ordered_json side_json(const PodDecision* side, const PodDifference& change) {
@@ -96,7 +97,7 @@ std::string run_headline(const RunDifference& run) {
   for (const auto& change : run.changed) ++counts[change.plugin.empty() ? "no plugin" : change.plugin];
   std::string causes;
   for (const auto& [plugin, count] : counts)
-    causes += fmt::format("{}{} {}", causes.empty() ? "" : ", ", plugin, count);
+    causes += fmt::format("{}{} due to {}", causes.empty() ? "" : ", ", count, plugin);
   std::string text = run.changed.empty()
                          ? fmt::format("the same decisions for {} pod{}", run.pods, run.pods == 1 ? "" : "s")
                          : fmt::format("{} of {} pods changed ({})", run.changed.size(), run.pods, causes);

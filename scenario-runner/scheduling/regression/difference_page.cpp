@@ -169,7 +169,7 @@ std::string run_html(const RunDifference& run) {
   html += placement_html(run, *run.a, true) + (run.b != nullptr ? placement_html(run, *run.b, false) : "") + "</div>";
   html += changes_html(run) + "<h3>Not tested</h3><ul>";
   for (const auto& line : run.untested) html += "<li>" + escape_markup(line);
-  return html + (run.untested.empty() ? "<li>nothing that kubeloop knows of</ul>" : "</ul>");
+  return html + (run.untested.empty() ? "<li>no known gaps</ul>" : "</ul>");
 }
 
 }  // namespace

@@ -99,7 +99,8 @@ Result<OutcomeLimit> parse_outcome_limit(std::string_view text) {
   }
   limit.is_above = rest.starts_with('>');
   limit.includes_equal = rest.starts_with(">=") || rest.starts_with("<=");
-  if (limit.figure == nullptr) return failure(400, "BadRequest", fmt::format("\"{}\" is none of {}", name, known));
+  if (limit.figure == nullptr)
+    return failure(400, "BadRequest", fmt::format("unknown metric \"{}\"; use one of: {}", name, known));
   if ((!limit.is_above && !rest.starts_with('<')) || !read_bound(rest.substr(limit.includes_equal ? 2 : 1), limit)) {
     return failure(
         400, "BadRequest",

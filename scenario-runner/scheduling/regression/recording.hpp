@@ -160,7 +160,10 @@ Result<void> apply_limits(std::vector<RunDifference>& runs, const std::vector<Ou
 // Whether this run, among these, must fail because it has scheduled no pod. A suite may have such scenarios, but an
 // imported cluster is there to be scheduled.
 bool tests_nothing(const RecordedRun& run, const SchedRecording& all);
-inline constexpr const char* kNothingTested = "the scheduler has decided about no pod, so nothing is tested";
+inline constexpr const char* kNothingTested =
+    "the scheduler tried no pod, so nothing is tested; to test a dump, run `kubeloop import` and use its replay.yaml";
+// The lines of "not tested", with one line in place of all those about unused plugins and features.
+std::vector<std::string> summarize_untested(std::vector<std::string> lines);
 // Null when the decision has no rating of that node.
 const NodeRating* rating_of(const PodDecision& decision, const std::string& node);
 

@@ -22,6 +22,18 @@ constexpr int kRecordingFormat = 2;
 constexpr std::array kDeciderNames = {"", "kubeloop", "framework", "program"};
 constexpr std::size_t kMaxRecordingBytes = 1U << 30U;
 
+// A diff compares the lines of "not tested" as text, and earlier releases have worded two of them differently.
+std::string in_current_words(const std::string& line) {
+  static constexpr std::array<std::string_view, 3> kForms[] = {
+      {"the filters of ", ": they refused no node", "Filter plugins that rejected no node: "},
+      {"the scores of ", ": they decided about no pod", "Score plugins that decided no placement: "}};
+  for (const auto& [start, end, current] : kForms) {
+    if (line.starts_with(start) && line.ends_with(end))
+      return std::string(current) + line.substr(start.size(), line.size() - start.size() - end.size());
+  }
+  return line;
+}
+
 // Appends `"name":`, after a comma unless it is the first member.
 void begin_member(std::string& out, std::string_view name) {
   if (!out.ends_with('{')) out += ',';
@@ -135,6 +147,7 @@ RecordedRun read_run(const json& entry) {
   RecordedRun run{entry.at("scenario"), entry.at("seed"), entry.value("failure", "")};
   for (const json& line : entry.at("pods")) run.pods.push_back(read_decision(line));
   run.untested = entry.value("notTested", run.untested);
+  for (auto& line : run.untested) line = in_current_words(line);
   read_method(entry, run);
   if (!entry.contains("outcome")) return run;
   RunOutcome outcome;

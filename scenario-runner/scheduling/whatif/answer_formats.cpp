@@ -34,14 +34,14 @@ const char* origin_word(Origin origin) {
 std::string fate_text(const std::string& key, const PodFate& fate) {
   const std::string from = fate.origin == Origin::kNew ? "new" : fate.from;
   std::string text =
-      fmt::format("{}: {} -> {}", key, from.empty() ? "Pending" : from, fate.to.empty() ? "nowhere" : fate.to);
+      fmt::format("{}: {} -> {}", key, from.empty() ? "Pending" : from, fate.to.empty() ? "no node" : fate.to);
   if (fate.origin == Origin::kEvicted) text += " (evicted)";
   if (!fate.victims.empty()) text += fmt::format(", evicts {}", fmt::join(fate.victims, ", "));
   return fate.to.empty() ? text + "\n    " + fate.why : text;
 }
 
 std::string objection_text(const BudgetObjection& one) {
-  return fmt::format("{} {} the drain: {} of its pods must go, and it allows {} at a time", one.budget,
+  return fmt::format("{} {} the drain: {} of its pods must be evicted, and it allows {} at a time", one.budget,
                      one.blocks ? "blocks" : "slows", one.leaving, one.allowed);
 }
 
@@ -49,9 +49,9 @@ std::string objection_text(const BudgetObjection& one) {
 std::vector<std::string> availability_lines(const WhatIfAnswer& answer) {
   std::multimap<double, std::string> by_share;
   for (const auto& [name, one] : answer.workloads) {
-    by_share.emplace(one.before == 0 ? 1 : static_cast<double>(one.lowest) / static_cast<double>(one.before),
-                     fmt::format("{}: {} before, {} at the lowest, {} of {} in the end", name, one.before, one.lowest,
-                                 one.after, one.wanted));
+    by_share.emplace(
+        one.before == 0 ? 1 : static_cast<double>(one.lowest) / static_cast<double>(one.before),
+        fmt::format("{}: {} before, minimum {}, {} of {} after", name, one.before, one.lowest, one.after, one.wanted));
   }
   const auto lines = std::views::values(by_share);
   return {lines.begin(), lines.end()};
@@ -86,27 +86,28 @@ std::string what_if_text(const WhatIfAnswer& answer, std::size_t limit) {
   }
   objections.reserve(answer.budgets.size());
   for (const auto& one : answer.budgets) objections.push_back(objection_text(one));
-  std::string text = answer.played.empty() ? "" : fmt::format("played: {}\n", fmt::join(answer.played, "; then "));
+  std::string text = answer.played.empty() ? "" : fmt::format("simulated: {}\n", fmt::join(answer.played, "; then "));
   text += fmt::format("nodes: {} -> {}\n", answer.nodes_before, answer.nodes_after());
   text += nodes_line("added", answer.added, limit) + nodes_line("removed", removed_names(answer), limit) +
           nodes_line("not needed", answer.spare, limit);
   text += section_text("nodes that cannot be drained", answer.needed, limit);
   text += section_text("Ready pods", availability_lines(answer), limit);
-  text += section_text("with a node, " + number_of(placed.size(), "pod"), placed, limit);
+  text += section_text("scheduled, " + number_of(placed.size(), "pod"), placed, limit);
   text += section_text("Pending or lost, " + number_of(lost.size(), "pod"), lost, limit);
   text += section_text("Pending as before, " + number_of(as_before.size(), "pod"), as_before, limit);
-  text += section_text("refused", answer.refusals, limit);
+  text += section_text("rejected by the API server", answer.refusals, limit);
   text += section_text("PDBs", objections, limit);
   text += section_text("not tested", answer.notes, limit);
   text += section_text("problems", answer.problems, answer.failures.empty() ? limit : SIZE_MAX);
   if (answer.depends_on_chance())
-    return text + fmt::format("It depends on chance: {} of {} plays fail, which differ only in ties and timing.\n",
+    return text + fmt::format("FLAKY: {} of {} runs failed; they differ only in tie-breaks and timing.\n",
                               answer.plays - answer.good_plays, answer.plays);
   const auto loses_pods = [](const auto& one) { return one.second.lowest < one.second.before; };
   const bool is_still =
       answer.pods.empty() && answer.failures.empty() && std::ranges::none_of(answer.workloads, loses_pods);
-  if (answer.is_fine()) return text + (is_still ? "It works: no pod has to move.\n" : "It works.\n");
-  return text + "It does not work.\n";
+  if (answer.is_fine())
+    return text + (is_still ? "PASS: no pod has to move.\n" : "PASS: no workload is left with fewer pods.\n");
+  return text + "FAIL: " + number_of(answer.problems.size(), "problem") + ", listed above.\n";
 }
 
 nlohmann::ordered_json what_if_json(const WhatIfAnswer& answer) {

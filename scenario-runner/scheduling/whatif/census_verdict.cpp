@@ -96,9 +96,9 @@ void Census::describe(WhatIfAnswer& answer) const {
     const bool is_foreign = !workload.object && !name.starts_with("Pod ") && !name.starts_with("Replica") &&
                             !name.starts_with("StatefulSet ");
     if (is_foreign && workload.is_touched)
-      answer.notes.push_back("whether " + name + " replaces its pods: a stand-in does that here");
+      answer.notes.push_back("whether " + name + " replaces its pods: a placeholder controller does that here");
     if (workload.must_roll_out && workload.plural == "daemonsets" && workload.wanted() == 0)
-      answer.notes.push_back("the pods of " + name + ": no node suits it");
+      answer.notes.push_back("the pods of " + name + ": it fits on no node");
     if (workload.is_touched || workload.must_roll_out)
       answer.workloads[name] = {workload.availability.before, workload.availability.lowest, workload.ready,
                                 workload.wanted()};

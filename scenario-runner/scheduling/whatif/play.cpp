@@ -165,7 +165,7 @@ class Play {
     if (!is_removing_ || ++delays_[attempt.pod.uid()] > 2 || rng_.below(2) == 0) return;
     verdict.outcome = scheduler::Verdict::Outcome::kError;
     verdict.node.clear();
-    verdict.message = "this play lets the pod arrive a moment later";
+    verdict.message = "this run lets the pod arrive a moment later";
   }
 
   [[nodiscard]] Instant now() const { return context_->env.clock.now(); }
@@ -239,7 +239,7 @@ class Play {
         manifest["spec"]["hard"] = lowered_limits(manifest, hidden_usage_[names_in_dump(manifest)]);
       const auto applied = co_await applier.apply(manifest);
       if (!applied && applied.error().message.contains("exceeded quota")) {
-        answer_.problems.push_back("the API server refuses the release: " + applied.error().message);
+        answer_.problems.push_back("the API server rejects the manifests: " + applied.error().message);
         continue;
       }
       if (!applied) co_return failure(400, "BadRequest", "--apply: " + applied.error().message);

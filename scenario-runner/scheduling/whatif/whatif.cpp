@@ -58,7 +58,7 @@ class Inquiry {
         std::erase_if(dump.objects, [](const json& one) { return !annotation_of(one, kArrivesAnnotation).empty(); });
     if (arrivals > 0)
       change_.notes.push_back(
-          fmt::format("the arrivals of the watched period ({}): only its beginning is played", arrivals));
+          fmt::format("the arrivals of the watched period ({}): only its initial state is simulated", arrivals));
     zones_ = zones_by_node(dump);
     change_.nodes_before = zones_.size();
     if (zones_.empty())
@@ -101,7 +101,8 @@ class Inquiry {
     if (std::ranges::any_of(control_plane_, is_lost))
       answer->notes.emplace_back("the loss of control plane nodes: the API server and etcd stay up here");
     if (plays_ == 1)
-      answer->notes.emplace_back("whether ties or timing can turn the outcome: it was played once; see --plays");
+      answer->notes.emplace_back(
+          "whether tie-breaks or timing can change the outcome: it was simulated once; see --runs");
     if (!question_.wants_page) return answer;
     auto shown = play(change_, {.number = answer->is_fine() ? 1 : failed_play_, .makes_page = true});
     if (!shown) return shown;
@@ -189,7 +190,8 @@ class Inquiry {
       for (const auto& other : guess.others) groups.emplace_back(&other, 1);
     }
     if (!groups.empty())
-      best.notes.push_back(fmt::format("whether more nodes can go: the search ends after {} trials", kMostSpareTrials));
+      best.notes.push_back(
+          fmt::format("whether more nodes can be removed: the search stops after {} trials", kMostSpareTrials));
     return best;
   }
 
