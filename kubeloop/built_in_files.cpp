@@ -50,7 +50,7 @@ Result<std::string> unpack_built_in(std::string_view tree) {
     std::filesystem::create_directories(path.parent_path(), error);
     if (error) {
       return failure(500, "InternalError",
-                     root.string() + ": " + error.message() + "; set KUBELOOP_HOME to a folder that can be written");
+                     root.string() + ": " + error.message() + "; set KUBELOOP_HOME to a writable directory");
     }
     // No fsync: what a crash has damaged is written again next time.
     auto written = simulator::write_file(path, std::string(file.text), 0644, simulator::Durability::kNone);

@@ -176,7 +176,7 @@ int list_scenarios(const std::string& selector, bool is_json) {
         fmt::format("No built-in scenario matches. Their labels: {}", fmt::join(built_in_scenario_labels(), ", ")));
   } else {
     if (!scenarios.empty()) fmt::print("Scenarios:\n{}{}", scenarios, lessons.empty() ? "" : "\n");
-    if (!lessons.empty()) fmt::print("Lessons, on what learners often get wrong:\n{}", lessons);
+    if (!lessons.empty()) fmt::print("Lessons on common misunderstandings:\n{}", lessons);
     terminal.line("\nRun one: kubeloop run pod-creation      Copy one, to change it: kubeloop copy pod-creation");
   }
   return 0;

@@ -16,7 +16,7 @@ ClusterChoice choose_cluster(const std::vector<std::string>& clusters, const std
   if (in_use == kDefaultCluster || std::ranges::count(clusters, in_use) == 0) return {kDefaultCluster, ""};
   if (std::ranges::count(clusters, kDefaultCluster) == 0) return {in_use, ""};
   return {kDefaultCluster,
-          fmt::format("note: this is about the cluster \"{0}\", but kubectl talks to \"{1}\"; --name {1} asks that one",
+          fmt::format("note: using cluster \"{0}\", but kubectl uses \"{1}\"; select that one with --name {1}",
                       kDefaultCluster, in_use)};
 }
 

@@ -65,7 +65,7 @@ void mention_started_daemons() {
     }
     if (started.empty()) continue;
     const std::string ends = name.starts_with("lab-") ? "lab stop " + name.substr(4) : "down --name " + name;
-    print_on_stderr(fmt::format("interrupted; cluster \"{}\" still runs ({}): `kubeloop {}` removes it\n", name,
+    print_on_stderr(fmt::format("interrupted; cluster \"{}\" is still running ({}); `kubeloop {}` deletes it\n", name,
                                 fmt::join(started, ", "), ends));
   }
 }

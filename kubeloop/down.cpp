@@ -46,6 +46,12 @@ awaitable<Result<void>> remove_context(const Env& env, DownCommand command, Clus
   }
 }
 
+// "" if there is none, or the files cannot be read.
+std::string current_context_in(const std::string& kubeconfig) {
+  const auto files = kubeconfig_files(kubeconfig);
+  return files ? check_kubeconfig(*files).value_or("") : "";
+}
+
 awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
   if (const auto directory = ClusterDirectory::of(command.name); directory && directory->has_leftovers()) {
     const auto lock = DirectoryLock::acquire(*directory);
@@ -53,15 +59,21 @@ awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
   }
   const auto cluster = lock_cluster(command.name);
   if (!cluster && cluster.error().code == 404 && command.ignores_not_found) co_return 0;
+  if (!cluster && cluster.error().code == 404)
+    co_return terminal.fail(Status(404, "NotFound", "there is no cluster \"" + command.name + "\" to delete"));
   if (!cluster) co_return terminal.fail(cluster.error());
   const ClusterRecord& record = cluster->record;
-  terminal.begin("Stopping cluster \"" + command.name + "\"");
+  const std::string old_context = current_context_in(command.kubeconfig);
+  terminal.begin("Deleting cluster \"" + command.name + "\"");
   co_await stop_daemons(env, record);
   auto forgotten = co_await remove_context(env, command, record);
   if (!forgotten) co_return terminal.fail(forgotten.error());
   auto removed = cluster->directory.remove(record);
   if (!removed) co_return terminal.fail(removed.error());
   terminal.done();
+  if (const std::string context = current_context_in(command.kubeconfig); context != old_context)
+    terminal.line(context.empty() ? "There is no current context now"
+                                  : "The current context is now \"" + context + "\"");
   if (record.plane.has_etcd && record.plane.etcd_members == 0) terminal.line("the keys in etcd are kept");
   if (!record.is_data_ours) terminal.line("the data in " + record.data_dir + " is kept");
   co_return 0;
@@ -75,7 +87,7 @@ awaitable<int> down_all(const Env& env, DownCommand command, Terminal& terminal)
   for (const auto& name : names) {
     if (lab::is_attempt(name)) {
       const char* ends = name.starts_with(lab::kExamPrefix) ? "exam finish" : "lab stop --all";
-      terminal.line(fmt::format("{} is left alone; `kubeloop {}` ends it", name, ends));
+      terminal.line(fmt::format("skipping {}; use `kubeloop {}` to delete it", name, ends));
       continue;
     }
     command.name = name;
@@ -91,7 +103,7 @@ awaitable<int> stop_cluster(const Env& env, boost::asio::io_context& context, St
   if (cluster->record.store == "memory") {
     terminal.error(
         fmt::format("cluster \"{0}\" has --store memory, so a stop would lose its objects; kubeloop down "
-                    "--name {0} removes it",
+                    "--name {0} deletes it",
                     command.name));
     co_return 1;
   }
@@ -109,14 +121,15 @@ awaitable<int> stop_cluster(const Env& env, boost::asio::io_context& context, St
   if (record.is_kubeadm && release_of(record) != KubernetesRelease()) std::ignore = cluster->directory.write(record);
   std::string problem = RestoreJournal(record.data_dir).is_open() ? "" : find_disk_problem(record);
   if (problem.empty() && has_kubelets && !is_older && !are_disks_closed(record))
-    problem = "kubelet-sim ended without its last save; see " + cluster->directory.file("logs/kubelet-sim.log");
+    problem =
+        "kubelet-sim exited before it had saved its files; see " + cluster->directory.file("logs/kubelet-sim.log");
   if (!problem.empty()) co_return terminal.fail(Status(500, "InternalError", "the cluster is stopped, but " + problem));
   if (!has_kubelets && !are_disks_closed(record))
     terminal.line("warning: kubelet-sim had crashed, so its last second of changes to files may be lost");
   const bool loses_files = is_older && !record.is_kubeadm;
   if (loses_files)
     terminal.line("warning: its kubelets ran an older release, which does not keep the files of nodes and volumes");
-  terminal.line(fmt::format("Its {} kept; kubeloop up --name {} resumes it", loses_files ? "objects are" : "data is",
+  terminal.line(fmt::format("Its {} kept. To resume it: kubeloop up --name {}", loses_files ? "objects are" : "data is",
                             command.name));
   co_return 0;
 }

@@ -31,7 +31,7 @@ Result<void> check_dumped_objects(simulator::Dump& dump, Terminal& terminal) {
     terminal.line("warning: left out: " + refusal);
   }
   if (refusals.size() > kListedRefusals) {
-    terminal.line(fmt::format("warning: left out: {} more refused objects", refusals.size() - kListedRefusals));
+    terminal.line(fmt::format("warning: left out: {} more rejected objects", refusals.size() - kListedRefusals));
   }
   return checked;
 }
@@ -58,7 +58,7 @@ Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watc
   if (follows_watch && history.size() == 0) {
     return failure(
         400, "BadRequest",
-        "--watch: the files have no events; make them with: kubectl get pods -A -w --output-watch-events -o json");
+        "--watch: the files contain no events; record them with: kubectl get pods -A -w --output-watch-events -o json");
   }
   history.move_into(dump);
   dump.header.format = simulator::kStateFormat;

@@ -63,7 +63,7 @@ Result<Exam> load_exam(int number = 1) {
     if (!exam.weights.empty()) exam.weights.resize(exam.tasks.size());
     if (const auto release = parse_release(file.value("kubernetesVersion", ""))) exam.release = *release;
     if (number >= 1 && number <= std::ssize(exam.tasks)) return exam;
-    return failure(400, "BadRequest", fmt::format("the exam has the tasks 1 to {}", exam.tasks.size()));
+    return failure(400, "BadRequest", fmt::format("the exam has tasks 1 to {}", exam.tasks.size()));
   } catch (const nlohmann::json::exception&) {
     return failure(500, "InternalError", exam_file() + " is damaged; `kubeloop exam start` begins a new exam");
   }
@@ -155,7 +155,7 @@ awaitable<Result<int>> exam_start(LabCall& call) {
                       "an exam is running: `kubeloop exam status` shows it, `kubeloop exam finish` ends it");
   const auto catalogue = catalogue_of(command);
   if (!catalogue) co_return failure(catalogue.error());
-  if (command.track.empty()) co_return failure(400, "BadRequest", "--track names no exam");
+  if (command.track.empty()) co_return failure(400, "BadRequest", "--track is not a known exam");
   const lab::Track& track = catalogue->tracks.at(command.track);
   const std::uint64_t seed = seed_of(command);
   const auto chosen = choose_tasks(call, *catalogue, seed);
@@ -250,8 +250,8 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
   }
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
   call.terminal.line(
-      "Practise a task with `kubeloop lab start ID`, or ask `kubeloop lab next`. To use your own clusters again: "
-      "unset KUBECONFIG; cd");
+      "Practice a task with `kubeloop lab start ID`, or get a suggestion from `kubeloop lab next`.\nRun `unset "
+      "KUBECONFIG` to use your own clusters again, and `cd` to leave the deleted directory.");
   // The exam ends before its clusters do. Otherwise an interruption would leave one whose solved tasks are gone.
   std::fflush(stdout);
   std::filesystem::remove(exam_file());

@@ -9,8 +9,8 @@ namespace kubeloop::cli {
 bool refuses_in_exam(const std::string& cluster) {
   if (!cluster.starts_with(lab::kExamPrefix) || !lab::is_attempt(cluster)) return false;
   Terminal().error(
-      "this command is off during an exam, because it would give the diagnosis away; use kubectl and `kubeloop ssh`, "
-      "or end the exam with `kubeloop exam finish`");
+      "this command is disabled during an exam, because it would give the diagnosis away; use kubectl and `kubeloop "
+      "ssh`, or end the exam with `kubeloop exam finish`");
   return true;
 }
 

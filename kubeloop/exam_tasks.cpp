@@ -22,7 +22,7 @@ lab::ExamSize size_of_exam(const LabCommand& command) {
 
 // No lab is replaced or left out, so that every learner has the same exam.
 Result<void> check_named_labs(const LabCommand& command, const lab::Catalogue& catalogue) {
-  if (command.tasks > 0) return failure(400, "BadRequest", "give either the ids of labs or --tasks");
+  if (command.tasks > 0) return failure(400, "BadRequest", "specify either lab IDs or --tasks");
   if (command.ids.size() > kMaxNamedTasks)
     return failure(400, "BadRequest", fmt::format("an exam has at most {} tasks", kMaxNamedTasks));
   for (const auto& id : command.ids) {

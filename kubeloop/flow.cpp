@@ -75,7 +75,7 @@ awaitable<int> flow_of_several(const Env& env, std::vector<NamedHub> hubs, Clust
   }
   std::erase_if(hubs, [&](const NamedHub& hub) {
     const bool is_running = state_of(record.daemons[hub.name].process) == ProcessState::kRunning;
-    if (!is_running) terminal.error(hub.name + " does not run, so its events are missing");
+    if (!is_running) terminal.error(hub.name + " is not running, so its events are missing");
     return !is_running;
   });
   const std::size_t asked = hubs.size();

@@ -41,7 +41,22 @@ std::string pointer_for_foreign_command(const std::vector<std::string>& argument
   for (const auto& [words, advice] : kForeignCommands) {
     if (typed.starts_with(fmt::format("{} ", words))) return fmt::format("unknown command \"{}\"; {}", words, advice);
   }
+  if (arguments.size() == 2 && arguments[0] == "why" && !arguments[1].starts_with('-')) {
+    return "`why` explains RBAC decisions: kubeloop why USER VERB TARGET. To see why an object is not ready, use "
+           "`kubeloop explain " +
+           arguments[1] + "`";
+  }
   return "";
+}
+
+std::vector<std::string> with_own_spellings(std::vector<std::string> arguments) {
+  if (arguments.size() < 3) return arguments;
+  if (arguments[0] == "run") std::erase(arguments, "-f");
+  if (arguments[0] == "explain" && simulator::find_resource(arguments[1]) && !arguments[2].starts_with('-')) {
+    arguments[1] += "/" + arguments[2];
+    arguments.erase(arguments.begin() + 2);
+  }
+  return arguments;
 }
 
 Result<NamedObject> parse_named_object(const std::string& word, const std::optional<std::string>& given_namespace,

@@ -11,6 +11,9 @@ namespace kubeloop::cli {
 // If the arguments are a command of kind, kwokctl or kubectl, a message that names the one to use here; otherwise "".
 std::string pointer_for_foreign_command(const std::vector<std::string>& arguments);
 
+// Turns kubectl's `explain KIND NAME` into `explain KIND/NAME`, and `run -f FILE` into `run FILE`.
+std::vector<std::string> with_own_spellings(std::vector<std::string> arguments);
+
 struct NamedObject {
   std::string kind;  // as typed; "" = a pod
   std::string namespace_, name;

@@ -109,10 +109,10 @@ std::string name_of_edited_copy(std::string_view name) {
 kubelet_sim::EditMessage edit_on_host(const kubelet_sim::EditMessage& request) {
   if (request.name.empty()) return refused_edit("the request names no file");
   const fs::path editor = find_host_editor(request.editor);
-  if (editor.empty()) return refused_edit("your machine has none of vim, vi and nano");
+  if (editor.empty()) return refused_edit("no editor found on your machine: install vim, vi or nano");
   std::error_code error;
   std::string folder = fs::absolute(fs::temp_directory_path(error) / "kubeloop-edit-XXXXXX", error);
-  if (error || !mkdtemp(folder.data())) return refused_edit("no temporary folder can be made on your machine");
+  if (error || !mkdtemp(folder.data())) return refused_edit("cannot create a temporary directory on your machine");
   auto answer = edit_copy(editor, fs::path(folder) / name_of_edited_copy(request.name), request.text);
   fs::remove_all(folder, error);
   return answer;

@@ -45,7 +45,7 @@ Result<void> check_image_names(const std::vector<std::string>& images) {
     if (error.empty() && std::ranges::any_of(image, [](char c) { return c <= ' ' || c > '~' || c == ','; }))
       error = "invalid reference format";
     if (!error.empty())
-      return failure(400, "BadRequest", fmt::format("\"{}\" is no name of an image: {}", image, error));
+      return failure(400, "BadRequest", fmt::format("\"{}\" is not a valid image name: {}", image, error));
   }
   return {};
 }

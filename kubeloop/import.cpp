@@ -89,6 +89,7 @@ void print_import(const ImportCommand& command, const std::map<std::string, std:
     if (!gap.starts_with(kNotUnderstood)) terminal.line("cannot be tested: " + gap);
   }
   const std::filesystem::path folder = command.folder;
+  terminal.line("Next, start the cluster or record its scheduling:");
   fmt::print("kubeloop up --config {}\nkubeloop sched record {} -o golden.json\n", shell_word(folder / "cluster.yaml"),
              shell_word(folder / "replay.yaml"));
 }
@@ -145,7 +146,7 @@ Result<void> write_imported(const std::filesystem::path& folder, const std::stri
 Result<void> check_has_no_state(const std::filesystem::path& folder) {
   if (std::error_code ignored; !std::filesystem::exists(folder / "state.json", ignored)) return {};
   return failure(409, "AlreadyExists",
-                 (folder / "state.json").string() + " exists already; remove it, or name another directory");
+                 (folder / "state.json").string() + " already exists; remove it, or choose another directory");
 }
 
 int run_sched_generate(const GenerateCommand& command) {
@@ -160,6 +161,7 @@ int run_sched_generate(const GenerateCommand& command) {
   if (done) done = write_imported(command.folder, state_text(dump));
   if (!done) return terminal.fail(done.error());
   terminal.line(fmt::format("generated: {} nodes and {} pods, with seed {}", command.nodes, pods, command.seed));
+  terminal.line("Next, record its scheduling:");
   fmt::print("kubeloop sched record {} -o golden.json\n",
              shell_word(std::filesystem::path(command.folder) / "replay.yaml"));
   return 0;

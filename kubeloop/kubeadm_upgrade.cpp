@@ -58,7 +58,7 @@ awaitable<Result<simulator::ClusterRecord>> change_release_with_kubeadm(const si
     const std::string problem = end ? simulator::end_of_text(end->err, kQuotedUpgradeOutput) : end.error().message;
     co_return failure(
         500, "InternalError",
-        fmt::format("{0}: {1}\nGo on by hand, in `kubeloop ssh --name {2} {0}`.", node, problem, record.name));
+        fmt::format("{0}: {1}\nContinue manually in `kubeloop ssh --name {2} {0}`.", node, problem, record.name));
   }
   if (auto read = change.directory.read()) record = std::move(*read);
   if (auto written = change.directory.write(record); !written) co_return failure(written.error());

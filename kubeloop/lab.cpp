@@ -87,7 +87,7 @@ std::string next_steps(const Attempt& attempt) {
   const auto& hints = attempt.lab.hints;
   const auto next = static_cast<std::size_t>(attempt.progress.hints);
   const std::string hint = next < hints.size() ? "the next `kubeloop lab hint` costs " + points_text(hints[next].cost)
-                                               : "`kubeloop lab solution` shows a way";
+                                               : "`kubeloop lab solution` shows a solution";
   return fmt::format("{} {}.",
                      attempt.lab.play.empty() ? "`kubeloop lab check` grades your work, as often as you like;"
                                               : "When you have answered, `kubeloop lab play` shows what happens;",
@@ -107,7 +107,7 @@ void print_debrief(const Attempt& attempt) {
   for (const auto& [exam, name, objective] : attempt.lab.objectives) {
     auto& domain = catalogue.tracks[exam].domains[name];
     if (const std::string key = domain.present_key(objective); !key.empty())
-      print_text(fmt::format("Trains for {}, {}: {}\n", exam, domain.title, domain.objectives[key].title));
+      print_text(fmt::format("Exam objective ({}, {}): {}\n", exam, domain.title, domain.objectives[key].title));
   }
 }
 
@@ -178,7 +178,7 @@ Result<std::string> present_attempt(const LabCommand& command) {
   if (names.size() == 1) return names[0];
   if (names.empty() &&
       std::ranges::any_of(lab::attempt_names(), [](const auto& name) { return name.starts_with(lab::kExamPrefix); }))
-    return failure(404, "NotFound", "first paste the line that `kubeloop exam task N` prints");
+    return failure(404, "NotFound", "first run the `export` command that `kubeloop exam task N` prints");
   if (names.empty())
     return failure(404, "NotFound",
                    "no lab is running; choose one from `kubeloop lab list`, then `kubeloop lab start ID`");
@@ -216,12 +216,11 @@ Result<int> enter(LabCall& call, const Attempt& attempt, const std::string& next
         "\nkubectl is not in your PATH; https://kubernetes.io/docs/tasks/tools/ says how to install it.");
   if (!call.command.opens_shell) {
     fmt::print(
-        "\nPaste this into your shell, to use the cluster and the work folder of this task:\n\n  export KUBECONFIG={}; "
-        "cd {}\n\n{}\n",
+        "\nTo use the cluster and the working directory of this task, run:\n\n  export KUBECONFIG={}; cd {}\n\n{}\n",
         for_shell(attempt.kubeconfig()), for_shell(attempt.work_folder()), next);
     return 0;
   }
-  fmt::print("\nThis shell uses the cluster and the work folder of this task; `exit` leaves it.\n{}\n", next);
+  fmt::print("\nThis shell uses the cluster and the working directory of this task; `exit` leaves it.\n{}\n", next);
   std::fflush(stdout);
   const std::string shell = environment_value("SHELL", "/bin/sh");
   setenv("KUBECONFIG", attempt.kubeconfig().c_str(), 1);
@@ -298,8 +297,7 @@ awaitable<Result<int>> lab_list(LabCall& call) {
     print_text(lab::to_text(table));
   }
   for (const auto& [id, error] : catalogue->broken) call.terminal.error(error);
-  call.terminal.line(table.size() > 1 ? "\nStart one: kubeloop lab start " + table[1][0]
-                                      : "There are no such labs yet.");
+  call.terminal.line(table.size() > 1 ? "\nStart one: kubeloop lab start " + table[1][0] : "No labs match.");
   co_return catalogue->broken.empty() ? 0 : 1;
 }
 
@@ -314,7 +312,7 @@ awaitable<Result<int>> lab_start(LabCall& call) {
     co_return failure(
         409, "Conflict",
         fmt::format(
-            "that lab is running already: `kubeloop lab task {}` goes on with it, `reset` begins anew, `stop` ends it",
+            "that lab is already running: `kubeloop lab task {}` continues it, `reset` restarts it, `stop` deletes it",
             id));
   }
   if (const std::string program = lab::missing_program(catalogue->labs.at(id)); !program.empty())
@@ -397,15 +395,15 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
   const bool is_done = !show(*task);
   const bool is_finished = is_done && !lab::has_next_step(attempt.lab, attempt.progress.steps);
   if (is_json) fmt::print(stderr, "{}", lab::describe_down_components(attempt));
-  if (task->is_void() && !is_json) fmt::print("Undo that if you can; `kubeloop lab reset` begins anew.\n");
+  if (task->is_void() && !is_json) fmt::print("Undo that if you can; `kubeloop lab reset` restarts the lab.\n");
   const bool is_about_cluster = std::ranges::any_of(attempt.lab.checks, [](const auto& one) {
     return std::holds_alternative<simulator::Check>(one.what) || std::holds_alternative<lab::NodeCheck>(one.what);
   });
   if (is_about_cluster && !is_done && !task->is_void())
-    call.terminal.line("A change may need some seconds to take effect; `kubeloop lab check --watch` waits for it.");
+    call.terminal.line("A change can take a few seconds to take effect; `kubeloop lab check --watch` waits for it.");
   if (!is_json && (is_finished || attempt.progress.saw_play)) {
     print_debrief(attempt);
-    fmt::print("\n{}`kubeloop lab stop` ends the lab.\n", task->is_solved() ? "Solved! " : "");
+    fmt::print("\n{}`kubeloop lab stop` deletes the lab.\n", task->is_solved() ? "Solved! " : "");
   }
   std::fflush(stdout);
   lab::Outcome outcome{.id = task->id, .title = task->title, .seed = attempt.progress.seed, .tasks = {*task}};
@@ -452,12 +450,13 @@ awaitable<Result<int>> lab_stop(LabCall& call) {
   const bool was_in_use = std::ranges::count(clusters, lab::attempt_in_environment()) > 0;
   for (const auto& cluster : clusters) {
     remember_help(call, cluster);
-    call.terminal.begin("Stopping " + cluster.substr(4));
+    call.terminal.begin("Deleting lab " + cluster.substr(4));
     const auto ended = co_await lab::end_attempt(call.host, cluster);
     if (!ended) co_return failure(ended.error());
     call.terminal.done();
   }
-  if (was_in_use) call.terminal.line("To use your own clusters again: unset KUBECONFIG; cd");
+  if (was_in_use)
+    call.terminal.line("Run `unset KUBECONFIG` to use your own clusters again. The lab's directory is deleted.");
   co_return 0;
 }
 

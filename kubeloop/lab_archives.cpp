@@ -124,7 +124,7 @@ awaitable<Result<int>> lab_pack(LabCall& call) {
     co_return failure(400, "BadRequest", "the name of the archive must end in .zip, .tar.gz or .tgz");
   const auto folders = lab::lab_folders(command.folder);
   if (folders.empty())
-    co_return failure(404, "NotFound", command.folder + ": there is no lab.yaml in it, or in a folder in it");
+    co_return failure(404, "NotFound", command.folder + ": there is no lab.yaml in it or in its subdirectories");
   const auto files = files_to_pack(command, folders);
   if (!files) co_return failure(files.error());
   const std::string bytes = name.ends_with(".zip") ? lab::write_zip(*files) : lab::write_tar_gz(*files);

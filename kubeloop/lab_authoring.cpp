@@ -73,7 +73,7 @@ awaitable<Result<Linted>> lint_on_daemons(LabCall& call, const lab::Lab& read, l
   const LabCommand& command = call.command;
   const Instant began = call.host.env.clock.now();
   call.terminal.line(fmt::format(
-      "note: running the commands of solution.sh, solutions/{} and brokenBy on this machine, with your rights: {}",
+      "note: running the commands of solution.sh, solutions/{} and brokenBy on this machine, with your permissions: {}",
       command.tries_mutants ? ", their mutants" : "", read.folder));
   const auto proven = [&] {
     return fmt::format("{} ({:.1f} s)", proven_by(plan.solutions), (call.host.env.clock.now() - began) / 1.0s);
@@ -125,7 +125,7 @@ awaitable<Result<Linted>> lint_killercoda(LabCall& call, std::string folder) {
   }
   if (!proof) co_return failure(proof.error());
   if (!proof->untried.empty()) co_return Linted{proof->untried, true};
-  if (proof->checked == 0) co_return Linted{"its steps begin; it has no verify script"};
+  if (proof->checked == 0) co_return Linted{"its steps start; it has no verify script"};
   co_return Linted{"each verify script fails before the commands of its step, and passes after them"};
 }
 
@@ -190,7 +190,7 @@ awaitable<Result<int>> lab_lint(LabCall& call) {
   const auto folders = lab::lab_folders(call.command.folder);
   if (folders.empty())
     co_return failure(404, "NotFound",
-                      call.command.folder + ": there is no lab.yaml or index.json in it, or in a folder in it");
+                      call.command.folder + ": there is no lab.yaml or index.json in it or in its subdirectories");
   int code = 0;
   auto labs = nlohmann::ordered_json::array();
   for (const auto& folder : folders) {

@@ -31,8 +31,8 @@ void recall_help(LabCall& call, lab::Attempt& attempt) {
     progress.saw_solution = past.saw_solution;
   });
   if (progress.hints == 0 && !progress.saw_solution) return;
-  call.terminal.line(fmt::format("note: {}. That counts until you have left this lab alone for {} days.",
-                                 progress.saw_solution ? "you have seen the solution" : "you have taken hints before",
+  call.terminal.line(fmt::format("note: {}. This affects your score until you have not used this lab for {} days.",
+                                 progress.saw_solution ? "you have seen the solution" : "you have used hints before",
                                  lab::kDaysHelpCounts));
 }
 
@@ -68,7 +68,7 @@ awaitable<Result<int>> lab_next(LabCall& call) {
   const lab::History history = history_store(call).of_labs(*catalogue);
   const std::string exam = command.track.empty() ? lab::usual_exam(*catalogue, history) : command.track;
   const auto proposal = lab::propose_lab(*catalogue, exam, history);
-  if (!proposal) co_return failure(404, "NotFound", "there are no such labs yet");
+  if (!proposal) co_return failure(404, "NotFound", "no labs match");
   const lab::LabInfo& next = catalogue->labs.at(proposal->id);
   const lab::ObjectiveCoverage& objective = proposal->objective;
   if (command.output == "json") {
@@ -82,8 +82,9 @@ awaitable<Result<int>> lab_next(LabCall& call) {
     print_json(out);
     co_return 0;
   }
-  print_text(fmt::format("{}: {} ({}, about {} minutes)\n\nTrains for {}, {}: {}\n{}", next.id, next.title, next.level,
-                         next.minutes, exam, objective.domain_title, objective.info.title, proposal->reason));
+  print_text(fmt::format("{}: {} ({}, about {} minutes)\n\nExam objective ({}, {}): {}\n{}", next.id, next.title,
+                         next.level, next.minutes, exam, objective.domain_title, objective.info.title,
+                         proposal->reason));
   std::fflush(stdout);
   call.terminal.line("\nNext: " + command_for_lab(command, next.id));
   if (command.track.empty()) call.terminal.line("For another exam than " + exam + ", add --track.");

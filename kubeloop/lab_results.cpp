@@ -44,7 +44,7 @@ std::string class_text(const std::vector<lab::Outcome>& outcomes, const lab::Ori
   lab::Table failed = lab::failed_checks_table(outcomes, originals);
   if (failed.size() == 1) return text;
   failed.resize(std::min(failed.size(), kShownFailedChecks + 1));
-  return text + "\nThe checks that failed most:\n" + lab::to_text(failed);
+  return text + "\nMost frequently failed checks:\n" + lab::to_text(failed);
 }
 
 std::string class_excel(const std::vector<lab::Outcome>& outcomes, const lab::Originals& originals, char separator) {
@@ -61,10 +61,9 @@ awaitable<Result<int>> lab_results(LabCall& call) {
   for (const auto& line : found.others) call.terminal.line("note: " + line);
   for (const auto& line : found.damaged) call.terminal.error(line);
   if (found.outcomes.empty())
-    co_return failure(
-        404, "NotFound",
-        call.command.folder +
-            ": there is no result in it; learners write one with `kubeloop lab check --report json=FILE`");
+    co_return failure(404, "NotFound",
+                      call.command.folder +
+                          ": no result files found; learners create one with `kubeloop lab check --report json=FILE`");
   const auto originals = originals_for(call, found.outcomes);
   if (!originals) co_return failure(originals.error());
   for (const auto& line : lab::class_notes(found.outcomes, *originals)) call.terminal.line(printable_line(line));

@@ -23,8 +23,8 @@ awaitable<Result<void>> show_next_step(LabCall& call, lab::Attempt& attempt, boo
   if (!saved) co_return failure(saved.error());
   if (saved->steps.present() != attempt.progress.steps.present())
     co_return failure(409, "Conflict",
-                      "another command has changed the step; `kubeloop lab task` shows the present one");
-  call.terminal.begin(fmt::format("Going on to step {}", attempt.progress.steps.present() + 2));
+                      "another command has changed the step; `kubeloop lab task` shows the current one");
+  call.terminal.begin(fmt::format("Continuing with step {}", attempt.progress.steps.present() + 2));
   lab::DaemonLab cluster(call.host, attempt);
   const auto begun = co_await lab::begin_next_step(cluster, is_passed);
   if (!begun) co_return begun;
@@ -35,7 +35,7 @@ awaitable<Result<void>> show_next_step(LabCall& call, lab::Attempt& attempt, boo
 
 awaitable<Result<int>> lab_skip(LabCall& call, lab::Attempt& attempt) {
   if (!lab::has_next_step(attempt.lab, attempt.progress.steps))
-    co_return failure(400, "BadRequest", "this lab has no further step");
+    co_return failure(400, "BadRequest", "this lab has no next step to skip to");
   auto done = co_await lab::revive_attempt(call.host, attempt);
   if (done) done = co_await show_next_step(call, attempt, false);
   if (!done) co_return failure(done.error());
@@ -45,7 +45,7 @@ awaitable<Result<int>> lab_skip(LabCall& call, lab::Attempt& attempt) {
 std::string killercoda_advice(const lab::Attempt& attempt) {
   return fmt::format(
       "The terminal of this scenario is `kubeloop ssh controlplane`. In another one, `kubeloop lab check` {}.",
-      lab::has_next_step(attempt.lab, attempt.progress.steps) ? "grades the step and goes on" : "grades your work");
+      lab::has_next_step(attempt.lab, attempt.progress.steps) ? "grades the step and continues" : "grades your work");
 }
 
 Result<int> print_folded_tips(const lab::Attempt& attempt) {
@@ -56,7 +56,8 @@ Result<int> print_folded_tips(const lab::Attempt& attempt) {
 
 Result<int> print_folded_solution(lab::Attempt& attempt) {
   const std::string& solution = present_step(attempt).solution;
-  if (solution.empty()) return failure(404, "NotFound", "this step hides no solution; `kubeloop lab task` shows all");
+  if (solution.empty())
+    return failure(404, "NotFound", "this step has no hidden solution; `kubeloop lab task` shows the whole text");
   attempt.progress.saw_solution = true;
   if (auto saved = attempt.save(); !saved) return failure(saved.error());
   // The solutions of other labs may be piped into a shell of the host. This one must not run there.

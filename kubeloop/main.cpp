@@ -47,6 +47,14 @@ int explain_typed_object(const ExplainCommand& command, const std::string& typed
   return code;
 }
 
+// `reach deployment/web` looks for the pod web in the namespace "deployment", so a failure says that.
+int reach_from_typed_pod(const ReachCommand& command, const std::string& typed) {
+  const int code = unless_in_exam(run_reach, command);
+  if (const auto object = parse_named_object(typed, {}, true); code == 1 && object && !object->kind.empty())
+    Terminal().line("note: the client must be a pod, so \"" + object->kind + "\" was read as a namespace");
+  return code;
+}
+
 }  // namespace
 }  // namespace kubeloop::cli
 
@@ -58,14 +66,18 @@ int main(int argc, char** argv) {
   }
   Commands commands;
   kubeloop::CommandLine line = define_commands(commands);
-  const std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
+  auto arguments = with_own_spellings({argv + std::min(argc, 1), argv + argc});
   if (const auto pointer = pointer_for_foreign_command(arguments); !pointer.empty()) return line.refuse(pointer);
   // The parser must not see the command of `ssh`: it would read "[ -f x ]" as a list.
-  char** end = argv + argc;
-  char** dashes = argc > 1 && std::string_view(argv[1]) == "ssh" ? std::find(argv, end, std::string_view("--")) : end;
-  if (auto code = line.parse(static_cast<int>(dashes - argv), argv)) return *code;
+  const auto end = arguments.end();
+  const auto dashes = !arguments.empty() && arguments[0] == "ssh" ? std::ranges::find(arguments, "--") : end;
+  std::vector<char*> words(argv, argv + std::min(argc, 1));
+  for (auto word = arguments.begin(); word != dashes; ++word) words.push_back(word->data());
+  const int count = static_cast<int>(words.size());
+  words.push_back(nullptr);
+  if (auto code = line.parse(count, words.data())) return *code;
   if (dashes != end) commands.ssh.words.insert(commands.ssh.words.end(), dashes + 1, end);
-  const std::string typed_object = commands.explain.question.pod;
+  const std::string typed_object = line.has_command("reach") ? commands.reach.pod : commands.explain.question.pod;
   if (const auto problem = resolve_named_object(line, commands); !problem.empty()) return line.refuse(problem);
   // These give a command its cluster, unless the user has named one.
   auto changing = [&line](auto command) {
@@ -87,7 +99,7 @@ int main(int argc, char** argv) {
   if (line.has_command("status")) return run_status(asking(commands.status));
   if (line.has_command("kubeconfig")) return run_kubeconfig(asking(commands.kubeconfig));
   if (line.has_command("check")) return unless_in_exam(run_check, asking(commands.check));
-  if (line.has_command("reach")) return unless_in_exam(run_reach, asking(commands.reach));
+  if (line.has_command("reach")) return reach_from_typed_pod(asking(commands.reach), typed_object);
   if (line.has_command("why")) return unless_in_exam(run_why, asking(commands.why));
   if (line.has_command("explain")) return explain_typed_object(asking(commands.explain), typed_object);
   if (line.has_command("capacity")) return unless_in_exam(run_explain, asking(commands.explain));

@@ -45,7 +45,8 @@ constexpr ManualRow kVariables[] = {
 constexpr std::string_view kHabits =
     "Results go to stdout. Progress, notes and errors go to stderr. Without --name, a command uses the cluster named "
     "\"kubeloop\". If that cluster does not exist, most commands use kubectl's current context; up, stop, down, repair "
-    "and snapshot never do. After Ctrl-C, a command prints its results so far and lists the daemons that still run.";
+    "and snapshot never do. After Ctrl-C, a command prints its results so far and lists the components that are still "
+    "running.";
 
 // Those without subcommands, in the order of the help.
 void collect_commands(const CommandHelp& command, std::vector<const CommandHelp*>& found) {

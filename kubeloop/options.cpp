@@ -338,8 +338,9 @@ void define_ssh(CommandLine& line, SshCommand& ssh) {
 std::string check_daemon(const std::string& text) {
   const simulator::ControlPlane largest = {true, simulator::kMaxEtcdMembers, simulator::kMaxApiservers};
   if (text == simulator::kBalancer || !simulator::processes_of(largest, own_component_name(text)).empty()) return "";
-  return "\"" + text +
-         "\" is not one of apiserver, scheduler, controller-manager, kubelet-sim, apiserver-N, etcd-N, balancer";
+  return "unknown component \"" + text +
+         "\"; use apiserver, scheduler, controller-manager, kubelet-sim, apiserver-N, etcd-N or balancer. For the logs "
+         "of a pod, use `kubectl logs`";
 }
 
 void define_logs(CommandLine& line, LogsCommand& logs) {

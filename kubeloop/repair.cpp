@@ -26,6 +26,7 @@ struct Repairs {
 Result<void> repair_store(const std::string& store, Repairs& repairs, Terminal& terminal) {
   terminal.begin("Reading " + store);
   auto report = apiserver::repair_database(store);
+  if (!report && report.error().code == 409) report.error().message += "; stop the cluster first with `kubeloop stop`";
   if (!report) return failure(report.error());
   repairs.database = std::move(*report);
   repairs.has_read_database = true;
@@ -93,7 +94,7 @@ awaitable<int> repair(const Env& env, boost::asio::io_context& context, RepairCo
   if (database.was_damaged) {
     fmt::print("{} objects are kept; the damaged files are in {}\n", database.objects, database.originals);
   } else if (repairs.has_read_database) {
-    fmt::print("{}: {} objects\n", was_damaged ? "the database is sound" : "nothing is damaged", database.objects);
+    fmt::print("{}: {} objects\n", was_damaged ? "the database is intact" : "nothing is damaged", database.objects);
   }
   if (was_damaged && command.data_dir.empty())
     terminal.line("kubeloop up --name " + command.name + " starts the cluster again");

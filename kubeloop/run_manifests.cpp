@@ -57,7 +57,7 @@ class ManifestRun {
     for (const auto& path : paths) {
       const auto manifests = read_manifests(path, Pipes::kRemember);
       if (!manifests) return failure(manifests.error());
-      if (manifests->empty()) return failure(400, "BadRequest", path + ": no object in it");
+      if (manifests->empty()) return failure(400, "BadRequest", path + ": contains no objects");
       for (const auto& manifest : *manifests) add_manifest(errors, manifest, apply);
       has_pipe = has_pipe || path == "-" || path.starts_with("/dev/") || std::filesystem::is_fifo(path);
       written["file"].push_back(saved_path(path));
@@ -81,7 +81,7 @@ class ManifestRun {
       return failure(400, "BadRequest", name + ": " + oversize->message);
     if (options_.save_to.empty()) return std::move(scenario_);
     if (std::error_code ignored; std::filesystem::exists(options_.save_to, ignored))
-      return failure(409, "AlreadyExists", options_.save_to + " exists already; --save overwrites nothing");
+      return failure(409, "AlreadyExists", options_.save_to + " already exists; --save does not overwrite files");
     spec_.update({{"times", json::array({"virtual"})}, {"applyMode", "kubectl"}, {"restless", true}});
     const json document = {{"apiVersion", "kubeloop.dev/v1"},
                            {"kind", "Scenario"},

@@ -58,6 +58,32 @@ bool needs_real_time(const RunCommand& command) {
   return command.keeps_cluster || !command.on.empty() || command.time == "real" || !command.store.etcd.servers.empty();
 }
 
+// For a command that needs both kinds of time: names one option for each.
+std::string time_conflict(const RunCommand& command) {
+  using Options = std::initializer_list<std::pair<bool, const char*>>;
+  const auto first_given = [](Options options, const char* otherwise) {
+    const auto* given = std::ranges::find_if(options, [](const auto& option) { return option.first; });
+    return given == options.end() ? otherwise : given->second;
+  };
+  const char* for_virtual = first_given({{command.draws_faults || !command.fault_areas.empty(), "--faults"},
+                                         {command.is_twice, "--twice"},
+                                         {command.shuffle_seed || command.shuffles, "--shuffle"},
+                                         {command.seeds > 0, "--seeds"},
+                                         {!command.speed.empty(), "--speed"},
+                                         {command.is_paused, "--pause"},
+                                         {!command.break_at.empty(), "--break"},
+                                         {command.is_wire, "--wire"},
+                                         {command.has_sqlite, "--sqlite"},
+                                         {!command.shrink_to.empty(), "--shrink"}},
+                                        nullptr);
+  const char* for_real = first_given({{command.keeps_cluster, "--keep"},
+                                      {!command.on.empty(), "--on"},
+                                      {!command.store.etcd.servers.empty(), "--etcd-servers"}},
+                                     "--time real");
+  if (!for_virtual) return fmt::format("{} needs real time, and cannot be used with --time virtual", for_real);
+  return fmt::format("{} needs virtual time, and cannot be used with {}", for_virtual, for_real);
+}
+
 // Gives the scenarios the store and the API servers that the command asks for.
 Result<void> replace_control_planes(const RunCommand& command, std::vector<SelectedRun>& runs) {
   if (command.store.wants_etcd() && !command.on.empty()) {
@@ -140,8 +166,8 @@ std::expected<std::vector<SelectedRun>, int> select_manifests(const RunCommand& 
   for (const auto& path : paths) {
     if (has_only_manifests(path) || !read_manifests(path, Pipes::kRemember)) continue;
     problem = name_or_path(path) +
-              " is not a plain manifest. Scenarios run apart from manifests, and without --then, --nodes, --config, "
-              "--image, --namespace and --save";
+              " is not a plain manifest. Scenarios cannot be combined with manifests, or with --then, --nodes, "
+              "--config, --image, --namespace or --save";
   }
   if (!problem.empty()) {
     terminal.error(problem);
@@ -159,9 +185,7 @@ std::expected<std::vector<SelectedRun>, int> select_manifests(const RunCommand& 
 std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& command, Terminal& terminal) {
   bool needs_virtual = needs_virtual_time(command);
   if (needs_virtual && needs_real_time(command)) {
-    terminal.error(
-        "--twice, --shuffle, --seeds, --faults and --wire need virtual time, --keep and --on need real time, as "
-        "--etcd-servers does");
+    terminal.error(time_conflict(command));
     return std::unexpected(kUsage);
   }
   auto selector = api::parse_label_selector(command.selector);

@@ -102,7 +102,7 @@ awaitable<Result<int>> run_on_node(const Env& env, boost::asio::io_context& cont
   if (!record) co_return failure(record.error());
   const auto daemon = record->daemons.find("kubelet-sim");
   if (daemon == record->daemons.end() || !is_alive(daemon->second.process)) {
-    co_return failure(503, "", "kubelet-sim, which simulates the nodes, does not run; `kubeloop up` starts it");
+    co_return failure(503, "", "kubelet-sim, which simulates the nodes, is not running; `kubeloop up` starts it");
   }
   auto transport = simulator::connect_to_daemon(env, context, daemon->second.port);
   if (!transport) co_return failure(transport.error());

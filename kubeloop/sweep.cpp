@@ -142,7 +142,8 @@ std::string sweep_junit(const RunCommand& command, const std::vector<SelectedRun
 void print_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, const SweepResult& result) {
   for (const auto& group : grouped(result.failures)) print_group(command, runs, group);
   for (const auto& [what, count] : result.skipped)
-    print_text(fmt::format("SKIP {}, {}: not judged under faults\n", runs[what.first].scenario.name, what.second));
+    print_text(
+        fmt::format("SKIP {}, {}: skipped under fault injection\n", runs[what.first].scenario.name, what.second));
   const auto count = result.skipped.size();
   const std::string skipped =
       count == 0 ? "" : fmt::format("; {} {} skipped", count, count == 1 ? "step or check" : "steps or checks");

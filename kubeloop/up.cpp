@@ -66,25 +66,26 @@ Result<UpOptions> describe_cluster(const UpCommand& command) {
   return options;
 }
 
-Result<void> refuse_change(const std::string& cluster, const std::string& has) {
+Result<void> refuse_change(const std::string& cluster, const std::string& difference) {
   return failure(409, "Conflict",
-                 fmt::format("cluster \"{0}\" has {1}; run kubeloop down --name {0} first to create a different one",
-                             cluster, has));
+                 fmt::format("cluster \"{0}\" {1}; run kubeloop down --name {0} first to create a different one",
+                             cluster, difference));
 }
 
 // --config and --without cannot change a cluster that exists.
 Result<void> check_same_cluster(const ClusterDirectory& directory, const UpOptions& options) {
   auto record = directory.read();
   if (!record) return {};
-  if (!options.state.path.empty()) return refuse_change(record->name, "its objects already");
+  if (!options.state.path.empty()) return refuse_change(record->name, "already has objects");
   if (!options.machines.empty() && read_file(directory.file(kMachinesFile)).value_or("") != options.machines) {
-    return refuse_change(record->name, "other nodes or behaviours");
+    return refuse_change(record->name, "has different nodes or behaviors");
   }
   for (const auto& [name, setup] : options.components) {
-    if (setup.is_off && !record->off.contains(name)) return refuse_change(record->name, "a " + name);
+    if (setup.is_off && !record->off.contains(name)) return refuse_change(record->name, "was created with a " + name);
     for (const auto& [flag, value] : setup.flags) {
       const std::string word = "--" + flag + "=" + value;
-      if (std::ranges::count(record->flags[name], word) == 0) return refuse_change(record->name, "no " + word);
+      if (std::ranges::count(record->flags[name], word) == 0)
+        return refuse_change(record->name, "was created without " + word);
     }
   }
   return {};
@@ -106,7 +107,7 @@ Result<void> add_serving(const UpCommand& command, const ClusterDirectory& direc
   const auto record = directory.read();
   const auto served = record ? served_port(*record) : port;
   if (served == port || (!served.empty() && command.ingress_port == 0)) return {};
-  return refuse_change(command.name, served.empty() ? "no --serve" : "--ingress-port " + served);
+  return refuse_change(command.name, served.empty() ? "was created without --serve" : "has --ingress-port " + served);
 }
 
 // Tries for two seconds, because another program may be changing the files.
@@ -220,11 +221,13 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   double seconds = static_cast<double>((env.clock.now() - began).count()) / 1e9;
   terminal.line(fmt::format("Ready in {:.1f} s", seconds));
   if (const auto port = served_port(*record); !port.empty()) {
-    terminal.line("Ingresses answer at http://127.0.0.1:" + port + ", node ports at 127.0.0.1:NODEPORT");
+    terminal.line("Ingresses are served at http://127.0.0.1:" + port + ", node ports at 127.0.0.1:NODEPORT");
   }
+  if (!command.keeps_context) terminal.line("The current context is now \"" + context_of(command.name) + "\"");
   if (command.output == "json") {
     print_json(cluster_json(*record));
   } else {
+    terminal.line("Try one of these commands:");
     print_next_commands(command, *directory, *record);
   }
   co_return 0;

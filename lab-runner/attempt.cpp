@@ -143,7 +143,7 @@ Result<Attempt> plan_attempt(const std::string& cluster, const std::string& fold
 Result<Attempt> load_attempt(const std::string& cluster) {
   if (!is_attempt(cluster))
     return failure(404, "NotFound",
-                   cluster + " is not running; paste the export line of the lab that you mean, or add its id");
+                   cluster + " is not running; run the `export` command of the lab that you want, or add its ID");
   auto progress = load_progress(*ClusterDirectory::of(cluster));
   if (!progress) return failure(progress.error());
   auto attempt = plan_attempt(cluster, progress->folder, progress->seed);

@@ -166,13 +166,13 @@ std::vector<std::string> class_notes(const std::vector<Outcome>& outcomes, const
       const LabState state = state_of_lab(outcome, task, originals);
       if (state == LabState::kEdited) {
         notes.insert(
-            fmt::format("warning: {} has used an edited copy of {}{}", outcome.learner, task.id,
+            fmt::format("warning: {} used an edited copy of {}{}", outcome.learner, task.id,
                         originals.labs.at(task.id).is_built_in ? ", or a lab of yours that needs --labs" : ""));
       } else if (state == LabState::kOtherRelease) {
-        notes.insert(fmt::format("warning: {} has used another {}: it was edited, or it differs in their release, {}",
+        notes.insert(fmt::format("warning: {} used a different {}: it was edited, or it differs in their release, {}",
                                  outcome.learner, task.id, outcome.release));
       } else if (state == LabState::kUnknown) {
-        notes.insert(fmt::format("note: to check that {} was not edited, name its folder with --labs", task.id));
+        notes.insert(fmt::format("note: to check that {} was not edited, pass its directory with --labs", task.id));
       }
     }
   }

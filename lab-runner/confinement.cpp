@@ -118,7 +118,7 @@ std::string flag_breach(const Lab& lab, std::string flag) {
   if (flag.ends_with('=') && value.empty()) return "";  // removes the flag
   if (value == "-" && name == "audit-log-path") return "";
   if (value == "-" || !std::ranges::all_of(split(value, ','), stays_in_folder)) {
-    return "the file must lie in the work folder";
+    return "the file must be in the working directory";
   }
   const auto file = lab.files.find(fs::path(value).lexically_normal().string());
   if (file == lab.files.end()) return "";
@@ -132,7 +132,7 @@ std::string flag_breach(const Lab& lab, std::string flag) {
 
 void check_lab_path(Source& source, const std::string& pointer, const json* path) {
   if (!path || !path->is_string() || stays_in_folder(path->get<std::string>())) return;
-  source.fail(pointer, "the file " + path->dump() + " must lie in the folder of the lab");
+  source.fail(pointer, "the file " + path->dump() + " must be in the lab's directory");
 }
 
 void check_scheduler_config(Source& source) {
@@ -196,7 +196,7 @@ bool may_lead_kustomize_outside(const std::string& path, const std::string& byte
 
 // Of a path that a check reads, or builds with Kustomize; "" if it is allowed.
 std::string path_breach(const Lab& lab, const std::string& path, bool is_built) {
-  if (!stays_in_folder(path)) return "the file must lie in the work folder";
+  if (!stays_in_folder(path)) return "the file must be in the working directory";
   if (!is_built) return "";
   if (path.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-/") != std::string::npos)
     return "the directory for Kustomize may have only lower-case letters, digits and ._-/";
@@ -247,10 +247,10 @@ std::vector<std::string> find_outward_links(const std::string& folder) {
     const fs::path target = fs::canonical(entry->path(), ignored);
     if (target.empty() && is_folder_clutter(entry->path().filename().string())) continue;  // the lock of an editor
     if (target.empty() || !stays_in_folder(target.lexically_relative(root).string())) {
-      breaches.push_back(entry->path().string() + ":1: a link must lead to a file in the folder of the lab");
+      breaches.push_back(entry->path().string() + ":1: a link must lead to a file in the lab's directory");
     }
   }
-  if (error && !root.empty()) breaches.push_back(folder + ": a folder in it cannot be read: " + error.message());
+  if (error && !root.empty()) breaches.push_back(folder + ": a subdirectory cannot be read: " + error.message());
   std::ranges::sort(breaches);
   return breaches;
 }

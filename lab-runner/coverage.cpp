@@ -50,7 +50,7 @@ std::string objective_lines(const ObjectiveCoverage& objective) {
   const ObjectiveInfo& info = objective.info;
   const std::string indent(6, ' ');
   std::string text = fmt::format("    {} ({}, {:g} %)\n", info.title, objective.key, objective.percent);
-  if (!info.unavailable.empty()) text += indent + "Cannot be practised here. " + info.unavailable + "\n";
+  if (!info.unavailable.empty()) text += indent + "Cannot be practiced here. " + info.unavailable + "\n";
   if (!info.partly.empty()) text += indent + "Only in part, so it counts half. " + info.partly + "\n";
   if (objective.labs.empty()) return info.unavailable.empty() ? text + indent + "No lab yet.\n" : text;
   std::string line;
@@ -80,7 +80,7 @@ std::string coverage_text(const std::vector<ExamCoverage>& exams) {
       text += objective_lines(objective);
     }
     text += "\n";
-    summary += fmt::format("{}: {:g} % of the exam's weight has a lab\n", exam.exam, exam.percent);
+    summary += fmt::format("{}: labs cover {:g} % of the exam, by weight\n", exam.exam, exam.percent);
   }
   return text + summary;
 }

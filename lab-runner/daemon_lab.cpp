@@ -68,7 +68,7 @@ awaitable<Result<simulator::CommandEnd>> run_on_daemon_node(Host host, simulator
   if (!record) co_return failure(record.error());
   const simulator::Daemon& daemon = record->daemons["kubelet-sim"];
   if (simulator::state_of(daemon.process) != simulator::ProcessState::kRunning)
-    co_return failure(503, "ServiceUnavailable", "kubelet-sim, which simulates the nodes, does not run");
+    co_return failure(503, "ServiceUnavailable", "kubelet-sim, which simulates the nodes, is not running");
   const auto transport = simulator::connect_to_daemon(host.env, host.context, daemon.port);
   if (!transport) co_return failure(transport.error());
   simulator::CommandEnd end;
@@ -83,7 +83,7 @@ awaitable<Result<simulator::CommandEnd>> run_on_daemon_node(Host host, simulator
   const std::string path = simulator::node_control_path(directory, daemon.port, node);
   const auto request = simulator::exec_request(path + "/console?input=1&output=1&error=1", call.command);
   const auto code = co_await with_deadline(host.env, call.within, run_exec(host.env, **transport, request, streams));
-  if (!code) co_return failure(504, "Timeout", "it does not end within " + format_duration(call.within));
+  if (!code) co_return failure(504, "Timeout", "it does not finish within " + format_duration(call.within));
   if (!*code) co_return failure(code->error());
   end.exit_code = **code;
   co_return end;
@@ -104,7 +104,7 @@ awaitable<Result<simulator::CommandEnd>> DaemonLab::run_as_learner(std::string s
   call.within = within;
   auto end = co_await simulator::run_program(env(), call);
   if (!end) co_return failure(end.error());
-  if (end->is_timed_out) co_return failure(504, "Timeout", "it does not end within " + format_duration(within));
+  if (end->is_timed_out) co_return failure(504, "Timeout", "it does not finish within " + format_duration(within));
   co_return simulator::CommandEnd{end->exit_code, std::move(end->out), std::move(end->err)};
 }
 

@@ -126,7 +126,7 @@ std::string why_no_task(const LabInfo& one) {
     return "has steps, and a task of an exam cannot have them";
   const auto task = read_user_file(one.folder + "/task.md", {.pipes = Pipes::kRefuse});
   if (const std::string command = forbidden_command_in(task.value_or("")); !command.empty())
-    return fmt::format("asks for `{}`, which is off during an exam", command);
+    return fmt::format("asks for `{}`, which is disabled during an exam", command);
   return "";
 }
 

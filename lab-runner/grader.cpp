@@ -106,7 +106,7 @@ class Grader {
     const std::string down = co_await simulator::ask_server(env_, hub_);
     if (!down.empty() && !is_kubeadm_) {
       co_return failure(503, "ServiceUnavailable",
-                        "the cluster of the lab does not answer (" + down + "); `kubeloop lab reset` begins anew");
+                        "the lab's cluster is not responding (" + down + "); `kubeloop lab reset` restarts the lab");
     }
     progress_ = cluster_.progress();
     if (down.empty()) {
@@ -308,7 +308,7 @@ class Grader {
     co_return failure(410, "Expired",
                       is_kubeadm_ ? "the store no longer has the history since the start"
                                   : "the lab's history is gone, after a very long run or a `snapshot restore`; "
-                                    "`kubeloop lab reset` begins anew");
+                                    "`kubeloop lab reset` restarts the lab");
   }
 
   awaitable<Result<ClusterView>> read_kinds(std::span<const api::Resource> kinds) {

@@ -131,7 +131,7 @@ Result<simulator::Scenario> parse_setup(const Lab& lab) {
   if (!scenario || scenario->is_kubeadm == lab.is_kubeadm) return scenario;
   if (!lab.is_kubeadm) return failure(400, "BadRequest", path + ":1: `kubeadm: true` belongs in lab.yaml");
   if (!scenario->components.empty() || !scenario->state.path.empty() || scenario->starts_cold) {
-    return failure(400, "BadRequest", path + ":1: components, state and coldStart do not go with `kubeadm: true`");
+    return failure(400, "BadRequest", path + ":1: components, state and coldStart cannot be used with `kubeadm: true`");
   }
   scenario->is_kubeadm = true;
   return scenario;
@@ -227,7 +227,8 @@ Result<simulator::ClusterView> parse_start(const std::string& text) {
       ++view.revision;
     }
   } catch (const nlohmann::json::exception&) {
-    return failure(500, "InternalError", "the record of the lab's start is damaged; `kubeloop lab reset` begins anew");
+    return failure(500, "InternalError",
+                   "the record of the lab's start is damaged; `kubeloop lab reset` restarts the lab");
   }
   return view;
 }

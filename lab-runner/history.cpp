@@ -33,7 +33,7 @@ Result<LabHistory> parse_history_file(const std::string& path) {
     if (file.contains("percent")) entry.percent = std::clamp(file["percent"].get<int>(), 0, 100);
     return entry;
   } catch (const nlohmann::json::exception&) {
-    return failure(500, "InternalError", path + " is damaged; the history of this lab begins anew");
+    return failure(500, "InternalError", path + " is damaged; the history of this lab is reset");
   }
 }
 

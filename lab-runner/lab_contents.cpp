@@ -54,8 +54,8 @@ Result<FileTree> read_lab_contents(const std::string& folder) {
     }
     if (files.size() > kMaxTreeEntries || bytes > kMaxTreeBytes || path.size() > kMaxTreePathBytes) {
       return failure(413, "RequestEntityTooLarge",
-                     fmt::format("{}: a lab has at most {} files and folders, {} MiB, and paths of {} bytes", folder,
-                                 kMaxTreeEntries, kMaxTreeBytes >> 20U, kMaxTreePathBytes));
+                     fmt::format("{}: a lab has at most {} files and directories, {} MiB, and paths of {} bytes",
+                                 folder, kMaxTreeEntries, kMaxTreeBytes >> 20U, kMaxTreePathBytes));
     }
   }
   if (error) return failure(404, "NotFound", folder + ": " + error.message());

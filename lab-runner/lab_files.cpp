@@ -394,8 +394,7 @@ Result<Catalogue> load_catalogue(const std::vector<std::string>& folders, const 
   };
   if (auto added = add_tracks(tracks_file); !added) return failure(added.error());
   for (const auto& folder : folders) {
-    if (!fs::is_directory(folder, ignored))
-      return failure(404, "NotFound", folder + ": there is no such folder of labs");
+    if (!fs::is_directory(folder, ignored)) return failure(404, "NotFound", folder + ": no such directory of labs");
     if (auto named = check_file_names(folder, {"tracks.yaml"}); !named) return failure(named.error());
     if (auto added = add_tracks(folder + "/tracks.yaml"); !added) return failure(added.error());
     for (const auto& one : lab_folders(folder)) {

@@ -46,7 +46,7 @@ Result<void> add_work_files(const std::string& folder, const std::string& prefix
     const std::string name = entry.path().filename();
     if (is_folder_clutter(name)) continue;
     if (names.size() == kMaxWorkFiles) {
-      return failure(400, "BadRequest", fmt::format("{}: more than {} files and folders", folder, kMaxWorkFiles));
+      return failure(400, "BadRequest", fmt::format("{}: more than {} files and directories", folder, kMaxWorkFiles));
     }
     const bool is_folder = entry.is_directory(ignored);
     const std::string path = prefix + name + (is_folder ? "/" : "");

@@ -66,7 +66,7 @@ void add_allowed_rule(simulator::Source& source, const json& value, const std::s
   for (const auto& text : resources) {
     if (!set_allowed_resource(rule, text)) {
       source.fail(fields.pointer("resource"),
-                  fmt::format("\"{}\" is no known resource; write others as PLURAL.GROUP", text));
+                  fmt::format("\"{}\" is not a known resource; write custom resources as PLURAL.GROUP", text));
     }
     check.allowed.push_back(rule);
   }

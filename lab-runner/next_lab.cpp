@@ -64,8 +64,8 @@ std::string why_this_objective(const RatedObjective& rated, int pass_percent) {
 }
 
 std::string why_this_lab(const RatedObjective& rated, const History& history) {
-  if (rated.is_all_solved) return "You have solved every lab of this exam, so this one is a repetition.\n";
-  if (history.contains(rated.proposal.id)) return "You have begun this lab, but not solved it.\n";
+  if (rated.is_all_solved) return "You have solved every lab of this exam, so this one is a repeat.\n";
+  if (history.contains(rated.proposal.id)) return "You have started this lab, but not solved it.\n";
   return "This is the easiest of its labs that you have not seen.\n";
 }
 

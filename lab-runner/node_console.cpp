@@ -20,7 +20,7 @@ constexpr std::size_t kQuotedOutput = 300;  // bytes
 // `file` is the one in nodes/ that the command came from.
 Result<void> check_end(const Lab& lab, const std::string& file, const Result<CommandEnd>& end) {
   if (end && end->exit_code == 0) return {};
-  std::string problem = end ? fmt::format("it ends with {}: {}", end->exit_code,
+  std::string problem = end ? fmt::format("it exits with code {}: {}", end->exit_code,
                                           simulator::end_of_text(end->out + end->err, kQuotedOutput))
                             : end.error().message;
   std::ranges::replace(problem, '\n', ' ');

@@ -19,11 +19,11 @@ Result<std::string> give_answer(const Lab& lab, Progress& progress, int number, 
   }
   if (progress.saw_play) {
     return failure(409, "Conflict",
-                   "you have seen what happens, so your answers are final; `kubeloop lab reset` begins anew");
+                   "you have seen what happens, so your answers are final; `kubeloop lab reset` restarts the lab");
   }
   const Question& question = *questions[static_cast<std::size_t>(number - 1)];
   if (is_of_later_step(lab, progress.steps, question))
-    return failure(400, "BadRequest", fmt::format("the step of question {} has not begun", number));
+    return failure(400, "BadRequest", fmt::format("the step of question {} has not started", number));
   const auto choice = find_choice(question, said);
   if (!choice) return failure(choice.error());
   progress.answers[std::to_string(number)] = *choice;
@@ -31,10 +31,11 @@ Result<std::string> give_answer(const Lab& lab, Progress& progress, int number, 
 }
 
 Result<ShownPlay> show_play(const Lab& lab, Progress& progress, const std::string& work_folder) {
-  if (lab.play.empty()) return failure(400, "BadRequest", "this lab has no story to play");
+  if (lab.play.empty()) return failure(400, "BadRequest", "`lab play` works only in prediction labs");
   for (const auto* question : lab.questions()) {
     if (progress.answers.contains(std::to_string(question->number))) continue;
-    return failure(409, "Conflict", fmt::format("first predict: kubeloop lab answer {} LETTER", question->number));
+    return failure(409, "Conflict",
+                   fmt::format("answer the question first: kubeloop lab answer {} LETTER", question->number));
   }
   const auto play = run_play(lab, progress.seed);
   if (!play) return failure(play.error());
@@ -44,8 +45,8 @@ Result<ShownPlay> show_play(const Lab& lab, Progress& progress, const std::strin
   shown.files[story + ".txt"] = to_text(play->report, simulator::Verbosity::kWrites);
   shown.files[story + ".html"] = simulator::to_html({play->report});
   shown.message = fmt::format(
-      "This is what happened, in simulated time:\n\n{0}\nWho did what, and why: {1}.txt\nThe same in pictures:   "
-      "{1}.html\n`kubeloop lab check` grades your predictions.\n",
+      "This is what happened, in virtual time:\n\n{0}\nTimeline: {1}.txt\nDiagram:  {1}.html\n`kubeloop lab check` "
+      "grades your predictions.\n",
       play->summary, story);
   return shown;
 }

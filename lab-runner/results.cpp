@@ -121,7 +121,7 @@ std::string quoted_block(const std::string& text) {
 std::string points_line(const TaskResult& task) {
   std::string line = fmt::format("{:g} of {} points", task.points, task.max_points);
   if (task.checks.empty()) return line + ": the task was not opened";
-  if (task.is_void()) return line + ": a broken constraint voids them";
+  if (task.is_void()) return line + ": a violated constraint sets the score to zero";
   if (task.hints > 0)
     line += fmt::format(" ({} deducted for {})", task.hint_cost, task.hints == 1 ? "a hint" : "hints");
   return line + (task.saw_solution ? "; the solution was shown" : "");
@@ -234,7 +234,7 @@ std::string to_text(const TaskResult& task, bool has_color) {
         "\n";
     if (!check.detail.empty()) text += painted("   (" + check.detail + ")", kDim, has_color) + "\n";
   }
-  if (task.is_api_down) text += "The API server does not answer, so no object could be looked at.\n";
+  if (task.is_api_down) text += "The API server is not responding, so no objects could be checked.\n";
   return text + points_line(task) + "\n";
 }
 
@@ -276,7 +276,7 @@ std::string to_json_text(const Outcome& outcome) {
 }
 
 Result<Outcome> parse_outcome(const std::string& text) {
-  const std::string refusal = "this is not the result of a lab or an exam";
+  const std::string refusal = "not a lab or exam result file";
   const auto parsed = api::parse_json_file(text);
   if (!parsed) return failure(400, "BadRequest", refusal + ": " + parsed.error().message);
   try {

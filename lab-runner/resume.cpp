@@ -49,9 +49,10 @@ std::set<std::string> dead_from_start(const Attempt& attempt) {
 std::string describe_loss(const Attempt& attempt) {
   const std::string losses = read_file(attempt.directory.file(simulator::kLossFile)).value_or("");
   if (losses.empty()) return "";
-  return fmt::format("this {} has lost part of its state ({}). That is not your fault, but it cannot be graded: {}",
-                     attempt.is_in_exam() ? "task" : "lab", fmt::join(split(trim(losses), '\n'), "; "),
-                     attempt.is_in_exam() ? "it does not count for the result" : "`kubeloop lab reset` begins anew");
+  return fmt::format(
+      "this {} has lost part of its state ({}). That is not your fault, but it cannot be graded: {}",
+      attempt.is_in_exam() ? "task" : "lab", fmt::join(split(trim(losses), '\n'), "; "),
+      attempt.is_in_exam() ? "it does not count for the result" : "`kubeloop lab reset` restarts the lab");
 }
 
 awaitable<Result<void>> recover_attempt(Host host, const Attempt& attempt) {

@@ -44,7 +44,7 @@ Result<void> read_steps(Lab& lab, const std::function<Result<std::string>(const 
     if (trim(lab.steps[i].text).empty())
       return step_error(lab, fmt::format("steps/{}.md", i + 1), 1, "the text of this step is missing");
   }
-  if (!lab.steps.empty() && !lab.play.empty()) return step_error(lab, "play.yaml", 1, "it does not go with steps");
+  if (!lab.steps.empty() && !lab.play.empty()) return step_error(lab, "play.yaml", 1, "it cannot be used with steps");
   for (const auto& check : lab.checks) {
     if (check.step > 0 && check.step >= lab.steps.size())
       return step_error(lab, "checks.yaml", check.line, fmt::format("there is no steps/{}.md", check.step + 1));

@@ -31,7 +31,7 @@ awaitable<Result<void>> begin_step(LabCluster& cluster, std::vector<bool> passed
       std::string said = simulator::end_of_text(end->out + end->err, kQuotedStepError);
       std::ranges::replace(said, '\n', ' ');
       co_return failure(400, "BadRequest",
-                        fmt::format("{}: step {} cannot begin: {}", script.place, steps.present() + 1, said));
+                        fmt::format("{}: step {} cannot start: {}", script.place, steps.present() + 1, said));
     }
     add_output(steps.output, end->out);
     add_output(steps.warnings, end->err);
@@ -47,7 +47,7 @@ bool has_next_step(const Lab& lab, const StepProgress& steps) {
 
 std::optional<std::string> settled_problem(const LabCheck& check, const StepProgress& steps) {
   const bool is_constraint = check.weight == 0;
-  if (check.step > steps.present()) return is_constraint ? "" : "its step has not begun";
+  if (check.step > steps.present()) return is_constraint ? "" : "its step has not started";
   if (check.step == steps.present() || is_constraint) return std::nullopt;
   return steps.passed[check.step] ? "" : "its step was skipped";
 }
@@ -61,7 +61,7 @@ void mark_other_steps(const Lab& lab, const StepProgress& steps, TaskResult& res
     check.detail.clear();
     check.is_pending = step > present;
     if (!check.holds)
-      check.sentence = fmt::format("Step {} {}.", step + 1, step > present ? "has not begun" : "was skipped");
+      check.sentence = fmt::format("Step {} {}.", step + 1, step > present ? "has not started" : "was skipped");
   }
 }
 
@@ -85,7 +85,7 @@ std::string step_text(const Lab& lab, const StepProgress& steps) {
   std::string text = fmt::format("\n## Step {} of {}{}{}\n", steps.present() + 1, lab.steps.size(),
                                  before_any(": ", step.title), step.title);
   if (!trim(step.text).empty()) text += "\n" + paragraph(step.text);
-  if (!steps.output.empty()) text += "\nThe setup of this step has printed:\n" + steps.output;
+  if (!steps.output.empty()) text += "\nOutput of this step's setup:\n" + steps.output;
   for (const auto line : split(steps.warnings, '\n')) {
     if (!line.empty()) text += fmt::format("\nWarning: {}\n", line);
   }

@@ -75,7 +75,7 @@ awaitable<Result<void>> ProcessCluster::kill_component(std::string name, std::st
     co_return asked;
   }
   auto victims = processes_of(record_.plane, name);
-  if (victims.empty()) co_return failure(404, "NotFound", "the cluster has no daemon " + name);
+  if (victims.empty()) co_return failure(404, "NotFound", "the cluster has no component " + name);
   std::erase_if(victims, [this](const std::string& victim) { return !is_daemon_alive(record_, victim); });
   if (victims.empty()) co_return failure(409, "Conflict", name + " is already dead");
   for (const auto& victim : victims) {
@@ -101,7 +101,7 @@ awaitable<Result<void>> ProcessCluster::wait_until_dead(std::string name) {
 
 awaitable<Result<void>> ProcessCluster::start_component(std::string name) {
   auto dead = processes_of(record_.plane, name);
-  if (dead.empty()) co_return failure(404, "NotFound", "the cluster has no daemon " + name);
+  if (dead.empty()) co_return failure(404, "NotFound", "the cluster has no component " + name);
   std::erase_if(dead, [this](const std::string& process) {
     return is_daemon_alive(record_, process) && !dying_.contains(process);
   });
@@ -120,7 +120,7 @@ awaitable<Result<void>> ProcessCluster::start_component(std::string name) {
 
 awaitable<Result<void>> ProcessCluster::start_process(std::string name) {
   auto it = record_.daemons.find(name);
-  if (it == record_.daemons.end()) co_return failure(404, "NotFound", "the cluster has no daemon " + name);
+  if (it == record_.daemons.end()) co_return failure(404, "NotFound", "the cluster has no component " + name);
   if (state_of(it->second.process) != ProcessState::kGone) {
     auto dead = co_await wait_until_dead(name);
     if (!dead) co_return dead;

@@ -16,7 +16,7 @@ constexpr Duration kDefaultProcessPause = std::chrono::seconds(1);
 
 awaitable<Result<void>> ProcessCluster::signal_daemon(std::string name, int signal) {
   const auto processes = processes_of(record_.plane, name);
-  if (processes.empty()) co_return failure(404, "NotFound", "the cluster has no daemon " + name);
+  if (processes.empty()) co_return failure(404, "NotFound", "the cluster has no component " + name);
   bool is_reached = false;
   for (const auto& process : processes)
     is_reached = send_signal(record_.daemons[process].process, signal) || is_reached;

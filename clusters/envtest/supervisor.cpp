@@ -107,7 +107,7 @@ class EnvtestSupervisor {
       if (is_running(name)) return {};
       const int code = exit_code_of(children_.daemons[name].process);
       if (starts_[name] == kMostComponentStarts) {
-        return failure(500, "InternalError", fmt::format("{} keeps ending, with exit code {}", name, code));
+        return failure(500, "InternalError", fmt::format("{} keeps exiting with code {}", name, code));
       }
     }
     ++starts_[name];

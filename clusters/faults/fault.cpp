@@ -78,12 +78,12 @@ std::string describe_fault_kind(const Fault& fault) {
     case FaultKind::kLostReply:
       return fault.target + ": the answers to " + describe_affected(fault, "requests") + " are lost";
     case FaultKind::kDiskFull:
-      return "the hub's disk is full";
+      return "the API server's disk is full";
     case FaultKind::kPowerCut:
-      return fmt::format("the hub dies at disk call {} from now, {}", fault.count,
+      return fmt::format("the API server dies at disk call {} from now, {}", fault.count,
                          fault.is_committed ? "after it was carried out" : "before it is carried out");
     case FaultKind::kDiskSlow:
-      return "a write to the hub's disk takes " + amount;
+      return "a write to the API server's disk takes " + amount;
     default:
       return describe_watch(fault);
   }
@@ -96,7 +96,7 @@ const std::vector<FaultKindInfo>& fault_kinds() {
   using enum FaultArea;
   static const std::vector<FaultKindInfo> kKinds = {
       {kNodeStop, kNode, "stop", true, "its kubelet stops reporting; its containers keep running"},
-      {kNodePartition, kNode, "partition", false, "it receives from the hub, but nothing that it sends arrives"},
+      {kNodePartition, kNode, "partition", false, "it receives from the API server, but nothing that it sends arrives"},
       {kNodeFlap, kNode, "flap", true, "it stops and starts again, every `every`"},
       {kSlowHeartbeats, kNode, "slow-heartbeats", false, "its leases and status arrive up to `by` late"},
       {kKill, kComponent, "kill", true, "it dies, now or at a write or turn, and restarts after `for`"},
@@ -114,8 +114,10 @@ const std::vector<FaultKindInfo>& fault_kinds() {
       {kWatchSkip, kWatch, "skip", false, "states that are replaced within `by` are never seen"},
       {kWatchReorder, kWatch, "reorder", false, "events of different objects within `by` may swap places"},
       {kWatchExpire, kWatch, "expire", false, "watches end with 410, so that the component must list again"},
-      {kDiskFull, kDisk, "full", false, "nothing can be written; the hub is read-only until there is room again"},
-      {kPowerCut, kDisk, "power-cut", false, "the hub dies between two calls to the disk, and restarts after `for`"},
+      {kDiskFull, kDisk, "full", false,
+       "nothing can be written; the API server is read-only until there is room again"},
+      {kPowerCut, kDisk, "power-cut", false,
+       "the API server dies between two calls to the disk, and restarts after `for`"},
       {kDiskSlow, kDisk, "slow", false, "a write takes `by`"}};
   return kKinds;
 }

@@ -41,7 +41,7 @@ Result<std::vector<std::string>> dump_files_below(const std::string& folder) {
     }
   }
   if (error) return failure(404, "NotFound", folder + ": " + error.message());
-  if (files.empty()) return failure(400, "BadRequest", folder + ": the folder has no YAML or JSON files");
+  if (files.empty()) return failure(400, "BadRequest", folder + ": the directory has no YAML or JSON files");
   if (files.size() > kMaxDumpFiles) {
     return failure(400, "BadRequest", fmt::format("{}: more than {} files", folder, kMaxDumpFiles));
   }

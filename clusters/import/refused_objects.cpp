@@ -33,7 +33,7 @@ Result<RefusalsByPosition> find_refusals(const Dump& dump) {
 // The field ends before the first bracket, which may hold a name that redaction would replace.
 std::string gap_of_refusal(const std::string& kind, const Status& refusal) {
   const std::string field = refusal.causes.empty() ? "content" : refusal.causes.front().field;
-  return fmt::format("{} objects that are left out because kubeloop refuses their {}", kind,
+  return fmt::format("{} objects that are left out because kubeloop rejects their {}", kind,
                      field.substr(0, field.find('[')));
 }
 

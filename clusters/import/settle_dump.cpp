@@ -138,7 +138,7 @@ Result<void> settle_dump(Dump& dump) {
     if (!index.insert_or_assign(key, std::move(object)).second) ++dump.left_out["listed twice"];
   }
   if (!dump_has(index, "Node/")) {
-    return failure(400, "BadRequest", "the dump has no nodes; make it with: kubectl get nodes,pods -A -o yaml");
+    return failure(400, "BadRequest", "the dump has no nodes; create it with: kubectl get nodes,pods -A -o yaml");
   }
   std::erase_if(index, [&](const auto& entry) {
     const std::string why = why_left_out(entry.second, index);

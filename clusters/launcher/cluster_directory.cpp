@@ -134,11 +134,10 @@ std::string copy_of_record(const ClusterDirectory& directory) {
 std::unexpected<Status> damaged_record(const ClusterDirectory& directory, const std::string& detail) {
   const std::string files =
       path_exists(directory.file(kUnfinishedMark)) ? "it and the file unfinished" : "this one file";
-  const std::string remedy =
-      copy_of_record(directory).empty()
-          ? "end its daemons, move " + files + " away, and run `kubeloop up --name " + directory.name() +
-                "` with the options that created the cluster"
-          : "`kubeloop repair --name " + directory.name() + "` restores the file from a copy";
+  const std::string remedy = copy_of_record(directory).empty()
+                                 ? "stop its processes, move " + files + " away, and run `kubeloop up --name " +
+                                       directory.name() + "` with the options that created the cluster"
+                                 : "`kubeloop repair --name " + directory.name() + "` restores the file from a copy";
   return failure(500, kDamagedRecord,
                  directory.file("cluster.json") + ": is damaged" + detail + ". The data is not affected: " + remedy);
 }
@@ -148,7 +147,7 @@ std::unexpected<Status> damaged_record(const ClusterDirectory& directory, const 
 Result<ClusterDirectory> ClusterDirectory::of(const std::string& name) {
   if (!is_dns_label(name)) {
     return failure(400, "BadRequest",
-                   "\"" + name + "\" is not a cluster name: use lower case letters, digits and '-', at most 63");
+                   "\"" + name + "\" is not a valid cluster name: use at most 63 lowercase letters, digits or '-'");
   }
   return at(name, clusters_root() + "/" + name);
 }

@@ -111,7 +111,7 @@ std::string missing_nodes(const std::string& text, int expected) {
 
 std::string failed_check(const std::string& body) {
   auto start = body.find("[-]");
-  if (start == std::string::npos) return "its answer to /readyz is: " + body.substr(0, body.find('\n'));
+  if (start == std::string::npos) return "its response to /readyz is: " + body.substr(0, body.find('\n'));
   std::string line = body.substr(start + 3, body.find('\n', start) - start - 3);
   auto reason = line.find(" failed: ");
   return reason == std::string::npos ? line : line.substr(reason + 9);
@@ -123,7 +123,7 @@ awaitable<std::string> ask_server(const Env& env, http::Transport& server) {
   auto sending = server.send(std::move(request));
   auto response = co_await with_deadline(env, kAskLimit, std::move(sending));
   bool is_late = !response || (!*response && env.clock.now() >= deadline);  // a cancelled request may return an error
-  if (is_late) co_return fmt::format("it does not answer within {} s", kAskLimit / std::chrono::seconds(1));
+  if (is_late) co_return fmt::format("it does not respond within {} s", kAskLimit / std::chrono::seconds(1));
   if (!*response) co_return response->error().message;
   co_return (*response)->code == 200 ? "" : failed_check((*response)->text());
 }

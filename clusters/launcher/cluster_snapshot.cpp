@@ -218,7 +218,7 @@ class Restorer {
     if (done) done = co_await probe_etcd_writes(job_.env, record_.etcd);
     if (done || done.error().reason == "AddressInUse" || done.error().reason == kEnded) co_return done;
     if (to_lower(done.error().message).contains("no space left")) co_return done;
-    job_.progress("etcd does not work with its old data, so resource versions begin anew: restart your clients");
+    job_.progress("etcd does not work with its old data, so resource versions start over: restart your clients");
     co_await stop_for_snapshot(job_);
     done = remove_store();
     if (done) done = co_await start_for_snapshot(job_, true);

@@ -81,17 +81,17 @@ class ClusterStarter {
   Result<void> check_options() const {
     auto refuse = [&](const std::string& option, const std::string& recorded) -> Result<void> {
       return failure(409, "Conflict",
-                     "cluster \"" + record.name + "\" has " + option + (recorded.empty() ? "" : " ") + recorded +
+                     "cluster \"" + record.name + "\" " + option + (recorded.empty() ? "" : " ") + recorded +
                          "; run kubeloop down --name " + record.name + " first to create a different one");
     };
     const int nodes = options_.nodes.value_or(record.nodes);
-    if (nodes < record.nodes) return refuse("--nodes", fmt::format("{}, and can only grow", record.nodes));
-    if (nodes > record.nodes && record.has_machines) return refuse("the nodes of", "its --config");
-    if (const auto has = store_difference(options_.store, record); !has.empty()) return refuse(has, "");
-    if (options_.is_kubeadm && !record.is_kubeadm) return refuse("no", "--kubeadm");
-    if (options_.is_insecure && !record.is_insecure) return refuse("no", "--insecure");
+    if (nodes < record.nodes) return refuse("has", fmt::format("--nodes {}, and cannot be made smaller", record.nodes));
+    if (nodes > record.nodes && record.has_machines) return refuse("gets its nodes from", "--config");
+    if (const auto has = store_difference(options_.store, record); !has.empty()) return refuse("has", has);
+    if (options_.is_kubeadm && !record.is_kubeadm) return refuse("was created without", "--kubeadm");
+    if (options_.is_insecure && !record.is_insecure) return refuse("was created without", "--insecure");
     if (!options_.data_dir.empty() && std::filesystem::absolute(options_.data_dir).string() != record.data_dir) {
-      return refuse("its data in", record.data_dir);
+      return refuse("has its data in", record.data_dir);
     }
     if (options_.port > 0 && options_.port != record.port && is_daemon_alive(record, front())) {
       return failure(409, "Conflict",
@@ -301,7 +301,7 @@ class ClusterStarter {
       bool is_gone = co_await wait_until_gone(env_, daemon.process, kKillLimit);
       if (!is_gone) {
         co_return failure(504, "Timeout",
-                          fmt::format("{} (process {}) was killed, but does not end", name, daemon.process.pid));
+                          fmt::format("{} (process {}) was killed, but has not exited", name, daemon.process.pid));
       }
       if (hub_) co_await release_lease_of(env_, *hub_, name, daemon);
     }

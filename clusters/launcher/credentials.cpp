@@ -203,8 +203,8 @@ awaitable<Result<std::string>> ask_scheduler_of(const Env& env, boost::asio::io_
     co_return failure(503, "ServiceUnavailable", "the scheduler does not run. " + kubeadm_advice(*record));
   if (state_of(daemon.process) != ProcessState::kRunning) {
     co_return failure(503, "ServiceUnavailable",
-                      "the scheduler does not run, so it gives no pod a node; see `kubeloop status`, and start it with "
-                      "`kubeloop up`");
+                      "the scheduler is not running, so no pods are scheduled; see `kubeloop status`, and start it "
+                      "with `kubeloop up`");
   }
   auto transport = connect_to_daemon(env, context, daemon.port);
   if (!transport) co_return failure(transport.error());
@@ -224,7 +224,7 @@ awaitable<Result<std::string>> ask_kubelets(const Env& env, boost::asio::io_cont
   const Instant deadline = env.clock.now() + kSavingLimit;
   auto sending = (*transport)->send(std::move(request));
   const auto response = co_await with_deadline(env, kSavingLimit, std::move(sending));
-  if (!response || env.clock.now() >= deadline) co_return failure(504, "Timeout", "kubelet-sim does not answer");
+  if (!response || env.clock.now() >= deadline) co_return failure(504, "Timeout", "kubelet-sim is not responding");
   if (!*response) co_return failure(503, kNotListening, response->error().message);
   if ((*response)->code == 200) co_return (*response)->text();
   const auto body = nlohmann::json::parse((*response)->text(), nullptr, false);

@@ -94,7 +94,7 @@ awaitable<void> stop_daemons(const Env& env, const ClusterRecord& record) {
 Result<ProcessId> restart_daemon(const ClusterDirectory& directory, ClusterRecord& record, const std::string& name,
                                  bool dies_with_parent) {
   auto it = record.daemons.find(name);
-  if (it == record.daemons.end()) return failure(404, "NotFound", "the cluster has no daemon " + name);
+  if (it == record.daemons.end()) return failure(404, "NotFound", "the cluster has no component " + name);
   if (record.is_kubeadm && name != "kubelet-sim") return failure(409, "Conflict", kubeadm_advice(record));
   Daemon& daemon = it->second;
   daemon.identity = client::new_identity();

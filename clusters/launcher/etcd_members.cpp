@@ -65,8 +65,8 @@ Result<std::string> find_etcd_program() {
     if (std::filesystem::is_regular_file(path, ignored) && access(path.c_str(), X_OK) == 0) return path.string();
   }
   return failure(500, "InternalError",
-                 "there is no program etcd on the PATH: install the package etcd-server (Debian, Ubuntu) or etcd "
-                 "(others), or name a running one with --etcd-servers");
+                 "etcd was not found in your PATH: install the package etcd-server (Debian, Ubuntu) or etcd (others), "
+                 "or name a running one with --etcd-servers");
 }
 
 Result<void> prepare_etcd_members(const ClusterDirectory& directory, ClusterRecord& record, WallTime now) {

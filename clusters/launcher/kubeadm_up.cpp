@@ -140,8 +140,8 @@ std::string kubeadm_advice(const ClusterRecord& record) {
 Result<void> check_kubeadm_options(const UpOptions& options, const ClusterRecord& record) {
   const auto refuse = [](const char* option) {
     return failure(400, "BadRequest",
-                   fmt::format("{} does not go with --kubeadm, where the manifests in /etc/kubernetes/manifests of "
-                               "the node controlplane decide",
+                   fmt::format("{} cannot be used with --kubeadm; edit the manifests in /etc/kubernetes/manifests on "
+                               "the node controlplane instead",
                                option));
   };
   if (record.store != "sqlite") return refuse("another --store");

@@ -39,7 +39,7 @@ Result<void> choose_store(const StoreOptions& options, ClusterRecord& record) {
   }
   if (is_foreign && options.etcd_members) return refuse("--etcd-members starts an etcd, --etcd-servers names one");
   if (!is_foreign && options.etcd != EtcdAccess()) {
-    return refuse("--etcd-cafile, --etcd-certfile, --etcd-keyfile and --etcd-prefix go with --etcd-servers");
+    return refuse("--etcd-cafile, --etcd-certfile, --etcd-keyfile and --etcd-prefix require --etcd-servers");
   }
   record.plane.has_etcd = options.wants_etcd();
   record.store = record.plane.has_etcd ? "etcd" : options.store.value_or("sqlite");

@@ -229,7 +229,8 @@ Result<std::vector<std::string>> kubeconfig_files(const std::string& flag, const
   }
   if (files.empty() && home && !home->empty()) files.push_back(*home + "/.kube/config");
   if (files.empty()) {
-    return failure(400, "BadRequest", "where is your kubeconfig? Give --kubeconfig FILE, or set KUBECONFIG or HOME");
+    return failure(400, "BadRequest",
+                   "cannot locate your kubeconfig: pass --kubeconfig FILE, or set KUBECONFIG or HOME");
   }
   return files;
 }

@@ -22,8 +22,8 @@ class AcknowledgedWrites final : public Checker {
  public:
   std::string_view name() const override { return "acknowledged-writes"; }
   std::string_view rule() const override {
-    return "a 2xx response to a write names the revision of a durable commit of that object; a restarted hub has all "
-           "revisions that were in responses, and no revision is used twice";
+    return "a 2xx response to a write names the revision of a durable commit of that object; a restarted API server "
+           "has all revisions that were in responses, and no revision is used twice";
   }
   void check(const Commit& commit) override;
   void answered(const Answered& answer, Instant at) override;
@@ -112,11 +112,12 @@ void AcknowledgedWrites::check_deletion(const Answered& answer, Instant at) {
 
 void AcknowledgedWrites::hub_restarted(apiserver::Revision current, Instant at) {
   if (acknowledged_ > current) {
-    report_violation(fmt::format("{} was answered with revision {}, but the hub begins again at {}", acknowledged_by_,
-                                 acknowledged_, current),
+    report_violation(fmt::format("{} was answered with revision {}, but the API server restarts at {}",
+                                 acknowledged_by_, acknowledged_, current),
                      acknowledged_, at);
   } else if (head_ > current) {
-    report_violation(fmt::format("revision {} was durable, but the hub begins again at {}", head_, current), head_, at);
+    report_violation(fmt::format("revision {} was durable, but the API server restarts at {}", head_, current), head_,
+                     at);
   }
 }
 

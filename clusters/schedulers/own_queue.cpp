@@ -53,7 +53,8 @@ class OwnQueue : private RunningScheduler {
     for (auto moment = moments.begin(); moment != moments.end() && goes_on(); ++moment) {
       second_ = moment->first / 1s;
       if (++played > run_.moments)
-        trace_.cut = fmt::format("only {} of {} moments are played; see --own-queue", run_.moments, moments.size());
+        trace_.cut = fmt::format("only {} of {} batches of changes are simulated; see --own-queue", run_.moments,
+                                 moments.size());
       if (goes_on()) play_moment(std::move(moment->second));
     }
     return result_ ? Result<QueueTrace>(trace_) : failure(result_.error());
@@ -74,7 +75,7 @@ class OwnQueue : private RunningScheduler {
   void rest() {
     const auto rests = wait_until([this] { return wait_until_calm(); }, launch_.command.patience);
     check(rests);
-    if (rests && !*rests) trace_.cut = "it does not come to rest";
+    if (rests && !*rests) trace_.cut = "it does not settle";
   }
 
   // Returns the nodes and pods, in the order of their arrival. From a list, kube-scheduler takes them in any order.
@@ -183,7 +184,7 @@ class OwnQueue : private RunningScheduler {
       if (goes_on() && !read_tried_pods(process_->take_log()).empty())
         trace_.cut = "its scheduling loop cannot be held";
       if (!goes_on() || !run_loop()) return;
-      if (round == kMostQueueRounds) trace_.cut = "it does not come to rest";
+      if (round == kMostQueueRounds) trace_.cut = "it does not settle";
     }
   }
 
@@ -207,7 +208,7 @@ class OwnQueue : private RunningScheduler {
       }
       rest();
       for (const auto& pod : read_tried_pods(process_->take_log())) note_try(pod);
-      if (tries_ - before > kMostQueueRounds * std::ssize(waiting_)) trace_.cut = "it does not come to rest";
+      if (tries_ - before > kMostQueueRounds * std::ssize(waiting_)) trace_.cut = "it does not settle";
     }
     return tries_ > before;
   }

@@ -183,7 +183,7 @@ Result<void> SchedulerProgram::wait_for_answers(Offer& offer, const scheduler::P
   if (*has_answered) return {};
   if (!is_gang) holds_pods_ = simulator::tells_scores(process_->take_log());
   if ((is_gang || holds_pods_) && wait_until_calm()) return react(offer);
-  return failed(fmt::format("has neither bound nor refused the pod {} (schedulerName {}) within {}", pod.key,
+  return failed(fmt::format("has neither bound nor rejected the pod {} (schedulerName {}) within {}", pod.key,
                             pod.pod->spec.schedulerName, format_go_duration(longest)));
 }
 

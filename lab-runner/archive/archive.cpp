@@ -30,7 +30,7 @@ Result<std::vector<ArchiveEntry>> entries_of(std::string_view bytes) {
     if (!tar) return failure(tar.error());
     if (is_tar(*tar)) return read_tar_entries(*tar);
   }
-  return failure(400, "BadRequest", "this is neither a folder of labs nor a zip, tar or tar.gz archive");
+  return failure(400, "BadRequest", "this is neither a directory of labs nor a zip, tar or tar.gz archive");
 }
 
 // Without "." and empty parts. "" for the top folder, and for clutter such as .git.
@@ -83,7 +83,8 @@ class TreeBuilder {
 }  // namespace
 
 std::unexpected<Status> too_many_entries() {
-  return failure(413, "RequestEntityTooLarge", fmt::format("it has more than {} files and folders", kMaxTreeEntries));
+  return failure(413, "RequestEntityTooLarge",
+                 fmt::format("it has more than {} files and directories", kMaxTreeEntries));
 }
 
 std::unexpected<Status> too_many_bytes() {
@@ -105,7 +106,7 @@ Result<FileTree> read_archive(std::string_view bytes) {
     if (!path) return failure(path.error());
     if (path->empty()) continue;
     entry.path = std::move(*path);
-    if (entry.kind == EntryKind::kSpecial) return bad_entry(entry.path, "is neither a plain file nor a folder");
+    if (entry.kind == EntryKind::kSpecial) return bad_entry(entry.path, "is neither a regular file nor a directory");
     Result<void> added;
     if (entry.kind == EntryKind::kFolder) {
       added = tree.add(entry.path + "/", WorkFile());

@@ -104,7 +104,7 @@ class IndexReader {
     if (name.empty() && !former_key.empty()) name = text_of(part, former_key);
     if (name.empty() || !error_.empty()) return {};
     if (!stays_in_folder(name)) {
-      fail(fmt::format("the file \"{}\" must lie in the directory of the scenario", name));
+      fail(fmt::format("the file \"{}\" must be in the scenario's directory", name));
       return {};
     }
     const std::string path = directory_ + "/" + name;
@@ -144,9 +144,9 @@ class IndexReader {
     const std::string pattern = text_of(rule, "file"), mode = text_of(rule, "chmod");
     std::string target = text_of(rule, "target");
     if (pattern.empty() || target.empty()) return fail("each asset needs a \"file\" and a \"target\"");
-    if (!stays_in_folder(pattern)) return fail(fmt::format("the asset \"{}\" must lie in assets/", pattern));
+    if (!stays_in_folder(pattern)) return fail(fmt::format("the asset \"{}\" must be in assets/", pattern));
     if (!mode.empty() && !kubelet_sim::changed_mode(0, mode, false))
-      return fail(fmt::format("\"{}\" is no mode that chmod takes", mode));
+      return fail(fmt::format("\"{}\" is not a valid chmod mode", mode));
     if (target == "~" || target.starts_with("~/")) target[0] = '.';
     const std::size_t before = index_.assets.size();
     for (const auto& name : names) {

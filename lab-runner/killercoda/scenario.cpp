@@ -217,7 +217,7 @@ class LabBuilder {
     if (!last.scripts.empty()) lab_.steps.push_back(std::move(last));
     if (!lab_.checks.empty()) return;
     LabCheck check{.name = "The last step is reached; this scenario checks nothing", .weight = 1};
-    check.say = "The node does not answer.";
+    check.say = "The node is not responding.";
     check.what = NodeCheck{.node = kFirstNode, .command = "true"};
     check.step = lab_.steps.size() - 1;
     lab_.checks.push_back(std::move(check));

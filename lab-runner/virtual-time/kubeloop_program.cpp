@@ -118,7 +118,7 @@ awaitable<Result<std::string>> work_reach(ProgramRun& run) {
 
 awaitable<Result<std::string>> go_to_next_step(VirtualLab& lab, bool is_passed) {
   if (!has_next_step(lab.lab(), lab.own_progress().steps))
-    co_return failure(400, "BadRequest", "this lab has no further step");
+    co_return failure(400, "BadRequest", "this lab has no next step to skip to");
   const auto begun = co_await begin_next_step(lab, is_passed);
   if (!begun) co_return failure(begun.error());
   co_return step_text(lab.lab(), lab.own_progress().steps);
@@ -175,10 +175,10 @@ constexpr ProgramCommand kProgramCommands[] = {
     {"up", "", "start the components of the cluster that do not run", "apiserver-flag=", work_up},
     {"stop", "", "stop all components of the cluster", "", work_stop},
     {"lab answer", "N CHOICE", "answer a question of the task", "", work_answer},
-    {"lab play", "", "show what really happens, after your predictions", "", work_play, true},
-    {"lab check", "", "grade your work, and go on to the next step", "watch", work_check, true},
-    {"lab skip", "", "give up this step", "", work_skip, true},
-    {"lab hint", "", "take the next hint, which costs points", "", work_hint, true},
+    {"lab play", "", "run a prediction lab, and grade your answers", "", work_play, true},
+    {"lab check", "", "grade your work, and continue with the next step", "watch", work_check, true},
+    {"lab skip", "", "skip this step", "", work_skip, true},
+    {"lab hint", "", "show the next hint (costs points)", "", work_hint, true},
     {"lab solution", "", "show the solution", "", work_solution, true},
 };
 
@@ -208,7 +208,7 @@ Flags flags_of_command(const VirtualLab& lab, const ProgramCommand& command, con
   if (flags.operands.size() < wanted || (command.work && flags.operands.size() > wanted))
     give_up(fmt::format("usage: kubeloop {} {}", command.name, command.operands));
   if (flags.value("name", lab.name()) != lab.name())
-    give_up(fmt::format("there is no cluster \"{}\"; that of the lab is {}", flags.value("name"), lab.name()));
+    give_up(fmt::format("there is no cluster \"{}\"; the lab's cluster is {}", flags.value("name"), lab.name()));
   return flags;
 }
 
@@ -235,7 +235,7 @@ int run_program_command(VirtualLab& lab, Shell& shell, const Words& line) {
     return 0;
   }
   const ProgramCommand& command = command_of_line(line);
-  if (command.is_off_in_exam && lab.is_in_exam()) return shell.fail("error: this command is off during an exam");
+  if (command.is_off_in_exam && lab.is_in_exam()) return shell.fail("error: this command is disabled during an exam");
   const auto run =
       std::make_shared<ProgramRun>(ProgramRun{lab, flags_of_command(lab, command, line), shell.absolute(".")});
   if (!command.work) return run_ssh_command(lab, shell, run->flags);

@@ -85,7 +85,7 @@ Result<api::KubeConfig> read_kubeconfig_on(const LearnerMachine& machine, const 
   auto documents = text ? api::parse_yaml(*text, path) : failure(text.error());
   if (!documents) return failure(documents.error());
   if (documents->size() != 1 || !documents->front().value.is_object())
-    return failure(400, "BadRequest", path + ": it is no kubeconfig");
+    return failure(400, "BadRequest", path + ": it is not a kubeconfig");
   nlohmann::json& document = documents->front().value;
   const std::string folder = kubelet_sim::absolute_path(path, "..");
   const auto of_clusters = embed_files(machine, folder, document, "cluster");

@@ -90,7 +90,7 @@ void LearnerMachine::write_file(const std::string& path, const WorkFile& file) {
 Result<std::string> LearnerMachine::read_file(const std::string& path) const {
   const auto file = system()->files->find(path);
   if (!file) return failure(404, "NotFound", path + ": there is no such file");
-  if (file->kind != File::Kind::kRegular) return failure(400, "BadRequest", path + ": it is no regular file");
+  if (file->kind != File::Kind::kRegular) return failure(400, "BadRequest", path + ": it is not a regular file");
   if (file->size() > kMaxUserFileBytes) return failure(413, "RequestEntityTooLarge", path + ": it is too large");
   return decode_user_text(file->text(), path);
 }
@@ -125,7 +125,7 @@ awaitable<Result<simulator::CommandEnd>> run_simulated(const Env& env, std::shar
       co_return end;
     }
     if (env.clock.now() >= deadline)
-      co_return failure(504, "Timeout", "it does not end within " + format_duration(call.within));
+      co_return failure(504, "Timeout", "it does not finish within " + format_duration(call.within));
     output.reader->watch(waiter);
     errors.reader->watch(waiter);
     process.ended.add(waiter);

@@ -161,7 +161,7 @@ Result<std::string> VirtualLab::read_work_file(const std::string& name) {
 
 Result<std::shared_ptr<kubelet_sim::Container>> VirtualLab::find_node(const std::string& node) {
   auto* kubelets = cluster_.kubelet_sim();
-  if (!kubelets) return failure(503, "ServiceUnavailable", "kubelet-sim, which simulates the nodes, does not run");
+  if (!kubelets) return failure(503, "ServiceUnavailable", "kubelet-sim, which simulates the nodes, is not running");
   auto system = kubelets->system_of(node);
   if (!system) return failure(404, "NotFound", fmt::format("there is no simulated node \"{}\"", node));
   return system;
@@ -197,7 +197,7 @@ Result<void> VirtualLab::change_server_flags(std::vector<std::string> flags, std
 
 awaitable<Result<void>> VirtualLab::start_components(std::vector<std::string> flags, std::string folder) {
   if (!flags.empty()) {
-    if (lab().is_kubeadm) co_return failure(400, "BadRequest", "--apiserver-flag does not go with --kubeadm");
+    if (lab().is_kubeadm) co_return failure(400, "BadRequest", "--apiserver-flag cannot be used with --kubeadm");
     if (auto changed = change_server_flags(std::move(flags), std::move(folder)); !changed) co_return changed;
     if (cluster_.is_alive("apiserver")) co_await cluster_.kill_component("apiserver", "");
   }

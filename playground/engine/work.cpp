@@ -87,7 +87,7 @@ void Work::apply(const std::string& kind, const json& value) {
 awaitable<void> Work::answer(int id, std::string target) {
   auto serving = serve(http::parse_url(target));
   const auto served = co_await with_deadline(env_, kRouteTimeout, std::move(serving));
-  const auto text = served.value_or(failure(504, "Timeout", "the cluster does not answer"));
+  const auto text = served.value_or(failure(504, "Timeout", "the cluster is not responding"));
   answers_.push_back({{"id", id}, {text ? "text" : "problem", text ? *text : text.error().message}});
 }
 
@@ -100,7 +100,7 @@ awaitable<Result<std::string>> Work::serve(http::Url url) {
     outcome.tasks[0].digest = lab::digest_of_lab(start_.lab.folder);
     co_return lab::to_json_text(outcome);
   }
-  if (start_.is_in_exam) co_return failure(403, "Forbidden", "this is off during an exam");
+  if (start_.is_in_exam) co_return failure(403, "Forbidden", "this is disabled during an exam");
   if (url.path != "/help") co_return co_await picture_.serve(std::move(url));
   // The help that the learner has had so far, also in an earlier attempt. A double click buys only one hint.
   lab::Progress& progress = lab_.own_progress();

@@ -87,7 +87,8 @@ AccessCheck parse_access(Source& source, const json& value, const std::string& p
     source.bind_kind(objects, pointer);
     if (objects.custom) resource.replace(0, objects.kind.size(), objects.custom->info.full_name);
     if (resource.starts_with('/') || !reviewed_resource(resource).is_null()) continue;
-    source.fail(fields.pointer("resource"), "\"" + resource + "\" is no known resource; write others as PLURAL.GROUP");
+    source.fail(fields.pointer("resource"),
+                "\"" + resource + "\" is not a known resource; write custom resources as PLURAL.GROUP");
   }
   check.namespace_ = fields.text("namespace");
   check.outside = fields.text("outside");
@@ -104,7 +105,7 @@ awaitable<Result<std::string>> ask_authorizer(const HubAccess& hub, const Access
   if (!text) co_return failure(api::service_unavailable(text.error().message));
   const json list = json::parse(*text, nullptr, false);
   const json* items = at(list, {"items"});
-  if (!items) co_return failure(api::service_unavailable("the hub's answer is not a list"));
+  if (!items) co_return failure(api::service_unavailable("the API server's response is not a list"));
   AccessCheck inside = check;
   inside.outside.clear();
   for (const auto& item : *items) {

@@ -70,7 +70,8 @@ awaitable<Result<std::vector<json>>> get_items(const HubAccess& hub, std::string
   if (!text) co_return failure(text.error());
   auto list = json::parse(*text, nullptr, false);
   const json* items = at(list, {"items"});
-  if (!items || !items->is_array()) co_return failure(api::service_unavailable("the hub's answer is not a list"));
+  if (!items || !items->is_array())
+    co_return failure(api::service_unavailable("the API server's response is not a list"));
   co_return items->get<std::vector<json>>();
 }
 

@@ -66,7 +66,7 @@ std::string ClusterWatch::missed_changes() const {
   if (!gaps_.empty()) return gaps_;
   return merge_.is_order_certain()
              ? ""
-             : "the order of some changes is not certain: the hub's watches or its flow log were interrupted";
+             : "the order of some changes is not certain: the API server's watches or its flow log were interrupted";
 }
 
 void ClusterWatch::note_flow_event(const FlowEvent& event) {
@@ -99,7 +99,7 @@ awaitable<Result<void>> ClusterWatch::follow(std::vector<api::Resource> kinds) {
   while (!std::ranges::all_of(kinds, is_in_view)) {
     bool was_notified = co_await applied_.wait_until(env_, deadline);
     if (!was_notified && env_.clock.now() >= deadline) {
-      co_return failure(504, "Timeout", "the hub did not deliver the objects to watch within 30s");
+      co_return failure(504, "Timeout", "the API server did not deliver the objects to watch within 30s");
     }
   }
   co_return Result<void>();
@@ -296,8 +296,8 @@ void ClusterWatch::apply(MergedEvent event) {
 
 void ClusterWatch::apply_snapshot(const MergedEvent& event, Stream& stream) {
   if (stream.is_in_view && gaps_.empty()) {
-    gaps_ = fmt::format("not every state of {} before revision {} was seen: the hub no longer had them", event.plural,
-                        event.revision);
+    gaps_ = fmt::format("not every state of {} before revision {} was seen: the API server no longer had them",
+                        event.plural, event.revision);
   }
   std::set<std::string> present;
   for (const auto& object : event.objects) {

@@ -130,7 +130,7 @@ awaitable<Result<CommandEnd>> run_remote_command(const HubAccess& hub, std::stri
   auto request = exec_request(target, command.command);
   request.headers.add("Kubeloop-Actor", hub.client.identity().actor);
   auto code = co_await with_deadline(hub.env, command.within, run_exec(hub.env, hub.transport, request, streams));
-  if (!code) co_return failure(api::bad_request("it did not end within " + format_duration(command.within)));
+  if (!code) co_return failure(api::bad_request("it did not finish within " + format_duration(command.within)));
   if (!*code) co_return failure(code->error());
   end.exit_code = **code;
   co_return end;

@@ -87,7 +87,7 @@ struct PlanReads {
 };
 
 Status unreadable_answer() {
-  return Status(500, "InternalError", "the server's answer cannot be read");
+  return Status(500, "InternalError", "the API server's response cannot be parsed");
 }
 
 constexpr int kObjectsPerPage = 1000;
@@ -106,12 +106,13 @@ void copy_like(const json& shape, const json& object, json& out) {
 
 // A document takes some 25 KB. To be counted, an object needs only the parts that give it the same result.
 json reduced_for_count(json object, const Expectation& expected) {
-  static const json kIdentity = {
-      {"apiVersion", true}, {"kind", true}, {"metadata", {{"name", true}, {"namespace", true}, {"labels", true}}}};
+  static const json kIdentity = {{"kind", true}, {"metadata", {{"name", true}, {"namespace", true}}}};
+  static const json kLabels = {{"metadata", {{"labels", true}}}};
   static const json kVerdict = {{"type", true}, {"status", true}};
   if (expected.is_rolled_out || !stale_status_of(object, expected).empty()) return object;
   json reduced;
   copy_like(kIdentity, object, reduced);
+  if (!expected.selector.empty()) copy_like(kLabels, object, reduced);
   if (expected.matches && expected.matches->is_object()) copy_like(*expected.matches, object, reduced);
   const std::string type = expected.condition.substr(0, expected.condition.find('='));
   if (const json* conditions = at(object, {"status", "conditions"}); conditions && !type.empty()) {

@@ -153,7 +153,7 @@ std::string explain_unreachable(const ClusterView& view, const std::string& name
   }
   Labels wanted = labels_in(at(*object, {"spec", "selector"}));
   bool is_reached = has_ready_endpoint(view, namespace_, service);
-  if (wanted.empty()) return is_reached ? "" : name + " has no selector, and nobody else gave it a ready endpoint";
+  if (wanted.empty()) return is_reached ? "" : name + " has no selector, and no ready endpoint was added manually";
   std::vector<const json*> pods;
   for (const auto& [key, pod] : view.objects("pods")) {
     bool counts = namespace_of(pod) == namespace_ && !has_ended(pod);

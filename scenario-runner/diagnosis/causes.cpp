@@ -72,11 +72,11 @@ Finding missing_object(Evidence& evidence, const std::string& plural, const Part
   for (const Part& other : evidence.inert()) {
     if (other.name() != name.text() && other["spec"]["secretName"].text() != name.text()) continue;
     if (other.kind() == resource->kind)
-      return RootCause{fmt::format("the {} {} was refused", other.kind(), other.name())};
+      return RootCause{fmt::format("the {} {} was rejected", other.kind(), other.name())};
     if (find_served_kind(other.kind()) != nullptr) continue;
-    return RootCause{fmt::format("there is no {} {}; no operator runs here that could make it from the {} {}",
+    return RootCause{fmt::format("there is no {} {}; no operator runs here that could create it from the {} {}",
                                  resource->kind, name.text(), other.kind(), other.name()),
-                     "add a stand-in for this check",
+                     "add a placeholder for this check",
                      {name}};
   }
   return RootCause{

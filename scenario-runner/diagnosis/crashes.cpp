@@ -76,7 +76,7 @@ void blame_by_words(const PodCase& at, const Part& container, const std::string&
     blame(user, "mount an emptyDir where it writes, set fsGroup, or use an image for that user");
   if (lower.contains("not permitted")) blame(context["capabilities"], "add the capability that it needs");
   if (lower.contains("address") && lower.contains("in use"))
-    blame(container, "the containers of a pod share their ports: give each another one");
+    blame(container, "the containers of a pod share one network namespace: give each a different port");
   blame(mounted_field(at, container, line), "correct that file or its mount");
   for (const auto& [name, value] : variables_of(at.evidence, container)) {
     const std::string host = text_after(value.text(), value.text().contains("://") ? "://" : "", ":");
@@ -85,7 +85,7 @@ void blame_by_words(const PodCase& at, const Part& container, const std::string&
       blame(value, "correct that value, or provide what it names");
   }
   blame(container[container["args"] ? "args" : "command"], "correct the command, or provide what it needs");
-  if (cause.fields.empty()) blame(container["image"], "give the image what its log asks for");
+  if (cause.fields.empty()) blame(container["image"], "fix the error in the container's log");
 }
 
 void note_dead_services(const PodCase& at, const Part& container, RootCause& cause) {

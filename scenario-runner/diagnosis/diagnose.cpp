@@ -61,7 +61,7 @@ void diagnose_autoscaler(Evidence& evidence, const Part& scaler, ObjectDiagnosis
     const Part containers = template_of(workload)["spec"]["containers"];
     const Part requests = containers.find("name", text_after(message, "in container ", " "))["resources"]["requests"];
     out.causes = {{message,
-                   "a utilization is a share of the request, so every container needs one",
+                   "utilization is a percentage of the request, so every container needs one",
                    {requests[text_after(message, "missing request for ", " ")]}}};
   } else if (active["status"].text() == "False") {
     out.causes = {as_warning({message, ""})};
@@ -123,17 +123,17 @@ ObjectDiagnosis examine(Evidence& evidence, const Patient& patient) {
   if (is_custom && !is_misspelled && (!patient.refusal || patient.refusal->message.contains("no matches for kind"))) {
     out.state = "is not checked";
     out.causes = {as_warning({patient.refusal ? "the cluster has no CRD for it in " + version
-                                              : "kubeloop stores a custom resource, but has no rules for it",
+                                              : "kubeloop stores custom resources, but does not check their readiness",
                               ""})};
   } else if (patient.refusal) {
-    out.state = "is refused by the API server";
+    out.state = "was rejected by the API server";
     out.causes = {refusal_cause(evidence, manifest, *patient.refusal)};
   } else if (const std::string plural(target ? target->resource.plural : ""); rules_for(plural) != nullptr) {
     const Part object = evidence.find(plural, target->namespace_, out.name);
     if (object["metadata"]["deletionTimestamp"] && object["metadata"]["finalizers"]) {
       out.state = "is Terminating";
       out.causes = {{"it waits for the finalizers " + object["metadata"]["finalizers"].shown(),
-                     "let their controllers finish; a PVC waits for the pods that use it",
+                     "wait for their controllers; a PVC waits for the pods that use it",
                      {object["metadata"]["finalizers"]}}};
     } else if (object) {
       rules_for(plural)(evidence, object, out);
@@ -141,7 +141,7 @@ ObjectDiagnosis examine(Evidence& evidence, const Patient& patient) {
       out.state = "no longer exists";
       out.causes = {
           missing_object(evidence, "nodes", manifest["spec"]["nodeName"])
-              .value_or(RootCause{"something has deleted it; the story tells why", "", {manifest["metadata"]}})};
+              .value_or(RootCause{"something has deleted it; the timeline shows why", "", {manifest["metadata"]}})};
     }
   }
   return out;

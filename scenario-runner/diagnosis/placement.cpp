@@ -64,7 +64,7 @@ RootCause verdict_cause(const PodCase& at, const std::string& verdict) {
             {affinity["podAffinity"][kRequiredTerms]}};
   if (verdict.contains("anti-affinity rules"))
     return {"a pod anti-affinity keeps it off every suitable node",
-            "make the rule a preferred one, run fewer pods, or add nodes",
+            "make the rule preferred instead of required, run fewer pods, or add nodes",
             {affinity["podAntiAffinity"][kRequiredTerms]}};
   if (verdict.contains("topology spread constraints"))
     return {verdict.contains("missing required label") ? "no suitable node has the label of its topologyKey"
@@ -83,7 +83,7 @@ RootCause verdict_cause(const PodCase& at, const std::string& verdict) {
             "run fewer pods, or add nodes (--nodes)",
             {replicas ? replicas : at.spec}};
   if (verdict.contains("free ports"))
-    return {"its port on the host is taken on every suitable node",
+    return {"its hostPort is in use on every suitable node",
             "use a Service instead, or run fewer pods",
             {host_port_field(at.spec)}};
   if (verdict.contains("required features"))
@@ -101,7 +101,7 @@ RootCause verdict_cause(const PodCase& at, const std::string& verdict) {
     return {"it does not tolerate the taints of any suitable node",
             "add a toleration, or remove the taint",
             {at.spec["tolerations"]}};
-  return {"no node can take it", "add nodes"};
+  return {"no node can run it", "add nodes"};
 }
 
 }  // namespace

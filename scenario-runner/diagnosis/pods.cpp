@@ -20,8 +20,8 @@ RootCause image_cause(const Part& container, const Part& waiting) {
   const std::string error = message.contains("ErrImagePull: ") ? text_after(message, "ErrImagePull: ", "") : message;
   return {fmt::format("the image {} cannot be pulled: {}", image, error),
           (is_known ? "correct the tag." : advice) +
-              " kubeloop asks no registry: if the image exists, declare it with `kubeloop run --image` or `kubeloop "
-              "image load`",
+              " kubeloop does not contact registries. If the image exists, add it with `kubeloop run --image` or "
+              "`kubeloop image load`",
           {container["image"]}};
 }
 
@@ -31,12 +31,11 @@ RootCause configuration_cause(const PodCase& at, const Part& container, const st
     const std::string key = message.contains("runAsUser") ? "runAsUser" : "runAsNonRoot";
     const Part own = container["securityContext"][key];
     return {message,
-            "set runAsUser to a user other than 0, with an image that can run so",
+            "set runAsUser to a user other than 0, with an image that supports it",
             {own ? own : at.spec["securityContext"][key]}};
   }
-  return {message,
-          "correct the container as the message says",
-          {message.contains("ubPath") ? container["volumeMounts"] : container}};
+  return {
+      message, "fix the error in the message", {message.contains("ubPath") ? container["volumeMounts"] : container}};
 }
 
 RootCause probe_cause(const PodCase& at, const Part& container, const std::string& kind, const std::string& effect) {
@@ -97,16 +96,17 @@ RootCause exit_cause(const PodCase& at, const Part& container, const Part& statu
       hook && !at.evidence.event(at.pod, "FailedPostStartHook", "", name).empty())
     return {"the postStart hook of the container " + name + " fails", "correct the hook", {hook}};
   const auto code = end["exitCode"].number();
-  RootCause cause = logged_cause(at, container,
-                                 fmt::format("the container {} exits with code {}{}", name, code,
-                                             code == 0 ? ", and is restarted again and again" : ""),
-                                 static_cast<bool>(status["state"]["running"]));
+  RootCause cause = logged_cause(
+      at, container,
+      fmt::format("the container {} exits with code {}{}", name, code, code == 0 ? ", and keeps restarting" : ""),
+      static_cast<bool>(status["state"]["running"]));
   if (code != 0) return cause;
   const auto ends_by_guess = [](const std::string& guess) { return guess.contains("; it is taken to "); };
   if (std::ranges::any_of(guesses_about(at.evidence, at.pod, name), ends_by_guess))
-    return as_warning({"the container " + name + " cannot be judged: it ends because of a guess",
-                       "if it is a server, give the pod the annotation kubeloop.dev/run: forever",
-                       {command}});
+    return as_warning(
+        {"the container " + name + " cannot be checked: it exits only because kubeloop guessed its behavior",
+         "if it is a server, give the pod the annotation kubeloop.dev/run: forever",
+         {command}});
   return {cause.text, "give it a command that keeps running, or make it a Job", {command}};
 }
 
@@ -137,7 +137,7 @@ Finding container_cause(const PodCase& at, const Part& container, const Part& st
     return exit_cause(at, container, status, last);
   if (!state["running"] || *status["ready"] == true) return std::nullopt;
   if (is_init && !is_sidecar)
-    return logged_cause(at, container, "the init container " + container["name"].text() + " has not ended so far",
+    return logged_cause(at, container, "the init container " + container["name"].text() + " has not finished yet",
                         false);
   return probe_cause(at, container, *status["started"] == true ? "readiness" : "startup", "does not succeed");
 }
@@ -155,12 +155,12 @@ Finding setup_cause(const PodCase& at) {
     if (const std::string message = at.evidence.event(at.pod, reason); !message.empty())
       return RootCause{message, "check its node"};
   }
-  return RootCause{"its kubelet is still starting it", "wait"};
+  return RootCause{"the kubelet is still starting the pod", "try again in a few seconds"};
 }
 
 RootCause ending_cause(const PodCase& at) {
   const std::string &reason = at.pod["status"]["reason"].text(), &message = at.pod["status"]["message"].text();
-  RootCause cause{reason + ": " + message, "correct the pod as the message says"};
+  RootCause cause{reason + ": " + message, "fix the error in the message"};
   if (reason == "DeadlineExceeded") cause.fields = {at.spec["activeDeadlineSeconds"]};
   if (reason == "SysctlForbidden") cause.fields = {at.spec["securityContext"]["sysctls"]};
   if (reason.starts_with("OutOf")) cause.fields = {amount_field(at, "requests", text_after(reason, "OutOf", ""))};

@@ -38,9 +38,9 @@ std::vector<RootCause> volume_mismatches(const Part& volume, const Part& claim, 
   const Part has = volume["spec"], wants = claim["spec"];
   const auto differ = [&](const std::string& pointer, const Part& offered) {
     const auto shown = [](const Part& value) { return value && !value.shown().empty() ? value.shown() : "none"; };
-    found.push_back({fmt::format("the PVC asks for the {} {}, and the PV {} has {}", wants.below(pointer).key(),
+    found.push_back({fmt::format("the PVC requests the {} {}, and the PV {} has {}", wants.below(pointer).key(),
                                  shown(wants.below(pointer)), volume.name(), shown(offered)),
-                     "make the two agree",
+                     "make the two match",
                      {spec.below(pointer), offered}});
   };
   for (const std::string key : {"storageClassName", "volumeMode"}) {
@@ -130,16 +130,16 @@ Finding claim_cause(Evidence& evidence, const Part& claim, const Part& spec) {
                        {spec["storageClassName"]}};
     }
     if (auto missing = missing_object(evidence, "storageclasses", spec["storageClassName"])) return missing;
-    return RootCause{"no free PV fits, and no provisioner makes one",
+    return RootCause{"no available PV matches, and no provisioner creates one",
                      "add a PV, or name a StorageClass with a provisioner",
                      {spec[spec["volumeName"] ? "volumeName" : "storageClassName"]}};
   }
   if (const auto failure = evidence.event(claim, "ProvisioningFailed"); !failure.empty()) {
     const Part field = failure.contains("plugin") ? storage["provisioner"] : spec["accessModes"];
-    return RootCause{failure, "ask only for what the StorageClass offers", {field}};
+    return RootCause{failure, "request only what the StorageClass offers", {field}};
   }
   if (waits && !claim["metadata"]["annotations"]["volume.kubernetes.io/selected-node"]) return std::nullopt;
-  return RootCause{"the provisioner " + provisioner + " has made no PV",
+  return RootCause{"the provisioner " + provisioner + " has not created a PV",
                    "check its name; kubeloop simulates only the usual provisioners",
                    {storage["provisioner"], spec["storageClassName"]}};
 }

@@ -14,7 +14,7 @@ RootCause quota_cause(const PodCase& at, const std::string& message) {
       at.evidence.find("resourcequotas", at.spec.space(), text_after(message, " quota: ", ",:"))["spec"]["hard"][name];
   const std::string list = name.starts_with("limits.") ? "limits" : "requests";
   const std::string resource = name.starts_with(list) ? name.substr(list.size() + 1) : name;
-  RootCause cause{message, "raise the quota, or ask for less", {hard}};
+  RootCause cause{message, "raise the quota, or request less", {hard}};
   if (is_unspecified) {
     cause.remedy = "give every container that value, or add a LimitRange with a default";
     for (const Part& container : container_parts(at.spec)) {
@@ -44,7 +44,7 @@ RootCause limit_range_cause(const PodCase& at, const std::string& message) {
 }
 
 RootCause pod_security_cause(const PodCase& at, const std::string& message) {
-  RootCause cause{message, "set what the message asks for, or lower the level of the namespace"};
+  RootCause cause{message, "set what the message asks for, or lower the Pod Security level of the namespace"};
   for (const char* key : {"hostNetwork", "hostPID", "hostIPC"}) {
     if (message.contains(key)) cause.fields.push_back(at.spec[key]);
   }
@@ -98,7 +98,7 @@ RootCause pod_refusal_cause(const PodCase& at, const std::string& message) {
     if (auto missing = missing_object(at.evidence, plural, at.spec[key])) return *missing;
   }
   const std::string field = text_after(text_after(why, " is invalid: ", ""), "spec.", ":");
-  return {why, "correct the pod as the message says", {at.spec.below(pointer_of_field(field))}};
+  return {why, "fix the error in the message", {at.spec.below(pointer_of_field(field))}};
 }
 
 RootCause refusal_cause(Evidence& evidence, const Part& manifest, const Status& refusal) {
@@ -108,7 +108,7 @@ RootCause refusal_cause(Evidence& evidence, const Part& manifest, const Status& 
   if (refusal.code == 404 && refusal.kind == "namespaces") {
     if (auto missing = missing_object(evidence, "namespaces", manifest["metadata"]["namespace"])) return *missing;
   }
-  RootCause cause{message, "correct the manifest as the message says"};
+  RootCause cause{message, "fix the error in the message"};
   if (message.contains("immutable") || message.contains("updates "))
     cause.remedy = "keep the old value, or delete the object and create it again";
   if (message.contains("`selector` does not match template `labels`")) {
@@ -125,7 +125,7 @@ RootCause refusal_cause(Evidence& evidence, const Part& manifest, const Status& 
   // For an unknown kind or field and for a wrong type, the linter knows more than the message tells.
   for (const auto& finding : cause.fields.empty() ? lint_manifest(*manifest) : std::vector<LintFinding>()) {
     if (cause.fields.empty())
-      cause.remedy = finding.message + (finding.suggestion.empty() ? "" : "; meant: " + finding.suggestion);
+      cause.remedy = finding.message + (finding.suggestion.empty() ? "" : "; " + suggestion_text(finding));
     cause.fields.push_back(manifest.below(finding.pointer));
   }
   if (cause.fields.empty()) cause.fields.push_back(manifest["kind"]);

@@ -24,8 +24,8 @@ RootCause idle_selection_cause(Evidence& evidence, const Part& spec) {
   };
   const auto templates = templates_in(evidence, spec.space());
   if (spec["clusterIP"].text() == "None" || std::ranges::any_of(templates, is_server))
-    return as_warning({"the workload that it selects has no pod now", ""});
-  return {"it selects only pods that end, as those of a Job do",
+    return as_warning({"the matching workload has no pods", ""});
+  return {"it selects only pods that run to completion, such as those of a Job",
           "select the pods of a workload that keeps running",
           {spec["selector"]}};
 }
@@ -48,7 +48,7 @@ Finding port_cause(Evidence& evidence, const Part& port, const Part& pod) {
   const auto written_ports = [&] { return case_of(evidence, pod).spec["containers"].find("name", holder)["ports"]; };
   if (!declared && key == "name")
     return RootCause{fmt::format("the pod {} has no port named {}", pod.name(), target.text()),
-                     choice_remedy(target.text(), choices, "name a port of the container so"),
+                     choice_remedy(target.text(), choices, "give a container port that name"),
                      {target, written_ports()}};
   const auto number = declared["containerPort"].number(target.number());
   const std::string& protocol = port["protocol"].text();
@@ -61,7 +61,7 @@ Finding port_cause(Evidence& evidence, const Part& port, const Part& pod) {
   const bool has_twin = protocol == "TCP" && std::ranges::any_of(port.object()["spec"]["ports"].items(), is_served);
   if (!protocols.empty() && !protocols.contains(protocol) && !has_twin)
     return RootCause{
-        "the pod declares this port only for " + *protocols.begin(), "make the protocols agree", {port["protocol"]}};
+        "the pod declares this port only for " + *protocols.begin(), "make the protocols match", {port["protocol"]}};
   const auto question = fmt::format("/api/v1/nodes/{}/proxy/reach/{}/{}?to={}:{}/{}", pod["spec"]["nodeName"].text(),
                                     pod.space(), pod.name(), pod["status"]["podIP"].text(), number, protocol);
   const auto answer = nlohmann::json::parse(evidence.answer(question), nullptr, false);
@@ -69,7 +69,7 @@ Finding port_cause(Evidence& evidence, const Part& port, const Part& pod) {
   const bool is_known =
       kubelet_sim::find_known_image(pod["spec"]["containers"].find("name", holder)["image"].text()) != nullptr;
   if (is_known && why.contains("has no node port or host port"))  // a pod with hostNetwork
-    return RootCause{fmt::format("nobody listens on port {} on the node of the pod {}", number, pod.name()),
+    return RootCause{fmt::format("nothing listens on port {} on the node of the pod {}", number, pod.name()),
                      "set targetPort to a port on which the container listens",
                      {target}};
   if (why.contains("listens on port")) {
@@ -125,7 +125,7 @@ Finding selector_cause(Evidence& evidence, const Part& labels) {
     return std::pair(sum, edit_distance(model.name(), labels.name()));
   };
   const Part nearest = std::ranges::min(templates, {}, distance)["metadata"]["labels"];
-  cause.remedy = fmt::format("make the selector and the labels agree; the pod template of the {} {} has {}",
+  cause.remedy = fmt::format("make the selector and the labels match; the pod template of the {} {} has {}",
                              nearest.kind(), nearest.name(), nearest ? labels_in_words(nearest) : "none");
   cause.fields.clear();
   for (const Part& label : labels.items()) {
@@ -151,7 +151,7 @@ void diagnose_service(Evidence& evidence, const Part& service, ObjectDiagnosis& 
   if (ready.empty()) {
     const auto cause = pod_cause(case_of(evidence, pods.front()));
     out.causes = {reached_by("the pod " + pods.front().name() + " is not Ready",
-                             cause.value_or(RootCause{"one of its containers has ended"}))};
+                             cause.value_or(RootCause{"one of its containers has exited"}))};
     return;
   }
   std::map<std::string, Part> samples;  // one of each owner and image

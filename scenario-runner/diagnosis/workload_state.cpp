@@ -37,7 +37,10 @@ WorkloadState workload_state(std::string_view plural, const nlohmann::json& obje
   const auto may_stay_old =
       strategy["type"].text() == "OnDelete" ? all : strategy["rollingUpdate"]["partition"].number();
   std::string text = fmt::format("has {} of {} pod{} ready", ready, wanted, wanted == 1 ? "" : "s");
-  if (updated < all) text += fmt::format(", and still {} of an old revision", all - updated);
+  if (const auto old = all - updated; old > 0) {
+    text = fmt::format("has {} of {} pod{} updated and {} old pod{} ({} of these {} ready)", updated, wanted,
+                       wanted == 1 ? "" : "s", old, old == 1 ? "" : "s", ready, all);
+  }
   const bool is_seen = status["observedGeneration"].number() >= root["metadata"]["generation"].number();
   return {text, is_seen && available >= wanted && all <= wanted && all - updated <= may_stay_old};
 }

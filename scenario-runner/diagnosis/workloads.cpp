@@ -102,13 +102,14 @@ RootCause shortfall_cause(Evidence& evidence, const Part& workload, const Part& 
             {container[container["args"] ? "args" : "command"]}};
   }
   if (maker["status"]["active"].number() > 0)
-    return as_warning(
-        {"its pods still run", "if they should have ended, check their commands and sidecars", {spec["containers"]}});
+    return as_warning({"its pods still run",
+                       "if they should have finished, check their commands and sidecars",
+                       {spec["containers"]}});
   std::string refusal = conditions.find("type", "ReplicaFailure")["message"].text();
   if (refusal.empty() && maker.kind() != "ReplicaSet")
     refusal = evidence.event(maker ? maker : workload, maker ? "FailedCreate" : "ReplicaSetCreateError");
   if (!refusal.empty())
-    return reached_by("the API server refuses what its controller creates",
+    return reached_by("the API server rejects the objects that its controller creates",
                       pod_refusal_cause({evidence, spec}, refusal));
   if (const Part wait = workload["spec"]["minReadySeconds"]; wait.number() > 0)
     return {"its pods have not been Ready for long enough", "wait", {wait}};

@@ -148,7 +148,7 @@ std::string summary(const std::vector<CheckOutcome>& outcomes) {
     all_points += outcome.points.value_or(0);
     if (outcome.is_passed()) points += outcome.points.value_or(0);
   }
-  std::string text = fmt::format("{} of {} checks hold", passed, outcomes.size());
+  std::string text = fmt::format("{} of {} checks passed", passed, outcomes.size());
   return all_points > 0 ? text + fmt::format(", {} of {} points", points, all_points) : text;
 }
 

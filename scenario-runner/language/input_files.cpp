@@ -68,7 +68,7 @@ LintFinding refusal(const std::string& path, std::string_view text, const std::s
     return make_finding(path, "KL007", line, column, "YAML does not allow tabs as indentation",
                         "spaces, two per level");
   }
-  return make_finding(path, "KL001", line, column, "this is not valid YAML: " + message, "");
+  return make_finding(path, "KL001", line, column, "invalid YAML: " + message, "");
 }
 
 }  // namespace
@@ -101,8 +101,8 @@ std::expected<api::YamlDocument, LintFinding> read_scenario_document(const std::
     auto second = (*documents)[1].positions.find("");
     int line = second == (*documents)[1].positions.end() ? 1 : second->second.line;
     int column = second == (*documents)[1].positions.end() ? 1 : second->second.column;
-    return std::unexpected(
-        make_finding(path, "KL003", line, column, "more than one document in a scenario file", "one file for each"));
+    return std::unexpected(make_finding(path, "KL003", line, column, "more than one document in a scenario file",
+                                        "put each scenario into its own file"));
   }
   return std::move((*documents)[0]);
 }

@@ -34,6 +34,8 @@ bool has_errors(const std::vector<LintFinding>& findings);
 
 // `path:12:5: unknown key "conditon" in a wait step (KL101): did you mean "condition"?`
 std::string to_line(const LintFinding& finding);
+// The suggestion for people: `did you mean "condition"?` for a word, other advice as it is.
+std::string suggestion_text(const LintFinding& finding);
 
 // Several lines in the style of a compiler: "path:12:5: error KL101: MESSAGE", the line of the file with a caret below,
 // and the suggestion. `file_text` is the text of the finding's file; "" = show no line.

@@ -35,13 +35,13 @@ std::string find_container_reason(const json& status) {
     if (reason == "ContainerCreating" || reason == "PodInitializing") return "";
     std::string text = name + ": " + reason_and_message(*waiting);
     const json* code = at(status, {"lastState", "terminated", "exitCode"});
-    return code ? text + fmt::format(" (it ended with exit code {})", code->dump()) : text;
+    return code ? text + fmt::format(" (it exited with code {})", code->dump()) : text;
   }
   const json* ended = at(status, {"state", "terminated"});
   const json* code = ended ? at(*ended, {"exitCode"}) : nullptr;
   if (!code || *code == 0) return "";
   std::string reason = text_at(*ended, {"reason"});
-  return name + " ended with exit code " + code->dump() + (reason.empty() ? "" : " (" + reason + ")");
+  return name + " exited with code " + code->dump() + (reason.empty() ? "" : " (" + reason + ")");
 }
 
 std::string find_containers_reason(const json& pod) {

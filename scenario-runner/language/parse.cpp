@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/names.hpp"
 #include "libs/base/time.hpp"
 #include "scenario-runner/language/cluster_file.hpp"
@@ -45,6 +46,17 @@ void parse_times(Source& source, Fields& spec, Scenario& scenario) {
     source.fail("KL106", spec.pointer("times"), "\"times\" is a list of real and virtual, it is " + short_json(*times),
                 suggestion);
   }
+}
+
+// Why a file that was written for kubectl or kind is not a cluster file; "" for any other file.
+std::string foreign_file_problem(const std::string& path, std::string_view text) {
+  const auto documents = api::parse_yaml(text, path);
+  if (!documents || documents->empty()) return "";
+  const std::string& version = api::text_at(documents->front().value, "apiVersion");
+  if (version.empty() || version.starts_with("kubeloop.dev/")) return "";
+  return version.starts_with("kind.x-k8s.io/")
+             ? "kind's configuration files are not supported; see `kubeloop help clusters`"
+             : "expected a cluster file, but found Kubernetes manifests; apply them with kubectl";
 }
 
 }  // namespace
@@ -151,6 +163,8 @@ Result<std::vector<Scenario>> load_scenarios(const std::string& path, const Sett
 Result<Scenario> load_cluster_file(const std::string& path) {
   const auto text = read_input_file(path);
   if (!text) return failure(text.error());
+  if (const std::string other = foreign_file_problem(path, *text); !other.empty())
+    return failure(400, "BadRequest", path + ": " + other);
   const auto document = read_scenario_document(path, *text);
   if (!document) return failure(400, "BadRequest", to_line(document.error()));
   Source source(path, *document);

@@ -42,7 +42,7 @@ void parse_unchanged(Source& source, Fields& fields, Expectation& expected) {
   const json* list = fields.get("unchanged");
   if (!list) return;
   std::string at = fields.pointer("unchanged");
-  if (expected.count) source.fail("KL107", at, "\"unchanged\" goes with \"object\"");
+  if (expected.count) source.fail("KL107", at, "\"unchanged\" requires \"object\"");
   if (!list->is_array() || list->empty()) return source.fail("KL103", at, "\"unchanged\" must be a list of fields");
   for (const auto& item : *list) {
     std::string field = item.is_string() ? item.get<std::string>() : "";
@@ -102,7 +102,7 @@ Expectation parse_expectation(Source& source, Fields& fields, const std::string&
     if (auto object = fields.object("object")) expected.object = *object;
     for (const char* key : {"count", "selector", "namespace"}) {
       if (!fields.has(key)) continue;
-      source.fail_key("KL107", fields.pointer(key), std::string("\"") + key + "\" goes with \"objects\"",
+      source.fail_key("KL107", fields.pointer(key), std::string("\"") + key + "\" requires \"objects\"",
                       "use \"objects\" with the kind to count, instead of \"object\"");
     }
   }
@@ -288,7 +288,9 @@ CheckFile read_check_file(Source& source) {
 Result<CheckFile> parse_check_file(const std::string& path, std::string_view text) {
   auto documents = api::parse_yaml(text, path);
   if (!documents) return std::unexpected(documents.error());
-  if (documents->size() != 1) return failure(400, "BadRequest", path + ": must have one document");
+  if (documents->size() != 1)
+    return failure(400, "BadRequest",
+                   path + ": expected one Scenario or Checks document; to check manifests, use `kubeloop run`");
   const auto& document = (*documents)[0];
   bool is_scenario = document.value.is_object() && document.value.value("kind", json()) == "Scenario";
   if (is_scenario) return checks_of_scenario(path, text);

@@ -166,7 +166,7 @@ void parse_behaviour(Source& source, const json& value, const std::string& point
     if (kubelet_sim::apply_behaviour(tried, name, text)) {
       rule.texts[name] = text;
     } else if (!text.empty()) {
-      source.fail(fields.pointer(name), "\"" + text + "\" is not a behaviour for \"" + name + "\", like " +
+      source.fail(fields.pointer(name), "\"" + text + "\" is not a valid behavior for \"" + name + "\", like " +
                                             (name == "pull"     ? "3s, not-found, denied or timeout"
                                              : name == "run"    ? "forever, 90s, \"5s exit 1 x3, forever\" or 2m oom"
                                              : name == "cpu"    ? "250m or \"wave 100m to 900m every 10m\""
@@ -177,7 +177,7 @@ void parse_behaviour(Source& source, const json& value, const std::string& point
   }
   fields.finish();
   if (rule.texts.empty() && !source.has_error_at(pointer))
-    source.fail(pointer, "a behaviour needs at least one of pull, run, stop, liveness, readiness, startup");
+    source.fail(pointer, "a behavior needs at least one of pull, run, stop, liveness, readiness, startup");
   scenario.behaviours.push_back(std::move(rule));
 }
 
@@ -229,7 +229,7 @@ void parse_cluster(Source& source, const json& value, const std::string& pointer
   for (const char* key : {"coldStart", "store", "etcdMembers", "apiservers", "state", "components", "realTimings"}) {
     if (!scenario.is_kubeadm || !cluster.has(key)) continue;
     source.fail("KL103", cluster.pointer(key),
-                fmt::format("\"{}\" does not go with \"kubeadm\", where the manifests decide", key));
+                fmt::format("\"{}\" cannot be used with \"kubeadm\"; edit the static pod manifests instead", key));
   }
   if (pools) parse_node_pools(source, *pools, cluster.pointer("nodePools"), scenario);
   if (const json* components = cluster.get("components")) {

@@ -70,7 +70,7 @@ void parse_component_keys(Source& source, Fields& fields, Fault& fault) {
     source.fail("KL107", fields.pointer("atTurn"), "it dies at a write or at a turn, not at both");
   }
   if (fault.is_committed && fault.count == 0) {
-    source.fail("KL107", fields.pointer("arrives"), "\"arrives\" goes with \"atWrite\"");
+    source.fail("KL107", fields.pointer("arrives"), "\"arrives\" requires \"atWrite\"");
   }
 }
 
@@ -186,7 +186,7 @@ Step parse_heal_step(Source& source, const json& value, const std::string& point
   heal.within = fields.required_duration("within");
   fields.finish();
   Step step;
-  step.text = "heal, and come to rest within " + format_duration(heal.within);
+  step.text = "heal, and settle within " + format_duration(heal.within);
   step.action = heal;
   return step;
 }

@@ -46,7 +46,7 @@ Step parse_component(Source& source, const json& value, const std::string& point
   fields.finish();
   check_component_name(source, component.name, fields.pointer(component.is_start ? "start" : "kill"));
   if (component.is_start && !component.place.empty())
-    source.fail_key("KL107", fields.pointer("at"), "\"at\" goes with \"kill\"", "");
+    source.fail_key("KL107", fields.pointer("at"), "\"at\" requires \"kill\"", "");
   static const std::map<std::string, std::set<std::string>> kPlaces = {
       {"scheduler", {"before-bind", "after-bind"}},
       {"controller-manager", {"before-eviction"}},
@@ -216,8 +216,8 @@ void parse_refusal(Source& source, const json& value, const std::string& pointer
   fields.finish();
   bool is_request = std::holds_alternative<ApplyStep>(step.action) || std::holds_alternative<PatchStep>(step.action) ||
                     std::holds_alternative<ScaleStep>(step.action) || std::holds_alternative<DeleteStep>(step.action);
-  if (!is_request) source.fail_key("KL107", pointer, "only apply, patch, scale and delete can be refused");
-  step.text += fmt::format(", which must be refused with {}", refusal.code);
+  if (!is_request) source.fail_key("KL107", pointer, "only apply, patch, scale and delete can have \"refused\"");
+  step.text += fmt::format(", which must be rejected with {}", refusal.code);
   step.refusal = std::move(refusal);
 }
 

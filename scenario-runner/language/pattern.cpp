@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t kMaxBacktrackedPatternBytes = 4096;   // the parser of std::regex is recursive
 constexpr std::uintptr_t kMaxBacktrackingStack = 5u << 20;  // and so is its search; the usual stack has 8 MiB
-constexpr std::string_view kSoGivenUp = ", so it was given up";
+constexpr std::string_view kSoGivenUp = ", so matching was stopped";
 constexpr std::string_view kGivenUp = "needs too much backtracking; write it without lookahead and back references";
 
 // What RE2 needs for the escape of that character. Nothing when only std::regex knows it.

@@ -86,10 +86,10 @@ class ScenarioSearch {
       if (extension == ".yaml" || extension == ".yml") return take_yaml(path, why_not);
       if (is_misnamed_scenario(path)) leave_out(path, "it is a scenario, but its name does not end in .yaml or .yml");
     } else if (entry.is_symlink(ignored)) {
-      if (why_not.empty()) leave_out(path, "links to folders are not followed");
+      if (why_not.empty()) leave_out(path, "links to directories are not followed");
     } else {
-      if (path.filename().string().starts_with('.')) why_not = "it lies in a hidden folder";
-      if (depth >= kMaxFolderDepth) why_not = fmt::format("it lies more than {} folders deep", kMaxFolderDepth);
+      if (path.filename().string().starts_with('.')) why_not = "it is in a hidden directory";
+      if (depth >= kMaxFolderDepth) why_not = fmt::format("it is more than {} directories deep", kMaxFolderDepth);
       search(path, depth + 1, why_not);
     }
   }
@@ -131,7 +131,7 @@ Result<std::vector<ScenarioFile>> find_scenario_files(const std::vector<std::str
     std::ranges::sort(search.scenarios);
     std::ranges::sort(search.notes);
     if (note) std::ranges::for_each(search.notes, note);
-    if (search.scenarios.empty()) return failure(400, "BadRequest", path + ": no scenario in this folder");
+    if (search.scenarios.empty()) return failure(400, "BadRequest", path + ": no scenarios in this directory");
     for (auto& scenario : search.scenarios) files.push_back({std::move(scenario), false});
   }
   if (files.size() > kMaxScenarioFiles) {

@@ -200,11 +200,12 @@ std::string Source::suggest_for_unknown_key(const Entry& entry) const {
     around = parent_of(around);
     auto found = mappings_.find(around);
     if (found == mappings_.end() || !found->second.keys.contains(entry.unknown)) continue;
-    return "it is a key of " + found->second.what + ", further out";
+    return "this key belongs in " + found->second.what + ", at an outer level";
   }
   for (const auto& [pointer, mapping] : mappings_) {
     bool is_inside = pointer != entry.mapping && pointer.starts_with(entry.mapping + "/");
-    if (is_inside && mapping.keys.contains(entry.unknown)) return "it is a key of " + mapping.what + ", further in";
+    if (is_inside && mapping.keys.contains(entry.unknown))
+      return "this key belongs in " + mapping.what + ", at a deeper level";
   }
   return "";
 }
@@ -223,7 +224,7 @@ std::vector<LintFinding> Source::findings() const {
     for (const auto& name : mapping->second.keys) {
       if (name != "true") list += (list.empty() ? "" : ", ") + name;
     }
-    entry.finding.suggestion = list.empty() ? "it takes no keys" : "it takes " + list;
+    entry.finding.suggestion = list.empty() ? "no keys are allowed here" : "valid keys: " + list;
   }
   // A missing key whose misspelled form is reported as unknown needs no finding of its own.
   auto is_misspelled = [&entries](const Entry& missing) {

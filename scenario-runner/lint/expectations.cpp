@@ -112,7 +112,7 @@ class ExpectationLint {
     if (path.custom && !source_.definitions.is_schema_known(*path.custom, step_at(pointer))) return;
     const api::Type* type = path.custom ? &schemas_.type_of(path.custom) : kind->type;
     if (!kind->is_namespaced && !path.namespace_.empty()) {
-      source_.fail("KL210", at, "a " + kind->kind + " belongs to no namespace", path.kind + "/" + path.name);
+      source_.fail("KL210", at, "a " + kind->kind + " is cluster-scoped", path.kind + "/" + path.name);
     }
     auto condition = value.find("condition");
     if (condition != value.end() && condition->is_string())
@@ -146,7 +146,7 @@ class ExpectationLint {
     const auto* kind = find_served_kind(better);
     if (path.name.empty() && kind) suggestion = better.kind.contains('.') ? kind->full_name : kind->plural;
     if (suggestion.empty() && source_.definitions.is_open)
-      suggestion = "write PLURAL.GROUP for a custom kind whose definition this file does not apply";
+      suggestion = "write PLURAL.GROUP for a custom resource whose CRD this file does not apply";
     source_.fail("KL202", pointer, "there is no kind \"" + path.kind + "\"", suggestion);
   }
 

@@ -77,7 +77,7 @@ constexpr LintCode kCodes[] = {
     {"KL213", "a step counts pods that nothing creates", "correct the selector or the namespace", "", ""},
     {"KL214", "the same object twice in one step", "give each its own name", "", ""},
     {"KL216", "an object in a namespace that nothing creates", "apply the Namespace first", "", ""},
-    {"KL217", "the server will refuse the manifest", "the message is the server's own: follow it",
+    {"KL217", "the API server will reject the manifest", "the message is the server's own: follow it",
      "metadata: {name: Web_1}", "metadata: {name: web-1}"},
     {"KL218", "this kind does not support the step", "choose a kind that can be scaled, or a Deployment to undo",
      "scale: {object: pod/default/web, replicas: 2}", "scale: {object: deployment/default/web, replicas: 2}"},

@@ -113,7 +113,7 @@ json as_sent(json manifest, bool is_template) {
 
 void report_refusal(Source& source, const std::string& pointer, const std::string& kind, const FieldRefusal& refusal) {
   std::string field = refusal.field.empty() ? kind : refusal.field + " of a " + kind;
-  source.fail("KL217", pointer + refusal.pointer, "the server refuses " + field + ": " + refusal.message);
+  source.fail("KL217", pointer + refusal.pointer, "the API server rejects " + field + ": " + refusal.message);
 }
 
 void check_server_rules(Source& source, const std::string& pointer, const api::KindInfo& kind, const json& manifest,
@@ -164,7 +164,7 @@ void check_manifest(Source& source, const std::string& pointer, const json& mani
   if (!kind) return report_unknown_kind(source, *place.built_in, pointer, api_version, name);
   auto metadata = manifest.value("metadata", json::object());
   if (!kind->is_namespaced && metadata.is_object() && metadata.contains("namespace")) {
-    source.fail_key("KL210", pointer + "/metadata/namespace", "a " + name + " belongs to no namespace");
+    source.fail_key("KL210", pointer + "/metadata/namespace", "a " + name + " is cluster-scoped");
   }
   if (custom) return check_custom_manifest(source, pointer, custom, manifest, place);
   if (kind->type) SchemaWalk(source, Document::kManifest, name).check(pointer, *kind->type, manifest);

@@ -47,7 +47,7 @@ void check_reapplied(Source& source, const Inventory& inventory) {
     source.warn("KL314", object.pointer,
                 fmt::format("{} {} keeps what an earlier step has applied at {}; `kubectl apply` would not",
                             object.kind->kind, object.name, field),
-                "set spec.applyMode to kubectl, or to merge if that is meant");
+                "set spec.applyMode to kubectl, or to merge if that is intended");
   }
 }
 

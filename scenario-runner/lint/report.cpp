@@ -77,15 +77,18 @@ std::string excerpt(const LintFinding& finding, const std::string& file_text) {
 
 }  // namespace
 
+std::string suggestion_text(const LintFinding& finding) {
+  if (finding.message.ends_with('"' + finding.suggestion + '"')) return "remove the quotes";
+  if (finding.suggestion.starts_with('"')) return "did you mean " + finding.suggestion + "?";
+  const bool is_word = !finding.suggestion.contains(' ');
+  return is_word ? "did you mean \"" + finding.suggestion + "\"?" : finding.suggestion;
+}
+
 std::string to_line(const LintFinding& finding) {
   std::string text = finding.path;
   if (finding.line > 0) text += ":" + std::to_string(finding.line) + ":" + std::to_string(finding.column);
   text += ": " + finding.message + " (" + finding.code + ")";
-  if (finding.suggestion.empty()) return text;
-  if (finding.message.ends_with('"' + finding.suggestion + '"')) return text + ": remove the quotes";
-  if (finding.suggestion.starts_with('"')) return text + ": did you mean " + finding.suggestion + "?";
-  bool is_word = finding.suggestion.find(' ') == std::string::npos;
-  return text + ": " + (is_word ? "did you mean \"" + finding.suggestion + "\"?" : finding.suggestion);
+  return finding.suggestion.empty() ? text : text + ": " + suggestion_text(finding);
 }
 
 std::string to_text(const LintFinding& finding, const std::string& file_text) {
@@ -93,8 +96,9 @@ std::string to_text(const LintFinding& finding, const std::string& file_text) {
   if (finding.line > 0) text += fmt::format(":{}:{}", finding.line, finding.column);
   text += fmt::format(": {} {}: {}\n", finding.is_warning ? "warning" : "error", finding.code, finding.message);
   text += excerpt(finding, file_text);
-  if (!finding.suggestion.empty()) text += "    meant: " + finding.suggestion + "\n";
-  return text;
+  if (finding.suggestion.empty()) return text;
+  const std::string advice = suggestion_text(finding);
+  return text + (advice.ends_with('?') ? "    " : "    hint: ") + advice + "\n";
 }
 
 std::string to_text(const std::vector<LintFinding>& findings) {

@@ -212,12 +212,12 @@ void SchemaWalk::unknown_field(const std::string& pointer, const std::string& pa
   if (release) suggestion = "it needs Kubernetes " + release->text() + "; " + how_to_choose(*release);
   for (auto level = levels_.rbegin(); suggestion.empty() && level != levels_.rend(); ++level) {
     if (!level->type->find(key)) continue;
-    suggestion =
-        "it is a field of " + (level->path.empty() ? "the " + kind_ + " itself" : level->path) + ", further out";
+    suggestion = "this field belongs in " + (level->path.empty() ? "the " + kind_ + " itself" : level->path) +
+                 ", at an outer level";
   }
   if (suggestion.empty()) {
     std::string inside = find_field_inside(type, key);
-    if (!inside.empty()) suggestion = "it is a field of " + join(path, inside) + ", further in";
+    if (!inside.empty()) suggestion = "this field belongs in " + join(path, inside) + ", at a deeper level";
   }
   source_.fail_key(is_pattern ? "KL207" : "KL203", pointer, kind_ + " has no field \"" + key + "\"" + in(path),
                    suggestion);

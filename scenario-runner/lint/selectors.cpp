@@ -184,7 +184,7 @@ void check_own_template(Source& source, const std::string& pointer, const std::s
   if (wanted.empty() || includes(labels, wanted)) return;
   source.fail("KL211", pointer + "/spec/selector",
               kind + " selector is " + labels_text(wanted) + ", its own template is labelled " + labels_text(labels),
-              "the two must agree");
+              "the two must match");
 }
 
 void check_selectors(Source& source, const Inventory& inventory) {

@@ -239,7 +239,7 @@ RunReport run_and_compare(const Scenario& scenario, VirtualRunOptions options, b
   if (has_quit && has_quit()) return again;
   if (to_json_text({report}) != to_json_text({again})) {
     report.verdict = Verdict::kDiverged;
-    report.message = fmt::format("the same seed gave another history: {} and {}", report.history, again.history);
+    report.message = fmt::format("the same seed gave a different history: {} and {}", report.history, again.history);
   }
   return report;
 }

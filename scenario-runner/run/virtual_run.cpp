@@ -116,9 +116,8 @@ awaitable<void> VirtualRun::wait_for_rest(Instant deadline) {
       co_return;  // no faults were injected, so resting is not required
     if (rest_at > deadline) {
       report_.verdict = Verdict::kLiveness;
-      report_.message =
-          "the cluster never came to rest (set \"restless: true\" if it never should); its last write was " +
-          last_activity(flow_.events());
+      report_.message = "the cluster never settled (set \"restless: true\" if it never should); its last write was " +
+                        last_activity(flow_.events());
       co_return;
     }
     cluster_.skip_heartbeats_until(rest_at);

@@ -71,7 +71,7 @@ awaitable<Result<void>> check_if_gone(client::ApiClient& client, DrainedPod& dra
   auto text = co_await client.get(api::kPods, drained.namespace_, drained.name, cause);
   if (!text && text.error().code != 404) co_return std::unexpected(text.error());
   auto pod = text ? json::parse(*text, nullptr, false) : json();
-  if (text && !pod.is_object()) co_return failure(500, "InternalError", "the server's answer cannot be read");
+  if (text && !pod.is_object()) co_return failure(500, "InternalError", "the API server's response cannot be parsed");
   drained.is_gone = !text || pod["metadata"].value("uid", "") != drained.uid;
   co_return Result<void>();
 }

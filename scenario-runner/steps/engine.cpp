@@ -6,9 +6,11 @@
 
 #include <boost/asio/this_coro.hpp>
 #include <exception>
+#include <set>
 
 #include "clusters/spec/object_reference.hpp"
 #include "libs/client/api_client.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
 #include "scenario-runner/steps/background_tasks.hpp"
 #include "scenario-runner/steps/check_steps.hpp"
@@ -52,11 +54,12 @@ client::PatchType patch_type_of(const CustomKindPtr& custom) {
 // For a step that must be refused: it passes if it was refused in this way, and then has the server's message.
 Outcome judge_refusal(const Refusal& expected, const Outcome& outcome) {
   if (outcome.verdict == Verdict::kPassed) {
-    return Outcome(Verdict::kAssertion, fmt::format("the server accepts it, expected a refusal ({})", expected.code));
+    return Outcome(Verdict::kAssertion,
+                   fmt::format("the API server accepted it, expected a rejection ({})", expected.code));
   }
   bool is_expected = outcome.code == expected.code && outcome.message.find(expected.message) != std::string::npos;
   if (is_expected) return Outcome(Verdict::kPassed, outcome.message);
-  return Outcome(Verdict::kError, fmt::format("refused with {}: {}; expected {}: {}", outcome.code, outcome.message,
+  return Outcome(Verdict::kError, fmt::format("rejected with {}: {}; expected {}: {}", outcome.code, outcome.message,
                                               expected.code, expected.message));
 }
 
@@ -77,6 +80,16 @@ constexpr Duration kRetryTime = std::chrono::minutes(1);
 // After a heal step the cluster counts as recovered when nothing but background writes has happened for this long.
 constexpr Duration kHealedQuiet = std::chrono::seconds(10);
 
+// "shop.yaml", or "a.yaml and 2 more" for several files.
+std::string files_of(const ApplyStep& step) {
+  std::set<std::string> paths;
+  for (const auto& origin : step.origins) {
+    if (origin) paths.insert(origin->path);
+  }
+  if (paths.empty()) return "the inline manifests";
+  return *paths.begin() + (paths.size() > 1 ? fmt::format(" and {} more", paths.size() - 1) : "");
+}
+
 class Runner {
  public:
   Runner(const StepContext& context, const Scenario& scenario)
@@ -95,6 +108,7 @@ class Runner {
   BackgroundTasks& background() { return background_; }
 
   awaitable<Outcome> run(const ApplyStep& step) {
+    last_applied_ = files_of(step);
     const auto applied = co_await installation_.apply(step);
     co_return applied ? Outcome() : refused_creation(applied.error());
   }
@@ -103,8 +117,8 @@ class Runner {
     auto found = co_await installation_.diagnose_when_settled(step);
     if (!found) co_return Outcome(Verdict::kError, found.error().message);
     Outcome outcome(found->is_ready() || step.may_fail ? Verdict::kPassed : Verdict::kAssertion,
-                    fmt::format("Diagnosis{}: {}\n{}", step.may_fail ? " so far" : "", diagnosis_summary(*found),
-                                diagnosis_text(*found)));
+                    fmt::format("Diagnosis{}: {}\n{}", step.may_fail ? " after " + last_applied_ : "",
+                                diagnosis_summary(*found), diagnosis_text(*found)));
     outcome.diagnosis = std::make_shared<Diagnosis>(std::move(*found));
     co_return outcome;
   }
@@ -267,7 +281,7 @@ class Runner {
     if (!step.expects_blocked) patient.within = wait_policy_.deadline(env_.clock.now(), step.within) - env_.clock.now();
     auto drained = co_await drain_node(env_, client_, patient);
     if (!step.expects_blocked) co_return outcome_of(drained);
-    if (drained) co_return Outcome(Verdict::kAssertion, step.node + " became empty: no budget blocked it");
+    if (drained) co_return Outcome(Verdict::kAssertion, step.node + " became empty: no PDB blocked it");
     if (drained.error().code == 504) co_return Outcome();
     co_return outcome_of(drained);
   }
@@ -303,6 +317,7 @@ class Runner {
   Installation installation_;
   BackgroundTasks background_;
   CheckSteps checks_;
+  std::string last_applied_ = "the start";  // tells the diagnoses of one run apart
 };
 
 // `number` is the index of the step in the outcomes.

@@ -69,7 +69,7 @@ awaitable<Result<std::string>> ProgramRunner::run(const ExecStep& step) {
   auto end = co_await run_program(env_, call);
   if (!end) co_return failure(end.error());
   if (end->is_timed_out) {
-    co_return failure(504, "Timeout", with_output("did not end within " + format_duration(step.within), *end));
+    co_return failure(504, "Timeout", with_output("did not finish within " + format_duration(step.within), *end));
   }
   std::string problem = check_command(step, end->exit_code, end->out, end->err);
   co_return problem.empty() ? problem : with_output(problem, *end);

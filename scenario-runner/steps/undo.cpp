@@ -97,7 +97,7 @@ awaitable<Result<void>> undo_rollout(client::ApiClient& client, const UndoStep& 
   auto before = json::parse(*deployment, nullptr, false);
   auto replica_sets = json::parse(*sets, nullptr, false);
   if (!before.is_object() || !replica_sets.is_object()) {
-    co_return failure(500, "InternalError", "the server's answer cannot be read");
+    co_return failure(500, "InternalError", "the API server's response cannot be parsed");
   }
   auto patch = rollback_patch(before, replica_sets, step);
   if (!patch) co_return std::unexpected(patch.error());

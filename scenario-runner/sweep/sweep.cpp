@@ -148,7 +148,7 @@ class SweepRunner {
     SweepFailure failure{job.scenario,
                          job.seed,
                          verdict,
-                         result.value("message", "the worker's answer cannot be read"),
+                         result.value("message", "the worker's response cannot be parsed"),
                          result.value("violation", ""),
                          result.value("causes", std::vector<std::string>())};
     if (verdict == Verdict::kPassed) {

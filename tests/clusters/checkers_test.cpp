@@ -86,7 +86,7 @@ TEST_CASE("acknowledged writes: a revision is answered before it is durable") {
   SUBCASE("the write is lost in a restart, and its revision is used again") {
     world.checkers.hub_restarted(1, world.now);
     CHECK(world.checkers.violations().back().text ==
-          "POST /api/v1/namespaces/default/pods was answered with revision 2, but the hub begins again at 1");
+          "POST /api/v1/namespaces/default/pods was answered with revision 2, but the API server restarts at 1");
     world.put(kPods, pod("c"));
     CHECK(
         world.checkers.violations().back().text ==
@@ -113,7 +113,7 @@ TEST_CASE("acknowledged writes: a revision of another object, a missing deletion
         "but that revision is of pods/default/b with uid uid-b\n"
         "acknowledged-writes: DELETE /api/v1/namespaces/default/pods/b was answered with success, but pods/default/b "
         "with uid uid-b still exists at revision 2\n"
-        "acknowledged-writes: revision 3 was durable, but the hub begins again at 2\n");
+        "acknowledged-writes: revision 3 was durable, but the API server restarts at 2\n");
 }
 
 TEST_CASE("a pod is bound twice") {

@@ -74,13 +74,14 @@ class Manifests(Case):
         story = self.told(*words, "--save", "saved/mine.yaml", "--report=text", "--report=junit=out.xml", code=4)
         for part in ["2 nodes register", "waits with the Deployment shop/site, because the new ReplicaSet",
                      "2 pods are available and maxUnavailable 0 requires 2", "In the end, the Deployment shop/site",
-                     "Diagnosis so far: everything is ready", "did you mean nginx?", "field: v2.yaml:"]:
+                     ": everything is ready", "did you mean nginx?", "field: v2.yaml:"]:
             self.assertIn(part, story)
             self.assertIn(part.removeprefix("field: "), self.told("run", "saved/mine.yaml", code=4))
         self.assertIn("did you mean nginx?", (self.root / "out.xml").read_text())
         self.told(*words, "--save", "v2.yaml", code=1)
         self.assertIn("guessed:", self.told(*words, "--image", "ngnix:1.27"))
-        self.assertIn("Diagnosis so far: not ready", self.told("run", "v2.yaml", "--then", "v1"))
+        self.assertRegex(story, r"Diagnosis after v1/\S+ and \d+ more: everything is ready(.|\n)*seed 1\): failed, ")
+        self.assertIn("Diagnosis after v2.yaml: not ready", self.told("run", "v2.yaml", "--then", "v1"))
 
     def test_a_job_is_judged_although_it_would_be_gone_or_not_yet_due(self):
         for policy in ["Never", "OnFailure"]:
@@ -142,7 +143,7 @@ class Manifests(Case):
         pod = manifest("v1", "Pod", "a", spec={"hostNetwork": True, "containers": [{"name": "a", "image": "nginx"}]})
         pod["metadata"]["labels"] = {"app": "a"}
         service = manifest("v1", "Service", "a", spec={"selector": {"app": "a"}, "ports": [{"port": 8080}]})
-        self.assertIn("nobody listens", self.causes({"Pod": pod, "Service": service})[0]["cause"])
+        self.assertIn("nothing listens", self.causes({"Pod": pod, "Service": service})[0]["cause"])
 
     def test_the_next_version_takes_away_a_key_that_running_pods_have_read(self):
         objects = application("site")

@@ -51,7 +51,7 @@ TEST_CASE("check reports a problem, and with --watch it waits until the problem 
   CHECK(contains(checked.out,
                  "^FAIL service: The service must lead to the pod: Service selector is app=web, the pods are labelled "
                  "app=webs \\[0 of 4 points\\]\nok   pod: pod/default/web is Ready \\[1 points\\]\nok   order: "));
-  CHECK(contains(checked.err, "2 of 3 checks hold, 1 of 5 points"));
+  CHECK(contains(checked.err, "2 of 3 checks passed, 1 of 5 points"));
   auto json = home.kubeloop({"check", home.file("lab.yaml"), "--on", "kubeloop", "-o", "json"});
   CHECK(json.code == 4);
   CHECK(nlohmann::json::parse(json.out.substr(0, json.out.find('\n')))["problem"] ==

@@ -62,7 +62,7 @@ TEST_CASE("commands that ask follow kubectl's context, and down never does") {
   home.up("kubeloop", {"--no-switch-context"});
   const auto status = home.kubeloop({"status"});
   CHECK(contains(status.out, "^cluster kubeloop "));
-  CHECK(contains(status.err, "kubectl talks to \"two\""));
+  CHECK(contains(status.err, "kubectl uses \"two\""));
   CHECK(home.kubeloop({"status", "--name", "kubeloop"}).err.empty());
   CHECK(contains(home.kubeloop({"list"}).out, "\n +kubeloop +running +1 .*\n\\* +two +running +1 "));
   CHECK(home.kubeloop({"down", "--all"}).code == 0);
@@ -85,7 +85,7 @@ TEST_CASE("a stopped cluster resumes with its objects and the user's namespace, 
   CHECK(home.kubeloop({"up", "--nodes", "4"}).code == 0);
   CHECK(home.pid_of("kubelet-sim") == kubelets);
   CHECK(home.kubectl({"get", "nodes", "-o", "name"}).out == "node/node-1\nnode/node-2\nnode/node-3\nnode/node-4\n");
-  CHECK(contains(home.kubeloop({"up", "--nodes", "3"}).err, "can only grow"));
+  CHECK(contains(home.kubeloop({"up", "--nodes", "3"}).err, "cannot be made smaller"));
 }
 
 TEST_CASE("stop refuses to lose the objects of a cluster in memory") {

@@ -172,7 +172,7 @@ TEST_CASE("invalid input gives a short error message and the right exit code") {
   CHECK(bad.code == 1);
   CHECK(contains(bad.err, "bad\\.yaml:[0-9]+:[0-9]+: error KL101"));
   CHECK(home.kubeloop({"down", "--name", "nobody"}).code == 1);
-  CHECK(contains(home.kubeloop({"up", "--name", "Bad_Name"}).err, "is not a cluster name"));
+  CHECK(contains(home.kubeloop({"up", "--name", "Bad_Name"}).err, "is not a valid cluster name"));
 }
 
 TEST_CASE("a port in use gives exit code 7, and no files are left behind") {
@@ -198,7 +198,8 @@ TEST_CASE("a second up with other options is refused") {
     arguments.insert(arguments.end(), options.begin(), options.end());
     auto result = cluster.home.kubeloop(arguments);
     CHECK(result.code == 1);
-    CHECK_MESSAGE(contains(result.err, "cluster \"kubeloop\" has "), result.err);
+    const std::string difference = options[0] == "--insecure" ? "was created without --insecure" : "has ";
+    CHECK_MESSAGE(contains(result.err, "cluster \"kubeloop\" " + difference), result.err);
   }
   CHECK(cluster.home.kubeloop({"up", "--nodes", "3"}).code == 0);
 }

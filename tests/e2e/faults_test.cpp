@@ -110,7 +110,7 @@ TEST_CASE("exit code 6: the same seed gives another history, in a run, in a swee
   command.emplace_back("--twice");
   auto result = buggy.kubeloop(command);
   CHECK_MESSAGE(result.code == 6, result.all());
-  CHECK_MESSAGE(contains(result.out, "the same seed gave another history"), result.all());
+  CHECK_MESSAGE(contains(result.out, "the same seed gave a different history"), result.all());
   command.insert(command.end(), {"--seeds", "2", "--shrink", small});
   auto sweep = buggy.kubeloop(command, 240);
   CHECK_MESSAGE(sweep.code == 6, sweep.all());

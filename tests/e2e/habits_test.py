@@ -26,6 +26,14 @@ SHOP = """  steps:
         spec: {containers: [{name: web, image: nginx, env: [{name: PASSWORD, value: sesame}]}]}
   - wait: {object: pod/shop/web, condition: Ready, within: 60s}
 """
+JOB = """  steps:
+  - apply:
+      inline:
+        apiVersion: batch/v1
+        kind: Job
+        metadata: {name: once}
+        spec: {template: {spec: {restartPolicy: Never, containers: [{name: once, image: busybox}]}}}
+"""
 AUDIT_POLICY = """apiVersion: audit.k8s.io/v1
 kind: Policy
 rules: [{level: Request, resources: [{resources: [secrets]}]}]
@@ -54,14 +62,36 @@ class HabitsTest(unittest.TestCase):
                            ("up two", "did you mean `kubeloop up --name two`"),
                            ("up a b c", "not expected: a b c\n"),
                            ("why a b c d", "not expected: d\n"),
+                           ("why pod/web", "use `kubeloop explain pod/web`"),
+                           ("logs web", "use `kubectl logs`"),
+                           ("run pod-creation --time real --faults", "--faults needs virtual time"),
+                           ("run pod-creation --time virtual --keep", "--keep needs real time"),
                            ("reach a/web db:1 -n b", "different namespaces"),
                            ("flow -n shop", "--namespace needs --pod"),
                            ("run --list -l (", "--selector: "),
                            ("help troubleshoting", "did you mean troubleshooting")]:
             self.assertIn(hint, self.kubeloop(*line.split(), code=2).stderr)
 
+    def test_a_file_for_another_tool_is_not_taken_for_a_cluster_file(self):
+        for text, hint in [("apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\n", "kind's configuration files"),
+                           ("apiVersion: v1\nkind: Pod\n---\nkind: Service\n", "found Kubernetes manifests")]:
+            (self.home / "other.yaml").write_text(text)
+            self.assertIn(hint, self.kubeloop("up", "--config", "other.yaml", code=1).stderr)
+
+    def test_a_workload_is_not_a_pod_and_down_names_the_context(self):
+        config = "{apiVersion: v1, kind: Config, current-context: mine, contexts: [{name: mine}]}"
+        (self.home / "config").write_text(config)
+        self.start_shop()
+        self.assertIn("Node node-1", self.kubeloop("explain", "node", "node-1").stdout)
+        (self.home / "job.yaml").write_text(SCENARIO + JOB)
+        self.kubeloop("run", "job.yaml", "--on", "kubeloop")
+        self.assertIn('did you mean "job/once"?', self.kubeloop("explain", "once", code=1).stderr)
+        self.assertIn("must be a pod", self.kubeloop("reach", "job/once", "kubernetes:443", code=1).stderr)
+        self.assertIn("stop the cluster first", self.kubeloop("repair", code=7).stderr)
+        self.assertRegex(self.kubeloop("down").stderr, 'Deleting cluster "kubeloop"\nThe current context is now "mine"')
+
     def test_down_ignores_only_a_missing_cluster(self):
-        self.kubeloop("down", code=1)
+        self.assertIn('no cluster "kubeloop" to delete', self.kubeloop("down", code=1).stderr)
         self.kubeloop("down", "--ignore-not-found")
         (self.home / "state/kubeloop").mkdir(parents=True)
         (self.home / "state/kubeloop/cluster.json").write_text("damaged")

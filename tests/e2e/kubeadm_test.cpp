@@ -48,7 +48,7 @@ TEST_CASE("options that a manifest would decide are refused with --kubeadm, and 
   for (const char* option : {"--insecure", "--store=memory", "--apiserver-flag=v=2", "--without=scheduler"}) {
     const auto result = home.kubeloop({"up", "--kubeadm", option});
     CHECK(result.code != 0);
-    CHECK_MESSAGE(result.err.contains("does not go with --kubeadm"), result.err);
+    CHECK_MESSAGE(result.err.contains("cannot be used with --kubeadm"), result.err);
   }
   CHECK(home.kubeloop({"up", "--kubeadm", "--nodes", "101"}).err.contains("at most 100 workers"));
   CHECK(home.kubeloop({"list"}).err.contains("There is no cluster"));

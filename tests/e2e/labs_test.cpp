@@ -33,7 +33,7 @@ TEST_CASE("three labs run side by side, and the user's kubeconfig stays as it is
                      "kubectl create configmap done; wait $!; echo code $?; cat seen",
                  "code 0\n ✗ There is no ConfigMap done.[^]* ✓ It exists[^]*9 of 10 points .1 deducted for a hint");
   learner.expect(in_b + "kubectl delete cm paint; kubectl create cm paint; kubeloop lab check",
-                 "0 of 10 points: a broken constraint");
+                 "0 of 10 points: a violated constraint");
   learner.expect(in_b + "kubeloop lab reset; kubectl get cm done; kubeloop lab check", "NotFound[^]*✓ Constraint");
   learner.expect(
       "kubeloop lab stop a; kubeloop lab check c; kubeloop lab list --labs mine | grep 'A past'; cat .kube/config",
@@ -97,7 +97,7 @@ TEST_CASE("a reset prepares the nodes again, and a script that fails there ends 
   const std::string start = "; kubeloop lab start on-nodes --labs mine; echo code $?";
   learner.expect(
       "mkdir mine; cp -r $MORE/on-nodes mine; echo 'cat /nothing; true' > mine/on-nodes/nodes/node-1.sh" + start,
-      "mine/on-nodes/nodes/node-1.sh:1: it ends with 1: .*/nothing: No such file.*\ncode [12]");
+      "mine/on-nodes/nodes/node-1.sh:1: it exits with code 1: .*/nothing: No such file.*\ncode [12]");
   learner.expect("echo yes > mine/on-nodes/nodes/node-1.sh" + start, "node-1.sh:1: it prints more than 1 MiB");
   learner.expect("mv mine/on-nodes/nodes/node-{1,7}.sh" + start, "node-7.sh:1: there is no simulated node \"node-7\"");
 }
@@ -107,7 +107,7 @@ TEST_CASE("a lab whose API server is down is graded as far as it can be, and onl
   if (!learner.has_kubectl()) return;
   const std::string graded =
       "^ ✓ It is blue\n ✗ A privileged pod gets in.\n \\? Constraint: Plain pods get in\n.*not judged.*\n"
-      " ✓ Constraint: .*\nThe API server does not answer.*\n5 of 10 points\n(A change may .*\n)?";
+      " ✓ Constraint: .*\nThe API server is not responding.*\n5 of 10 points\n(A change can .*\n)?";
   learner.run(R"(mkdir mine; cp -r $MORE/on-nodes mine; MORE=mine; cd mine/on-nodes; echo 'kubeadm: true' >> lab.yaml
     sed -i 's/pgrep sleep && //' checks.yaml
     echo 'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root' > nodes/controlplane.sh; cd; enter on-nodes
@@ -128,13 +128,14 @@ TEST_CASE("lint names each other solution that is not graded as its name says") 
   if (!learner.has_kubectl()) return;
   learner.expect("kubeloop lab lint $MORE/on-nodes", "ok, .*graded fairly: 1 right, 1 wrong");
   // The scheduler and the kubelet do the rest of the work after the script has ended.
-  learner.expect(R"(kubeloop lab new late > /dev/null; cd late/solutions; rm *
+  learner.expect(
+      R"(kubeloop lab new late > /dev/null; cd late/solutions; rm *
     cat > ../checks.yaml <<< 'checks: [{name: a, say: b, object: pod/job, matches: {status: {phase: Succeeded}}}]'
     echo 'kubectl run job --image=busybox --restart=Never -- sleep 3' > ../solution.sh
     (echo '# The same.'; cat ../solution.sh) > wrong-same.sh; printf '# Fails.\nfalse\n' > wrong-fails.sh
     cp wrong-fails.sh right-fails.sh; cd; kubeloop lab lint late)",
-                 "\nlate/solutions/right-fails.sh:2: the command ends with 1.*\nlate/solutions/wrong-fails.sh:2: .*\n"
-                 "late/solutions/wrong-same.sh:1: this wrong solution earns all points");
+      "\nlate/solutions/right-fails.sh:2: the command exits with code 1.*\nlate/solutions/wrong-fails.sh:2: .*\n"
+      "late/solutions/wrong-same.sh:1: this wrong solution earns all points");
   learner.expect("kubeloop lab lint late --only right-fails", "^note: .*\nlate/solutions/right-fails.sh:2: .*\n$");
   learner.expect("kubeloop lab lint late --only x", "choose one of: solution, right-fails, wrong-fails, wrong-same");
   learner.expect("echo true > late/solutions/right-fails.sh; kubeloop lab lint late --static", "must be a comment");
@@ -146,7 +147,7 @@ TEST_CASE("a new lab works, and lint says in which line a solution fails") {
   if (!learner.has_kubectl()) return;
   learner.expect("kubeloop lab new mine/first && kubeloop lab lint mine", "mine/first: ok");
   learner.expect("printf '# Wrong.\\nkubectl get pod nobody\\n' > mine/first/solution.sh; kubeloop lab lint mine/first",
-                 "^note: .*\nmine/first/solution.sh:2: the command ends with 1: .*\"nobody\" not found\n$");
+                 "^note: .*\nmine/first/solution.sh:2: the command exits with code 1: .*\"nobody\" not found\n$");
   learner.expect(
       "cp -r $MORE/handover mine; echo kubectl delete cm done >> mine/handover/solution.sh; kubeloop lab lint "
       "mine/handover",

@@ -70,7 +70,7 @@ TEST_CASE("exec fails when its program has a wrong result, does not exist or is 
   // Its child processes are killed too. The time must suffice to start the shell on a busy machine.
   auto slow = run("{command: [sh, -c, 'sleep 1000 & echo $!; wait'], within: 5s}");
   CHECK(slow.code == 5);
-  CHECK_MESSAGE(contains(slow.out, "did not end within 5s\n +stdout: [0-9]+"), slow.all());
+  CHECK_MESSAGE(contains(slow.out, "did not finish within 5s\n +stdout: [0-9]+"), slow.all());
   std::string pid = slow.out.substr(slow.out.find("stdout: ") + 8);
   pid = pid.substr(0, pid.find_first_not_of("0123456789"));
   CHECK_FALSE(contains(read_text("/proc/" + pid + "/stat"), "\\) [^ZX] "));

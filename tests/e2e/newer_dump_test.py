@@ -135,7 +135,7 @@ class NewerDump(unittest.TestCase):
         for part in 'Node "b" is invalid', "spec.containers: Required", 'Service "3d-viewer" is invalid':
             self.assertIn(part, warnings)
         self.assertNotIn("not understood", warnings)
-        self.assertIn("Service objects that are left out because kubeloop refuses their metadata.name (1)",
+        self.assertIn("Service objects that are left out because kubeloop rejects their metadata.name (1)",
                       summary["notTested"])
         self.assertNotIn("viewer", (self.folder / "out/state.json").read_text())
         self.kubeloop("sched", "record", "out/replay.yaml")

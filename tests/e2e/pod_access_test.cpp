@@ -28,7 +28,7 @@ TEST_CASE("a loaded image runs, its guesses are listed, and the API server passe
   const auto kubectls = find_kubectls();
   if (kubectls.empty()) return skip_test(kNoRecentKubectl);
   const RunningCluster cluster({"--store", "memory"});
-  CHECK(cluster.home.kubeloop({"image", "load", "a,b"}).err.contains("is no name of an image"));
+  CHECK(cluster.home.kubeloop({"image", "load", "a,b"}).err.contains("is not a valid image name"));
   CHECK(cluster.home.kubeloop({"image", "load", "a", "--node", "none"}).err.contains("there is no node \"none\""));
   CHECK(cluster.home.kubeloop({"image", "load", "controller"}).out == "controller is on 3 nodes\n");
   auto environment = cluster.home.environment();

@@ -56,7 +56,7 @@ TEST_CASE("without --serve, only pods reach a node port") {
   const auto refused = cluster.home.kubeloop({"reach", "-", "web:81"});
   CHECK(refused.code == 4);
   CHECK(refused.out.starts_with("refused: Service default/web has no port 81, only 80\n"));
-  CHECK(cluster.home.kubeloop({"up", "--serve"}).err.contains("has no --serve"));
+  CHECK(cluster.home.kubeloop({"up", "--serve"}).err.contains("was created without --serve"));
 }
 
 }  // namespace

@@ -86,7 +86,7 @@ class Steps(unittest.TestCase):
         self.assertEqual(self.on_node("k get nodes,storageclasses -o name").split(),
                          ["node/controlplane", "node/node01", "storageclass.storage.k8s.io/local-path"])
         self.assertEqual(self.on_node("hostname -i; ssh node01 hostname -i").split(), ["172.18.0.1", "172.18.0.2"])
-        self.assertRegex(self.run_kubeloop("lab", "check", code=4), r"(?s)Step 1 is not done.*Step 2 has not begun")
+        self.assertRegex(self.run_kubeloop("lab", "check", code=4), r"(?s)Step 1 is not done.*Step 2 has not started")
         self.assertRegex(self.run_kubeloop("lab", "solution"), r"(?s)^exit 1 .*create configmap note")
         self.on_node("k -n shop create configmap note")
         self.assertRegex(self.run_kubeloop("lab", "check"), r"(?s)5 of 10 points.*Step 2 of 2: Remove")
@@ -112,13 +112,13 @@ class Steps(unittest.TestCase):
     def test_a_setup_with_a_computed_download_does_not_start(self):
         self.write("course/first", {"setup.sh": "touch /tmp/ready; curl -sO $(echo https://example.org)/a || true\n"})
         said = self.run_kubeloop("lab", "lint", "--virtual", "course/first", code=1)
-        self.assertRegex(said, "setup.sh: step 1 cannot begin.*a download from example.org")
+        self.assertRegex(said, "setup.sh: step 1 cannot start.*a download from example.org")
 
     def test_a_lab_with_steps_is_skipped_and_reset(self):
         self.assertNotIn("Remove", self.run_kubeloop("lab", "start", "./own"))
         self.assertIn("Remove /b.", self.run_kubeloop("lab", "skip"))
         self.assertRegex(self.run_kubeloop("lab", "check", code=4), r"(?s)Step 1 was skipped.*Still /b.*0 of 10")
-        self.assertIn("no further step", self.run_kubeloop("lab", "skip", code=1))
+        self.assertIn("no next step", self.run_kubeloop("lab", "skip", code=1))
         self.run_kubeloop("lab", "reset")
         self.assertIn("Step 1 of 2: Make", self.run_kubeloop("lab", "task"))
 

@@ -109,7 +109,7 @@ class Archives(Classroom):
         for kind in (tarfile.SYMTYPE, tarfile.LNKTYPE):
             for target in (outside, "../../../../outside", "."):
                 self.assert_refused(self.tar_with({"name": "handover/x", "type": kind, "linkname": target}), "link")
-        self.assert_refused(self.tar_with({"name": "handover/x", "type": tarfile.FIFOTYPE}), "neither a plain file")
+        self.assert_refused(self.tar_with({"name": "handover/x", "type": tarfile.FIFOTYPE}), "neither a regular file")
         self.assert_refused(self.tar_with({"name": "handover/task.md"}), "twice")
         self.assert_refused(self.tar_with({"name": "handover/task.md/x"}), "below a file")
         with zipfile.ZipFile(self.root / "x.zip", "w") as archive:
@@ -131,7 +131,7 @@ class Archives(Classroom):
             path = pathlib.Path(shutil.make_archive(self.root / "cut", form, self.root / "labs"))
             path.write_bytes(path.read_bytes()[:600])
             self.assert_refused(path.name, "damaged or cut off")
-        self.assert_refused("labs/second/task.md", "neither a folder of labs nor")
+        self.assert_refused("labs/second/task.md", "neither a directory of labs nor")
 
 
 class Results(Classroom):
@@ -148,8 +148,8 @@ class Results(Classroom):
         self.kubeloop("lab check --learner bob --report json=class/b.json")
         shown = self.kubeloop("lab results class --labs one.zip")
         self.assertRegex(shown.out, r"7/10 +0% \(saw solution\)\nbob +90% \(saw solution\) \(lab edited\)\n")
-        self.assertRegex(shown.out, r"failed most:\n.*\nhandover +1 +1 +It exists\n$")
-        self.assertIn("bob has used an edited copy of handover", shown.err)
+        self.assertRegex(shown.out, r"frequently failed checks:\n.*\nhandover +1 +1 +It exists\n$")
+        self.assertIn("bob used an edited copy of handover", shown.err)
         self.assertNotIn("edited", self.kubeloop("lab results class").out)
         self.assertEqual(len(list(csv.reader(self.kubeloop("lab results class -o csv").out.splitlines()))), 4)
         sheet = self.kubeloop("lab results class --labs one.zip -o excel").out
@@ -170,14 +170,14 @@ class Exams(Classroom):
 
     def test_a_list_of_labs_without_diagnosis_and_the_lab_after_it(self):
         self.addCleanup(self.kubeloop, "exam finish", code=None)
-        self.assertIn("off during an exam", self.kubeloop("exam start --track kcna why-this-node", code=1).err)
+        self.assertIn("disabled during an exam", self.kubeloop("exam start --track kcna why-this-node", code=1).err)
         self.assertIn("twice", self.kubeloop("exam start --track cka --labs labs second second", code=1).err)
         self.kubeloop("exam start --track cka --full --labs labs second handover")
         self.assertEqual([task["weight"] for task in self.json_of("exam status")["tasks"]], [50, 50])
         self.kubeloop("exam task 1")
         self.assertEqual([path.name for path in self.root.glob("state/exam-*")], ["exam-1"])
         for line in ("explain a", "why ada get pods", "reach a b:80", "flow", "capacity a.yaml", "check a.yaml"):
-            self.assertIn("off during an exam", self.kubeloop(line + " --name exam-1", code=1).err)
+            self.assertIn("disabled during an exam", self.kubeloop(line + " --name exam-1", code=1).err)
         self.assertEqual([task["id"] for task in self.json_of("exam finish", code=4)["tasks"]], ["second", "handover"])
         proposal = self.json_of("lab next --labs labs")
         self.assertEqual((proposal["track"], proposal["objective"], proposal["percent"]), ("cka", "services", 0))

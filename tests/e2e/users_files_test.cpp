@@ -55,7 +55,7 @@ TEST_CASE("a line comes before a program of the host runs") {
   expect_in_shell(home, R"sh(
     scenario 'times: [real], steps: [{exec: {command: [touch, made], within: 9s}}]' > s.yaml; kubeloop run s.yaml
     kubeloop lab new small > out; echo 'exit 3' > small/solution.sh; kubeloop lab lint small)sh",
-                  "runs a program on this machine: touch made[^]*solution.sh.* on this machine[^]*ends with 3");
+                  "runs a program on this machine: touch made[^]*solution.sh.* on this machine[^]*exits with code 3");
 }
 
 TEST_CASE("a lab has its files in the work folder, signs in only to its own cluster, and says what is down") {

@@ -72,7 +72,7 @@ class Refusals(Home):
     def test_options_that_cannot_work_leave_nothing_behind(self):
         self.assertIn("install the package etcd-server", self.kubeloop("up", "--store=etcd", code=1, PATH="/nowhere"))
         for words, message in [(["--store=sqlite", "--apiservers=2"], "use --store etcd"),
-                               (["--store=etcd", "--etcd-prefix=/x"], "go with --etcd-servers"),
+                               (["--store=etcd", "--etcd-prefix=/x"], "require --etcd-servers"),
                                (["--etcd-servers=ftp://x"], "is not a server's URL"),
                                (["--apiserver-flag=etcd-servers=x"], "is an option of `kubeloop up`")]:
             self.assertIn(message, self.kubeloop("up", *words, code=1))

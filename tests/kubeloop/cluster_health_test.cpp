@@ -16,8 +16,8 @@ TEST_CASE("the reason for not being ready is that of the first failed check") {
         "the store accepts no writes: full");
   CHECK(failed_check("[-]caches not synced yet\nreadyz check failed\n") == "caches not synced yet");
   CHECK(failed_check("[-]x") == "x");
-  CHECK(failed_check("<html>\nno") == "its answer to /readyz is: <html>");
-  CHECK(failed_check("") == "its answer to /readyz is: ");
+  CHECK(failed_check("<html>\nno") == "its response to /readyz is: <html>");
+  CHECK(failed_check("") == "its response to /readyz is: ");
 }
 
 TEST_CASE("nodes count when they are Ready and untainted, and the first that does not is named") {

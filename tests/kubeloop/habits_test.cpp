@@ -37,6 +37,15 @@ TEST_CASE("a kind wins over a namespace of the same name only where kinds are al
   CHECK(parsed_object("deploy/shop/web", {}, false).contains("is not of the form"));
 }
 
+TEST_CASE("kubectl's ways to name an object and a file are accepted") {
+  using Words = std::vector<std::string>;
+  CHECK(with_own_spellings({"explain", "deploy", "web", "-n", "a"}) == Words{"explain", "deploy/web", "-n", "a"});
+  CHECK(with_own_spellings({"run", "-f", "a.yaml", "-f", "b.yaml"}) == Words{"run", "a.yaml", "b.yaml"});
+  for (const Words& words :
+       {Words{"explain", "job", "-n", "a"}, Words{"explain", "web", "db"}, Words{"logs", "-f", "a"}})
+    CHECK(with_own_spellings(words) == words);
+}
+
 TEST_CASE("the commands of kind and kwokctl lead to ours, and ours are left alone") {
   CHECK(pointer_for_foreign_command({"create", "cluster", "--name", "a"}).contains("`kubeloop up`"));
   CHECK(pointer_for_foreign_command({"delete", "cluster"}).contains("`kubeloop down`"));

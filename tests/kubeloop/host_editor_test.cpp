@@ -30,7 +30,7 @@ TEST_CASE("the editor gets a private copy, without modelines") {
   setenv("PATH", search.c_str(), 1);
   fs::remove_all(folder);
 
-  CHECK(without.editor == "your machine has none of vim, vi and nano");
+  CHECK(without.editor == "no editor found on your machine: install vim, vi or nano");
   CHECK(edited.editor.empty());
   CHECK(edited.text.starts_with("old\n-n -i NONE --cmd set nomodeline "));
   const std::string line = edited.text.substr(0, edited.text.rfind('\n'));

@@ -92,7 +92,7 @@ TEST_CASE("the next lab comes from a failed objective, then from an untried one,
   CHECK(next(history).id == "a1-two");
   history["a1-two"] = history["b1-two"];
   CHECK(next(history).id == "a2-one");
-  CHECK(next(history).reason.contains("repetition"));
+  CHECK(next(history).reason.contains("a repeat"));
 }
 
 TEST_CASE("the history keeps help for 30 days, replaces a damaged file, and leaves a newer one alone") {

@@ -74,7 +74,7 @@ TEST_CASE("a lab's scenarios read only its folder, call no server and run no pro
             "steps: [{apply: {file: web.yaml}}, {apply: {apiVersion: v1, kind: X, data: {file: /x}}}]") == "");
   const ForeignLab lab;
   lab.append("checks.yaml", "- {name: a, say: b, signsIn: {kubeconfig: ../../config, user: jane}}\n");
-  CHECK(lab.problem().contains("the file must lie in the work folder"));
+  CHECK(lab.problem().contains("the file must be in the working directory"));
 }
 
 TEST_CASE("a check does not lead Kustomize to a server, a shell command or other directories") {
@@ -87,9 +87,9 @@ TEST_CASE("a check does not lead Kustomize to a server, a shell command or other
   };
   CHECK(problem_with("kustomize: site", "../base") == "");
   CHECK(problem_with("file: site/kustomization.yaml", "https://example.invalid/a") == "");
-  CHECK(problem_with("file: ../notes.txt", "a").contains("the file must lie in the work folder"));
-  CHECK(problem_with("kustomize: /etc", "a").contains("the file must lie in the work folder"));
-  CHECK(problem_with("dockerfile: ../../key", "a").contains("the file must lie in the work folder"));
+  CHECK(problem_with("file: ../notes.txt", "a").contains("the file must be in the working directory"));
+  CHECK(problem_with("kustomize: /etc", "a").contains("the file must be in the working directory"));
+  CHECK(problem_with("dockerfile: ../../key", "a").contains("the file must be in the working directory"));
   CHECK(problem_with("kustomize: 'site; id'", "a").contains("may have only lower-case letters"));
   for (const std::string resource : {"https://example.invalid/a", "git@example.invalid:a/b", "GitHub.com/a/b",
                                      R"("https\x3a//example.invalid")", "!!binary YQ==", ".././../home"}) {

@@ -125,12 +125,13 @@ TEST_CASE("a scenario reads only its own directory") {
   tests::write_text(scenario.home.path() + "/notes.txt", "private\n");
   for (const char* details : {R"("intro": {"text": "../notes.txt"})", R"("steps": [{"verify": "/etc/hostname"}])",
                               R"("assets": {"host01": [{"file": "../../notes.txt", "target": "/root"}]})"}) {
-    CHECK_MESSAGE(scenario.problem(details).contains("must lie in"), std::string(details));
+    CHECK_MESSAGE(scenario.problem(details).contains("must be in"), std::string(details));
   }
   CHECK(scenario.problem(R"("steps": [{"text": "none.md"}])").contains("none.md"));
   CHECK(scenario.problem(R"("steps": {})").contains("\"steps\" must be a JSON array"));
   std::filesystem::create_symlink("../notes.txt", scenario.path + "/link.md");
-  CHECK(scenario.problem(R"("intro": {"text": "link.md"})").contains("a link must lead to a file in the folder"));
+  CHECK(scenario.problem(R"("intro": {"text": "link.md"})")
+            .contains("a link must lead to a file in the lab's directory"));
 }
 
 }  // namespace

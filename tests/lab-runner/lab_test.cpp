@@ -79,7 +79,8 @@ TEST_CASE("a broken lab gives one line with the file and the place") {
       {"checks.yaml", "checks: []\n", "checks.yaml:1:"},
       {"checks.yaml", "checks: [\n", "checks.yaml:2"},
       {"checks.yaml", "checks:\n- {name: a, say: b, untouched: {objects: nodes}}\n", "no check gives points"},
-      {"checks.yaml", "checks:\n- {name: a, say: b, answer: {file: ../x, equals: z}}\n", "must lie in the work folder"},
+      {"checks.yaml", "checks:\n- {name: a, say: b, answer: {file: ../x, equals: z}}\n",
+       "must be in the working directory"},
       {"checks.yaml", "checks:\n- {name: a, say: b, answer: 5}\n- {name: c, say: d, history: {always: 1}}\n",
        "checks.yaml:2:"},
       {"lab.yaml", "title: T\nlevel: beginner\nminutes: 1\npoints: 9\ntracks: [{exam: cka, domain: x, objective: z}]\n",
@@ -300,13 +301,13 @@ TEST_CASE("an objective has an equal part of its domain, and counts half if it c
     B (b, 26.7 %)
       No lab yet.
     C (c, 26.7 %)
-      Cannot be practised here. No C.
+      Cannot be practiced here. No C.
   Small (small)
     Half (half, 20 %)
       Only in part, so it counts half. No B.
       one
 
-x: 36.7 % of the exam's weight has a lab
+x: labs cover 36.7 % of the exam, by weight
 )");
   CHECK(coverage_json(coverage_of(catalogue))["exams"][0]["percentWithLab"] == 36.7);
 }

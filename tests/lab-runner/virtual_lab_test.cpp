@@ -103,7 +103,7 @@ kubeloop lab skip
 kubeloop --help | grep -c 'kubeloop up .*start the components'
 kubeloop reach - nowhere:80 > /dev/null; echo "code $?")") ==
         "code 4\nHint 1 of 1: One (1 point)\nconfigmap/sizes created\n9 of 10 points (1 deducted for a hint); the "
-        "solution was shown\nerror: this lab has no further step\n1\ncode 4\n");
+        "solution was shown\nerror: this lab has no next step to skip to\n1\ncode 4\n");
 }
 
 TEST_CASE("keepHealthy notices a stopped kubelet while its node is still Ready") {
@@ -229,7 +229,7 @@ TEST_CASE("the port of a stopped API server refuses connections") {
 }
 
 TEST_CASE("a command that does not end is killed") {
-  CHECK(learner_sees("sleep 1h").starts_with("failure: it does not end within 1m"));
+  CHECK(learner_sees("sleep 1h").starts_with("failure: it does not finish within 1m"));
 }
 
 TEST_CASE("the same seed gives the same keys, tokens and objects") {

@@ -253,7 +253,7 @@ class Snapshots(Case):
         self.restore_running("--store=etcd")
         self.box.kubeloop("stop")
         (self.box.data / "etcd-1/member/snap/db").write_text("rot" * 9000)
-        self.assert_fails("snapshot restore file", "resource versions begin anew", 0)
+        self.assert_fails("snapshot restore file", "resource versions start over", 0)
         self.box.kubeloop("up")
         self.assertEqual(self.box.content(), content_after("monday"))
 

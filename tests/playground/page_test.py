@@ -132,7 +132,7 @@ class Learning(PageTest):
         tab.until_prompt()
         tab.until_text(".p-side", "Task 1")
         tab.press("kubeloop explain web\n")
-        tab.until_shown("off during an exam")
+        tab.until_shown("disabled during an exam")
         exam = tab.run(f"{read_store('notes')}.then((notes) => notes.find((note) => note.tasks))")
         tab.visit("#lab={id}&seed={seed}".format(**exam["tasks"][1]))
         solution = tab.reveal_solution()

@@ -69,7 +69,7 @@ TEST_CASE("the message adds the most useful reason: a condition or the state of 
   CHECK(world.says("object: pod/default/crash, matches: {status: {phase: Succeeded}}") ==
         "pod/default/crash: status.phase is \"Running\", expected \"Succeeded\" (container app: CrashLoopBackOff: "
         "back-off "
-        "10s (it ended with exit code 3))");
+        "10s (it exited with code 3))");
   world.put(
       "{kind: Deployment, metadata: {name: web}, status: {availableReplicas: 1, conditions: [{type: Progressing, "
       "status: 'False', reason: ProgressDeadlineExceeded, message: 'ReplicaSet \"web-1\" has timed out "

@@ -37,7 +37,7 @@ TEST_CASE("invalid checks: the text and the line of the error") {
     CHECK_MESSAGE(error.find(part) != std::string::npos, error);
     CHECK_MESSAGE(error.starts_with("x.yaml:6:"), error);
   };
-  says("cannot: {user: jane, verb: get, resource: secretes}", "no known resource");
+  says("cannot: {user: jane, verb: get, resource: secretes}", "not a known resource");
   says("can: {user: jane, verb: get, resource: pods, namespace: a, outside: b}", R"(either "namespace" or "outside")");
   says("can: {serviceAccount: robot, verb: get, resource: pods}", "NAMESPACE/NAME");
   says("condition: Ready", "needs \"object\"");

@@ -24,7 +24,7 @@ TEST_CASE("a Service that does not exist, has no selector, or has the type Exter
   CheckWorld world;
   CHECK(world.says(kCheck) == "Service default/web does not exist");
   put_service(world, "ports: [{port: 80}]");
-  CHECK(world.says(kCheck) == "Service default/web has no selector, and nobody else gave it a ready endpoint");
+  CHECK(world.says(kCheck) == "Service default/web has no selector, and no ready endpoint was added manually");
   put_service(world, "type: ExternalName, externalName: example.com");
   CHECK(world.says(kCheck) == "Service default/web is of type ExternalName: it leads to example.com, not to pods");
 }

@@ -108,7 +108,7 @@ TEST_CASE("errors in faults name the line and the column") {
   check_fault_error("{api: scheduler, kind: delay, by: 0s}", 46, "must be longer than zero");
   check_fault_error("{component: scheduler, kind: kill, atWrite: 1, atTurn: 2}", 67,
                     "dies at a write or at a turn, not at both");
-  check_fault_error("{component: scheduler, kind: kill, arrives: true}", 56, "\"arrives\" goes with \"atWrite\"");
+  check_fault_error("{component: scheduler, kind: kill, arrives: true}", 56, "\"arrives\" requires \"atWrite\"");
   check_fault_error("{component: scheduler, kind: kill, atWrite: 0}", 56, "atWrite");
   check_fault_error("{disk: moon}", 19, "moon");
   check_fault_error("{node: m, kind: stop, colour: red}", 34, "colour");

@@ -139,8 +139,8 @@ TEST_CASE("simulated behaviours of images") {
   };
   check_scenario_error(behaviour("run: 5s"), "7:7", "needs \"image\"");
   check_scenario_error(behaviour("image: a"), "7:7", "needs at least one of pull");
-  check_scenario_error(behaviour("image: a, run: exit 1"), "7:23", "\"exit 1\" is not a behaviour for \"run\"");
-  check_scenario_error(behaviour("image: a, liveness: sometimes"), "7:28", "is not a behaviour for \"liveness\"");
+  check_scenario_error(behaviour("image: a, run: exit 1"), "7:23", "\"exit 1\" is not a valid behavior for \"run\"");
+  check_scenario_error(behaviour("image: a, liveness: sometimes"), "7:28", "is not a valid behavior for \"liveness\"");
 }
 
 TEST_CASE("many objects from a template") {

@@ -112,7 +112,7 @@ TEST_CASE("a finding is shown like a compiler error: the position, the line and 
         "x.yaml:2:5: error KL101: unknown key \"conditon\" in a wait step\n"
         "    b: {conditon: c}\n"
         "        ^\n"
-        "    meant: condition\n");
+        "    did you mean \"condition\"?\n");
   CHECK(to_line(finding) == "x.yaml:2:5: unknown key \"conditon\" in a wait step (KL101): did you mean \"condition\"?");
   LintFinding quoted = finding;
   quoted.message = "it is \"2\"";

@@ -23,7 +23,7 @@ TEST_CASE("a run is drawn with one participant for each actor") {
   p0->>p1: 0.001s create pods/default/web, rev 46
   p1-->>p2: 0.002s sees pods/default/web at rev 46
   p2->>p1: 0.003s bind pods/default/web/binding, rev 47
-  p3-xp1: 0.004s create pods/default/web, refused with code 409
+  p3-xp1: 0.004s create pods/default/web, rejected with code 409
 )");
   std::string page = to_mermaid_page({sample_report()});
   CHECK(page.starts_with("```mermaid\nsequenceDiagram\n"));

@@ -103,7 +103,7 @@ TEST_CASE("an exec-in check says what is wrong") {
       {"exec-in: {pod: box, command: [echo, a], stdout: {equals: b}}",
        R"(`echo a` in pod default/box: stdout is not "b"; stdout is "a")"},
       {"exec-in: {pod: box, command: [sleep, '9'], within: 2s}",
-       "`sleep 9` in pod default/box: it did not end within 2s"},
+       "`sleep 9` in pod default/box: it did not finish within 2s"},
       {"exec-in: {pod: box, command: [nonsense]}", "`nonsense` in pod default/box: "},
       {"exec-in: {pod: astray, command: [ls]}", "container main of pod default/astray is not running: "},
   });

@@ -368,7 +368,7 @@ TEST_CASE("exit code 9: the cluster does not come to rest after a heal step, or 
   CHECK(run_in_virtual_time(valid_scenario(kScenarioHead + crashing), VirtualRunOptions()).verdict == Verdict::kPassed);
   auto resting = run_in_virtual_time(valid_scenario(kScenarioHead + kPlan + crashing), VirtualRunOptions());
   CHECK(static_cast<int>(resting.verdict) == 9);
-  CHECK_MESSAGE(resting.message.starts_with("the cluster never came to rest"), resting.message);
+  CHECK_MESSAGE(resting.message.starts_with("the cluster never settled"), resting.message);
   CHECK_MESSAGE(resting.message.find("its last write was kubelet-sim") != std::string::npos, resting.message);
 }
 

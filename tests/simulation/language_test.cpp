@@ -102,16 +102,16 @@ RunReport run_with_pod(const std::string& step) {
   return run_with_seed(scenario, 1);
 }
 
-TEST_CASE("a step that must be refused fails when the server accepts it, or refuses it for another reason") {
+TEST_CASE("a step that must be refused fails when the API server accepted it, or refuses it for another reason") {
   const std::string renamed = "patch: {object: pod/default/web, with: {spec: {nodeName: node-9}}}, refused: ";
   CHECK(run_with_pod("{" + renamed + "{code: 422, message: pod updates may not change fields}}").verdict ==
         Verdict::kPassed);
   auto other = run_with_pod("{" + renamed + "{code: 409}}");
   CHECK(other.verdict == Verdict::kError);
-  CHECK_MESSAGE(other.message.find("refused with 422: ") != std::string::npos, other.message);
+  CHECK_MESSAGE(other.message.find("rejected with 422: ") != std::string::npos, other.message);
   auto accepted = run_with_pod("{delete: {object: pod/default/web, evict: true}, refused: {code: 429}}");
   CHECK(accepted.verdict == Verdict::kAssertion);
-  CHECK_MESSAGE(accepted.message.find("the server accepts it") != std::string::npos, accepted.message);
+  CHECK_MESSAGE(accepted.message.find("the API server accepted it") != std::string::npos, accepted.message);
 }
 
 TEST_CASE("a wait fails when its check holds too early, and always when a field changes") {

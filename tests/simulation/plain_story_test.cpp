@@ -104,7 +104,7 @@ TEST_CASE("the story names controllers, refusals, and what the scenario does pas
                       {"the user creates the Role reader", "the scenario confirms: A role alone allows nothing",
                        "the user creates the RoleBinding readers"});
   check_told_in_order(story_of("lessons/quota-wants-limits"),
-                      {"does not let", "an admission plugin objects (code 403)"});
+                      {"does not let", "an admission plugin rejects it (code 403)"});
   check_told_in_order(story_of("drain-with-budget"),
                       {"not now, try again later (code 429)", "The disruption budget web needs 3 healthy pods"});
 }
@@ -122,8 +122,9 @@ spec:
   REQUIRE(scenario);
   const RunReport report = run_in_virtual_time(*scenario, VirtualRunOptions());
   CHECK(report.plain_story.sentences.size() == 6);
-  check_told_in_order(to_text(report, Verbosity::kPlain),
-                      {"(after 396 more like this)", "deletes the ConfigMap note-7", "In the end, there is no pod."});
+  check_told_in_order(
+      to_text(report, Verbosity::kPlain),
+      {"(396 similar earlier lines omitted)", "deletes the ConfigMap note-7", "In the end, there are no pods."});
 }
 
 TEST_CASE("the story tells what admission adds, and which node the scheduler's strategy prefers") {

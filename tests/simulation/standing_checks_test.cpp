@@ -160,7 +160,7 @@ TEST_CASE("the checks at the end of a run are all evaluated, with their points")
   std::string text = to_text(report);
   CHECK(text.find("FAIL a-service: Expose it: Service default/web does not exist [0 of 2 points]") !=
         std::string::npos);
-  CHECK(text.find("5 of 6 checks hold, 3 of 5 points") != std::string::npos);
+  CHECK(text.find("5 of 6 checks passed, 3 of 5 points") != std::string::npos);
 }
 
 TEST_CASE("checks miss no violation when the hub restarts") {
@@ -217,7 +217,7 @@ TEST_CASE("what is left out under random faults is reported as skipped, and the 
   CHECK(story.contains("confirms: two nodes"));
   CHECK_FALSE(story.contains("many events"));
   CHECK_FALSE(story.contains("left out"));
-  CHECK(story.contains("skip no events: not judged under faults"));
+  CHECK(story.contains("skip no events: skipped under fault injection"));
   CHECK(to_text(report, Verbosity::kRequests).contains("  skip l."));
 
   const auto written = nlohmann::json::parse(to_json_text({report}))["scenarios"][0];

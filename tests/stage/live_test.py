@@ -104,7 +104,7 @@ class Live(unittest.TestCase):
         self.home.kubectl("run", "after", "--image=nginx")
         tab.wait_for(".s-node .s-pod[data-phase=ready]")
         self.assertEqual(settled_differences(self.home, tab), [])
-        self.assertRegex("\n".join(tab.steps()), "(?s)does not answer.*answers again")
+        self.assertRegex("\n".join(tab.steps()), "(?s)is not responding.*is responding again")
 
     @unittest.skipUnless(shutil.which("etcd"), "there is no etcd (install etcd-server)")
     def test_several_api_servers_make_one_picture(self):

@@ -9,7 +9,7 @@ import suite
 
 # The scenarios that teachers show first, each with the step of its screenshot.
 SCENES = {"pod-creation": "scores the nodes", "deployment-rollout": "scales the ReplicaSet", "preemption": "as a victim",
-          "node-failure": "misses the heartbeats", "policy-refuses-pod": "does not let"}
+          "node-failure": "receives no heartbeats", "policy-refuses-pod": "does not let"}
 
 
 @needs_browser

@@ -60,6 +60,17 @@ std::string explanation(Diagnosis found, const std::string& decision, const nloh
   return (found.is_ready() ? "" : diagnosis_text(found) + "\n") + decision + guesses_text(guesses);
 }
 
+// The end of the message for a missing pod, if a workload has its name; otherwise "".
+awaitable<std::string> workload_hint(const AskedCluster& cluster, client::ApiClient& client,
+                                     scheduler::Question question) {
+  std::vector<Patient> workloads;
+  for (const std::string kind : {"deployment/", "statefulset/", "daemonset/", "job/"})
+    workloads.push_back(patient_named(kind + question.pod, question.namespace_).value());
+  const auto found = co_await diagnose(client, workloads, cluster.env.clock.wall());
+  if (!found || found->objects.empty()) co_return "";
+  co_return fmt::format("; did you mean \"{}/{}\"?", to_lower(found->objects.front().kind), question.pod);
+}
+
 }  // namespace
 
 awaitable<Result<std::string>> explain_object(const AskedCluster& cluster, scheduler::Question question) {
@@ -77,6 +88,10 @@ awaitable<Result<std::string>> explain_object(const AskedCluster& cluster, sched
   if (is_pod) {
     question.pod = patient->manifest["metadata"]["name"];
     decision = co_await cluster.ask_scheduler(http::Request("GET", question.target(scheduler::kExplainPath)));
+    if (!decision && decision.error().code == 404 && found->objects.empty()) {
+      const std::string hint = co_await workload_hint(cluster, client, question);
+      decision.error().message += hint;
+    }
     if (!decision && (asks_scheduler || found->is_ready())) co_return decision;
     if (!decision) cluster.note("note: " + decision.error().message);
     guesses = co_await ask_kubelet_for_guesses(cluster.hub, question.namespace_, question.pod);

@@ -96,7 +96,7 @@ std::string notes(const RunReport& report) {
                        format_duration(timing.value));
   }
   for (const auto& name : report.skipped_checks) {
-    out += fmt::format("<p class=\"note\">The check {} is not judged under faults.</p>\n", escape_markup(name));
+    out += fmt::format("<p class=\"note\">The check {} is skipped under fault injection.</p>\n", escape_markup(name));
   }
   if (report.is_truncated) {
     out += "<p class=\"note\">More events happened than were recorded: the story has gaps.</p>\n";

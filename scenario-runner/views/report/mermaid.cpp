@@ -13,7 +13,7 @@ namespace {
 std::string message_of(const StoryLine& line) {
   std::string text = line.action + " " + line.object;
   if (line.revision != 0) text += fmt::format(", rev {}", line.revision);
-  if (line.code != 0) text += fmt::format(", refused with code {}", line.code);
+  if (line.code != 0) text += fmt::format(", rejected with code {}", line.code);
   if (line.action == "event" && !line.details.empty()) text = "event: " + line.details.front();
   if (line.action == "decides" && !line.details.empty()) text += ": " + line.details.back();
   if (line.seen != 0) text += fmt::format(" at rev {}", line.seen);

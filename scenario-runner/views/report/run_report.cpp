@@ -95,7 +95,7 @@ std::string steps_text(const RunReport& report, bool shows_all) {
   for (const auto& check : report.checks) {
     if (shows_all || !check.is_passed()) out += "  " + to_line(check) + "\n";
   }
-  for (const auto& name : report.skipped_checks) out += "  skip " + name + ": not judged under faults\n";
+  for (const auto& name : report.skipped_checks) out += "  skip " + name + ": skipped under fault injection\n";
   if (!report.checks.empty()) out += "  " + summary(report.checks) + "\n";
   return out;
 }
@@ -192,8 +192,12 @@ std::string verdict_without_message(const RunReport& report) {
   if (report.is_virtual) mode += fmt::format(", seed {}", report.seed);
   if (report.shuffle_seed) mode += fmt::format(", shuffle {}", *report.shuffle_seed);
   if (report.release != KubernetesRelease()) mode += ", Kubernetes " + report.release.text();
-  std::string text = fmt::format("{} ({}): {}, {} step{}", report.scenario, mode, verdict_name(report.verdict),
-                                 report.steps.size(), report.steps.size() == 1 ? "" : "s");
+  // Somebody who runs plain manifests has written no assertion.
+  const bool is_unready = report.verdict == Verdict::kAssertion && !report.steps.empty() &&
+                          report.steps.back().diagnosis && report.steps.back().verdict == Verdict::kAssertion;
+  std::string text =
+      fmt::format("{} ({}): {}, {} step{}", report.scenario, mode, is_unready ? "failed" : verdict_name(report.verdict),
+                  report.steps.size(), report.steps.size() == 1 ? "" : "s");
   if (report.skipped_steps() > 0) text += fmt::format(" ({} skipped under faults)", report.skipped_steps());
   if (const auto checks = report.skipped_checks.size(); checks > 0)
     text += fmt::format(", {} check{} skipped under faults", checks, checks == 1 ? "" : "s");

@@ -126,7 +126,7 @@ Director::Known* Director::keep(std::uint64_t revision, const RecordedChange& ch
     return nullptr;
   }
   if (known_.size() >= kMaxStageObjects && !known_.contains(change.key)) {
-    const auto text = fmt::format("The picture holds {} objects. It leaves out all further ones.", kMaxStageObjects);
+    const auto text = fmt::format("The web UI shows at most {} objects, and omits the rest.", kMaxStageObjects);
     if (!std::exchange(is_full_, true)) take_(remark_step(now, text));
     return nullptr;
   }

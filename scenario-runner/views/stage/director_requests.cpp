@@ -121,9 +121,10 @@ void Director::take_refusal(const Happening& refusal) {
     step.text = full_sentence("Admission: " + note->who,
                               fmt::format("does not let {} {}: {}", who, wish, reason_of_denial(note->message)));
   } else if (gate == "authorization") {
-    step.text = fmt::format("Authorization: nothing allows {} to {}, so the API server refuses.", who, wish);
+    step.text =
+        fmt::format("Authorization: nothing allows {} to {}, so the API server rejects the request.", who, wish);
   } else if (gate == "authentication") {
-    step.text = "Authentication: the API server does not accept the credentials, and refuses.";
+    step.text = "Authentication: the API server does not accept the credentials, and rejects the request.";
   } else {
     step.text = full_sentence("the API server", fmt::format("does not let {} {}: {}", who, wish,
                                                             refusal_in_words(request.code, false)));

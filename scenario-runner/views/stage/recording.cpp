@@ -32,8 +32,7 @@ class StageRecorder {
     add_remarks(faults);
     std::ranges::stable_sort(lines_, {}, [](const Line& line) { return std::pair(line.time, line.rank); });
     if (is_cut()) {
-      StageStep last =
-          remark_step(now_, "To keep this page small, the recording ends here. This is how the run has ended.");
+      StageStep last = remark_step(now_, "To keep this page small, the recording ends here. This is the final state.");
       last.sets = std::move(rest_);
       lines_.push_back({now_, rank_, step_text(last)});
     }
@@ -58,7 +57,7 @@ class StageRecorder {
     while (const auto happening = sequencer_.pop(now)) {
       const FlowEvent& event = happening->event;
       rank_ = std::max(rank_, 2 * event.seq);
-      if (event.kind == FlowKind::kGap) take(remark_step(now_, "More has happened than the API server could keep."));
+      if (event.kind == FlowKind::kGap) take(remark_step(now_, "More events occurred than the API server could keep."));
       if (event.kind == FlowKind::kCommit) absorb_before(event.revision, event.time);
       director_.take(*happening);
     }

@@ -45,7 +45,7 @@ StageStep switch_step(WallTime time, const std::string& name, bool is_on) {
   std::string subject = "the process " + name;
   if (is_node) subject = "the kubelet of " + name.substr(kNodes.size());
   if (name == "apiserver" || name == "scheduler" || name == "controller-manager") subject = actor_in_words(name);
-  const char* stops = is_node ? "falls silent: it sends no heartbeat, and tells nobody" : "has stopped";
+  const char* stops = is_node ? "stops sending heartbeats, without notice" : "has stopped";
   StageStep step = remark_step(time, full_sentence(subject, is_on ? "runs again" : stops));
   if (is_node) step.about = name;
   step.sets[std::string(kOffKey) + name] = is_on ? nlohmann::json() : nlohmann::json::object();

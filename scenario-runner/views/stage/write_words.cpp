@@ -33,10 +33,11 @@ std::string pod_status_in_words(const std::string& pod, const json& before, cons
   };
   const std::string nominated = text_at(after, {"status", "nominatedNodeName"});
   if (!nominated.empty() && nominated != text_at(before, {"status", "nominatedNodeName"}))
-    return fmt::format("nominates {} for {}: there it would fit, if pods of lower priority left", nominated, pod);
+    return fmt::format("nominates {} for {}: it would fit there after lower-priority pods are preempted", nominated,
+                       pod);
   if (const auto reason = became("DisruptionTarget"); !reason.empty()) {
     return reason == "PreemptionByScheduler" ? fmt::format("marks {} as a victim of preemption", pod)
-                                             : fmt::format("marks {} as one that must leave ({})", pod, reason);
+                                             : fmt::format("marks {} for eviction ({})", pod, reason);
   }
   if (became("PodScheduled") == "Unschedulable") return fmt::format("marks {} as Unschedulable: it stays Pending", pod);
   const std::string state = pod_state_in_words(after);
@@ -89,7 +90,7 @@ std::string write_in_words(const ObjectParts& name, const json& before, const js
   const bool has_fallen_silent = name.resource == "nodes" && condition_reason(after, "Ready") == "NodeStatusUnknown" &&
                                  condition_reason(before, "Ready") != "NodeStatusUnknown";
   if (has_fallen_silent)
-    return fmt::format("misses the heartbeats of {}, and sets its condition Ready to Unknown", name.name);
+    return fmt::format("receives no heartbeats from {}, and sets its condition Ready to Unknown", name.name);
   const std::string ready = readiness_in_words(name, before, after);
   return ready.empty() ? update_in_words(name, before, after) : ready;
 }
@@ -107,7 +108,7 @@ std::vector<std::string> admission_facts(const ToldRequest& request) {
   std::vector<std::string> facts;
   for (const auto& note : request.notes) {
     std::string fact = fmt::format("{}", fmt::join(admission_details(note), "\n"));
-    if (note.kind == AdmissionNote::Kind::kRefused) fact = "refused " + fact;
+    if (note.kind == AdmissionNote::Kind::kRefused) fact = "rejected " + fact;
     if (std::ranges::count(facts, fact) == 0) facts.push_back(std::move(fact));  // an update may take several attempts
   }
   return facts;

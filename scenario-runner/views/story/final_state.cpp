@@ -52,7 +52,7 @@ std::string final_state_in_words(const ObjectRecord& objects) {
   for (const auto& [state, names] : pods_by_state)
     pods.push_back(names.size() == 1 ? "the pod " + names[0] + " is " + state
                                      : fmt::format("{} pods are {}", names.size(), state));
-  if (pods.empty()) pods.emplace_back("there is no pod");
+  if (pods.empty()) pods.emplace_back("there are no pods");
   return "In the end," + (final_sentence(workloads) + final_sentence(pods) + final_sentence(troubles)).substr(1) + ".";
 }
 

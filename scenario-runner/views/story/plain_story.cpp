@@ -138,7 +138,7 @@ class Narrator {
     if (is_admission_note(event)) admission_notes_[event.id()].push_back(read_admission_note(event));
     if (event.kind == FlowKind::kGap)
       say(next_ == 0 ? frame_.first_step : events_[next_ - 1].time, "the record",
-          "has a gap here: more has happened than the API server could keep");
+          "has a gap here: more events occurred than the API server could keep");
   }
 
   // --- Requests.
@@ -220,7 +220,7 @@ class Narrator {
     if (path.has_passed("admission")) {
       const std::string work =
           path.additions.empty() ? "check it" : fmt::format("add {}", fmt::join(path.additions, " and "));
-      say(commit.time, kHubInWords, "admits the pod: the admission plugins " + work + ", and none objects");
+      say(commit.time, kHubInWords, "admits the pod: the admission plugins " + work + ", and no plugin rejects it");
     }
     say(commit.time, kHubInWords,
         fmt::format("stores the pod, {} (in {}{})",
@@ -306,7 +306,7 @@ class Narrator {
     } else if (event.verb().starts_with("delete")) {
       say(event, "removes " + object_in_words(object) + " for good");
     } else {
-      say(event, "takes the last finalizer from " + object_in_words(object) + ", which is now gone");
+      say(event, "removes the last finalizer from " + object_in_words(object) + ", which is now gone");
     }
     // Another pod may take its name.
     if (is_lead(object_key(event.object_name(), &objects_))) lead_ = LeadPod();

@@ -25,7 +25,8 @@ std::string to_text(const PlainStory& story, WallTime began, std::size_t clock_w
       text += " (for " + sentence.about + ")";
     const bool is_repeated = std::exchange(last_reason, sentence.because) == sentence.because && goes_on;
     if (!sentence.because.empty()) text += is_repeated ? ", for the same reason" : ", because " + sentence.because;
-    if (sentence.folded > 0) text += fmt::format(" (after {} more like this)", sentence.folded);
+    if (sentence.folded > 0)
+      text += fmt::format(" ({} similar earlier line{} omitted)", sentence.folded, sentence.folded == 1 ? "" : "s");
     text[0] = static_cast<char>(std::toupper(text[0]));
     if (!text.ends_with('.')) text += '.';
     const std::string start = fmt::format("{:>{}}  ", goes_on && clock == last_clock ? "" : clock, width + 1);

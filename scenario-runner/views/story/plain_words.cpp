@@ -238,7 +238,7 @@ std::string deletion_in_words(const ObjectParts& object, const json& deleted) {
 }
 
 std::string_view refusal_in_words(int code, bool is_admission) {
-  if (is_admission) return "an admission plugin objects";
+  if (is_admission) return "an admission plugin rejects it";
   switch (code) {
     case 403:
       return "not allowed";

@@ -239,7 +239,7 @@ class StoryBuilder {
     line.code = response->code;
     std::string why = api::text_at(data_of(*response), "message");
     if (why.empty()) why = refusal_in_words(line.code, false);
-    line.details.push_back(fmt::format("refused with code {}: {}", line.code, why));
+    line.details.push_back(fmt::format("rejected with code {}: {}", line.code, why));
     add_admission(event, line);
     lines_.push_back(std::move(line));
   }

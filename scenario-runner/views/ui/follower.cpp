@@ -71,7 +71,7 @@ class ClusterConnection {
     if (!tells_past) {
       opening_ = remark_step(began, std::move(greeting));
       if (opening_->text.empty()) opening_->text = kAsItIsNow;
-      if (is_too_large) opening_->text += " It is too large for the picture, so objects are missing.";
+      if (is_too_large) opening_->text += " It is too large for the web UI, so objects are missing.";
       opening_->clears = true;
       absorb_told();
       director_.flush(began);
@@ -222,9 +222,9 @@ awaitable<Break> follow_once(const Env& env, const ConnectToFollow& connect, Fee
   try {
     end = co_await connection.run(std::move(greeting));
   } catch (const std::logic_error& defect) {
-    env.log.warning("the picture begins anew: {}", defect.what());
+    env.log.warning("the web UI restarts: {}", defect.what());
   } catch (const nlohmann::json::exception& defect) {
-    env.log.warning("the picture begins anew: {}", defect.what());
+    env.log.warning("the web UI restarts: {}", defect.what());
   } catch (...) {
     error = std::current_exception();
   }
@@ -243,7 +243,7 @@ awaitable<void> follow_cluster(const Env& env, ConnectToFollow connect, Feed& fe
     const std::uint64_t before = feed.last();
     const Break end = co_await follow_once(env, connect, feed, greeting);
     if (end == Break::kDefect) {
-      feed.add(remark_step(env.clock.wall(), "The picture has failed, and will begin anew; the terminal says why."));
+      feed.add(remark_step(env.clock.wall(), "The web UI failed and will restart; see the terminal for the reason."));
       greeting = ClusterConnection::kAsItIsNow;
       co_await sleep_for(env, kPauseAfterDefect);
       continue;
@@ -252,14 +252,15 @@ awaitable<void> follow_cluster(const Env& env, ConnectToFollow connect, Feed& fe
       const bool has_shown_nothing = greeting.empty() && feed.last() == before;
       greeting = has_shown_nothing
                      ? ClusterConnection::kAsItIsNow
-                     : "More has happened than the picture could follow. This is the cluster as it is now.";
+                     : "More events occurred than the web UI could follow. This is the cluster as it is now.";
       has_told_silence = false;
       continue;
     }
     if (end == Break::kEnded || !has_told_silence)
-      feed.add(remark_step(env.clock.wall(), "The API server does not answer. The picture goes on when it is back."));
+      feed.add(
+          remark_step(env.clock.wall(), "The API server is not responding. The web UI continues when it is back."));
     has_told_silence = true;
-    greeting = "The API server answers again. This is the cluster as it is now.";
+    greeting = "The API server is responding again. This is the cluster as it is now.";
     co_await sleep_for(env, kReconnectPause);
   }
 }

@@ -40,7 +40,7 @@ std::optional<http::Response> Gatekeeper::stop(const http::Request& request) {
   const std::string_view host = request.headers.get("Host");
   if (!names_loopback(host)) return turned_away(403, "this page is only served as 127.0.0.1 or localhost\n");
   if (request.headers.has("Origin") && request.headers.get("Origin") != concatenated({"http://", host}))
-    return turned_away(403, "requests from another origin are refused\n");
+    return turned_away(403, "cross-origin requests are not allowed\n");
   const http::Url url = http::parse_url(request.target);
   const bool is_get = request.method == "GET";
   if (is_get && is_same_secret(url.get("ticket"), ticket_)) {

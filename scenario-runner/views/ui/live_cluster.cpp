@@ -41,7 +41,7 @@ awaitable<http::Response> LiveCluster::serve(http::Request request) {
   if (!is_question && !(is_action && may_break_)) co_return no_such_page();
   auto task = url.path == "/stop" || url.path == "/start" ? turn(url) : serve_pod(url);
   const auto answer = co_await with_deadline(env_, kAnswerWithin, std::move(task));
-  co_return text_answer(answer.value_or(failure(504, "Timeout", "the cluster does not answer")));
+  co_return text_answer(answer.value_or(failure(504, "Timeout", "the cluster is not responding")));
 }
 
 awaitable<http::Response> LiveCluster::serve_steps(http::Url url) {

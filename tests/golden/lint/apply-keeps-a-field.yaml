@@ -1,5 +1,5 @@
 # expect: warning KL314 9:12 ConfigMap a keeps what an earlier step has applied at /data/old; `kubectl apply` would not
-# meant: set spec.applyMode to kubectl, or to merge if that is meant
+# meant: set spec.applyMode to kubectl, or to merge if that is intended
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

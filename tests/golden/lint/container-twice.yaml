@@ -1,4 +1,4 @@
-# expect: KL217 7:120 the server refuses spec.containers[1].name of a Pod: Duplicate value: "a"
+# expect: KL217 7:120 the API server rejects spec.containers[1].name of a Pod: Duplicate value: "a"
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

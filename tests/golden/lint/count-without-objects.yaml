@@ -1,4 +1,4 @@
-# expect: KL107 8:33 "count" goes with "objects"
+# expect: KL107 8:33 "count" requires "objects"
 # meant: use "objects" with the kind to count, instead of "object"
 apiVersion: kubeloop.dev/v1
 kind: Scenario

@@ -5,8 +5,8 @@
 # meant: 2
 # expect: KL206 24:98 spec.rig of a Boat is never "sloop" (it is one of Sloop, Ketch)
 # meant: Sloop
-# expect: KL217 25:88 the server refuses spec.masts of a Boat: Invalid value: 9: spec.masts in body should be less than or equal to 4
-# expect: KL217 26:80 the server refuses spec of a Boat: Invalid value: a rig needs a mast
+# expect: KL217 25:88 the API server rejects spec.masts of a Boat: Invalid value: 9: spec.masts in body should be less than or equal to 4
+# expect: KL217 26:80 the API server rejects spec of a Boat: Invalid value: a rig needs a mast
 # expect: KL203 27:101 Boat has no field spec.decks[0][0].nom
 # expect: KL202 28:25 Boat is not a kind of example.com/v2
 # meant: example.com/v1

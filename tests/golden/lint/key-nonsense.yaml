@@ -1,5 +1,5 @@
 # expect: KL101 9:26 unknown key "colour" in a node step
-# meant: it takes start, stop
+# meant: valid keys: start, stop
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

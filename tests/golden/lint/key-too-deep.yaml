@@ -1,5 +1,5 @@
 # expect: KL101 9:5 unknown key "seed" in cluster
-# meant: it is a key of spec, further out
+# meant: this key belongs in spec, at an outer level
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

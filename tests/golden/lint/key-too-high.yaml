@@ -1,5 +1,5 @@
 # expect: KL101 8:3 unknown key "realTimings" in spec
-# meant: it is a key of cluster, further in
+# meant: this key belongs in cluster, at a deeper level
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

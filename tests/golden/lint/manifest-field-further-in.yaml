@@ -1,5 +1,5 @@
 # expect: KL203 15:11 Deployment has no field "containers" in spec
-# meant: it is a field of spec.template.spec, further in
+# meant: this field belongs in spec.template.spec, at a deeper level
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

@@ -1,5 +1,5 @@
 # expect: KL203 18:15 Deployment has no field "replicas" in spec.template.spec
-# meant: it is a field of spec, further out
+# meant: this field belongs in spec, at an outer level
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

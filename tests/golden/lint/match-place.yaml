@@ -1,5 +1,5 @@
 # expect: KL207 9:47 Pod has no field "phase"
-# meant: it is a field of status, further in
+# meant: this field belongs in status, at a deeper level
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

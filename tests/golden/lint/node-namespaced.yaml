@@ -1,4 +1,4 @@
-# expect: KL210 7:75 a Namespace belongs to no namespace
+# expect: KL210 7:75 a Namespace is cluster-scoped
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

@@ -1,5 +1,5 @@
 # expect: KL211 14:21 Deployment selector is app=web, its own template is labelled app=webs
-# meant: the two must agree
+# meant: the two must match
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

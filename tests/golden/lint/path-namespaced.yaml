@@ -1,4 +1,4 @@
-# expect: KL210 8:20 a Node belongs to no namespace
+# expect: KL210 8:20 a Node is cluster-scoped
 # meant: node/node-1
 apiVersion: kubeloop.dev/v1
 kind: Scenario

@@ -1,5 +1,5 @@
 # expect: KL101 6:1 unknown key "status" in a scenario
-# meant: it takes apiVersion, kind, metadata, spec
+# meant: valid keys: apiVersion, kind, metadata, spec
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

@@ -1,5 +1,5 @@
 # expect: KL003 10:1 more than one document in a scenario file
-# meant: one file for each
+# meant: put each scenario into its own file
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

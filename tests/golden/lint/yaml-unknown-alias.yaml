@@ -1,4 +1,4 @@
-# expect: KL001 7:12 this is not valid YAML: the referenced anchor is not defined
+# expect: KL001 7:12 invalid YAML: the referenced anchor is not defined
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}
