@@ -16,6 +16,7 @@
 
 #include "libs/base/crypto/chain_verification.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/crypto/openssl_objects.hpp"
 #include "libs/base/crypto/peer_certificate.hpp"
 #include "libs/base/crypto/request_names.hpp"
 
@@ -64,11 +65,9 @@ struct Authority {
 };
 
 Result<Authority> read_authority(const Credential& ca) {
-  Bio certificate(BIO_new_mem_buf(ca.certificate_pem.data(), static_cast<int>(ca.certificate_pem.size())));
-  Bio key(BIO_new_mem_buf(ca.key_pem.data(), static_cast<int>(ca.key_pem.size())));
   Authority authority;
-  authority.certificate.reset(PEM_read_bio_X509(certificate.get(), nullptr, nullptr, nullptr));
-  authority.key.reset(PEM_read_bio_PrivateKey(key.get(), nullptr, nullptr, nullptr));
+  authority.certificate.reset(ossl::read_certificate(ca.certificate_pem).release());
+  authority.key.reset(ossl::read_private_key(ca.key_pem).release());
   if (authority.certificate && authority.key) return authority;
   ERR_clear_error();
   return failure(400, "BadRequest", "the certificate authority's certificate or key is not readable PEM");
@@ -398,8 +397,7 @@ Result<CertifiedClient> Authorities::verify_client(const std::vector<std::string
   std::vector<Certificate> owned;
   std::vector<X509*> shown;
   for (const auto& der : chain) {
-    const auto* bytes = reinterpret_cast<const unsigned char*>(der.data());
-    shown.push_back(owned.emplace_back(d2i_X509(nullptr, &bytes, std::ssize(der))).get());
+    shown.push_back(owned.emplace_back(ossl::decode_certificate(der).release()).get());
     if (shown.back() == nullptr) return refuse("x509: malformed certificate");
   }
   const auto expiry = verify_chain(static_cast<X509_STORE*>(store_.get()), shown, {now, "", CertificateUsage::kClient});

@@ -1,11 +1,8 @@
 // A proof is "SIGNATURE,CERTIFICATE[,CERTIFICATE...]", each in base64. Dots fill the signature up to its longest form.
 #include "libs/base/crypto/key_proof.hpp"
 
-#include <openssl/err.h>
-#include <openssl/pem.h>
-#include <openssl/x509.h>
-
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/crypto/openssl_objects.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::crypto {
@@ -15,17 +12,7 @@ constexpr std::size_t kMaxProofBytes = 16 << 10, kMaxProofCertificates = 4;
 constexpr std::size_t kMaxProofPemBytes = 64 << 10;
 constexpr int kMaxProofKeyBits = 8192;
 
-template <class T>
-using ProofPart = std::unique_ptr<T, void (*)(T*)>;
-
-ProofPart<BIO> proof_reader(const std::string& pem) {
-  return {BIO_new_mem_buf(pem.data(), static_cast<int>(std::min(pem.size(), kMaxProofPemBytes))), BIO_free_all};
-}
-
-// Without this callback, OpenSSL would ask at the terminal for the password of an encrypted block.
-int refuse_proof_password(char*, int, int, void*) {
-  return -1;
-}
+using ProofDigest = ossl::Owned<EVP_MD_CTX, EVP_MD_CTX_free>;
 
 // The beginning keeps the signature from meaning anything in another protocol.
 std::string text_to_sign(std::string_view purpose) {
@@ -38,11 +25,9 @@ const unsigned char* proof_bytes(const std::string& text) {
 
 std::string listed_certificates(const std::string& pem) {
   std::string list;
-  const auto reader = proof_reader(pem);
-  for (std::size_t count = 0; reader && count < kMaxProofCertificates; ++count) {
-    const ProofPart<X509> one(PEM_read_bio_X509(reader.get(), nullptr, refuse_proof_password, nullptr), X509_free);
+  for (const auto& one : ossl::read_certificates(pem.substr(0, kMaxProofPemBytes), kMaxProofCertificates)) {
     unsigned char* der = nullptr;
-    const int size = one ? i2d_X509(one.get(), &der) : 0;
+    const int size = i2d_X509(one.get(), &der);
     if (size <= 0) break;
     list += "," + base64_encode({reinterpret_cast<const char*>(der), static_cast<std::size_t>(size)});
     OPENSSL_free(der);
@@ -53,7 +38,7 @@ std::string listed_certificates(const std::string& pem) {
 // Empty if the key cannot sign.
 std::string filled_signature(EVP_PKEY* key, const std::string& text) {
   if (EVP_PKEY_get_bits(key) > kMaxProofKeyBits || EVP_PKEY_get_size(key) <= 0) return "";
-  const ProofPart<EVP_MD_CTX> context(EVP_MD_CTX_new(), EVP_MD_CTX_free);
+  const ProofDigest context(EVP_MD_CTX_new());
   std::string signature(static_cast<std::size_t>(EVP_PKEY_get_size(key)), '\0');
   const std::size_t longest = base64_encode(signature).size();
   std::size_t size = signature.size();
@@ -66,10 +51,9 @@ std::string filled_signature(EVP_PKEY* key, const std::string& text) {
 }
 
 bool is_signed_by_owner(const std::string& der, const std::string& signature, const std::string& text) {
-  const unsigned char* bytes = proof_bytes(der);
-  const ProofPart<X509> certificate(d2i_X509(nullptr, &bytes, std::ssize(der)), X509_free);
+  const auto certificate = ossl::decode_certificate(der);
   EVP_PKEY* key = certificate ? X509_get0_pubkey(certificate.get()) : nullptr;
-  const ProofPart<EVP_MD_CTX> context(EVP_MD_CTX_new(), EVP_MD_CTX_free);
+  const ProofDigest context(EVP_MD_CTX_new());
   if (!key || !context || EVP_PKEY_get_bits(key) > kMaxProofKeyBits) return false;
   if (EVP_DigestVerifyInit(context.get(), nullptr, nullptr, nullptr, key) != 1) return false;
   return EVP_DigestVerify(context.get(), proof_bytes(signature), signature.size(), proof_bytes(text), text.size()) == 1;
@@ -79,9 +63,7 @@ bool is_signed_by_owner(const std::string& der, const std::string& signature, co
 
 Result<std::string> make_key_proof(const Credential& own, std::string_view purpose) {
   const std::string certificates = listed_certificates(own.certificate_pem);
-  const auto reader = proof_reader(own.key_pem);
-  const ProofPart<EVP_PKEY> key(
-      reader ? PEM_read_bio_PrivateKey(reader.get(), nullptr, refuse_proof_password, nullptr) : nullptr, EVP_PKEY_free);
+  const auto key = ossl::read_private_key(own.key_pem.substr(0, kMaxProofPemBytes));
   std::string proof = key ? filled_signature(key.get(), text_to_sign(purpose)) + certificates : "";
   ERR_clear_error();
   if (certificates.empty()) return failure(400, "BadRequest", "tls: failed to find any PEM data in certificate input");

@@ -38,8 +38,15 @@ Object read_pem(const std::string& pem) {
   return object;
 }
 
+// Certificates and private keys that were read are shared with other readers: never change one.
+CertificateHandle decode_certificate(std::string_view der);
+// Up to the first that is malformed.
+std::vector<CertificateHandle> read_certificates(const std::string& pem, std::size_t limit = SIZE_MAX);
+KeyHandle read_private_key(const std::string& pem);
+
 inline CertificateHandle read_certificate(const std::string& pem) {
-  return read_pem<CertificateHandle, PEM_read_bio_X509>(pem);
+  auto first = read_certificates(pem, 1);
+  return first.empty() ? CertificateHandle() : std::move(first.front());
 }
 
 inline RequestHandle read_request(const std::string& pem) {
@@ -57,31 +64,9 @@ inline KeyHandle make_p256_key() {
   return key && EC_KEY_generate_key(key.get()) == 1 ? key_from(std::move(key)) : KeyHandle();
 }
 
-inline EC_KEY* read_elliptic_key(BIO* text, EC_KEY**, pem_password_cb* ask, void* password) {
-  const auto decode = [](void**, const unsigned char** bytes, long size) -> void* {
-    return d2i_ECPrivateKey(nullptr, bytes, size);
-  };
-  return static_cast<EC_KEY*>(PEM_ASN1_read_bio(decode, PEM_STRING_ECPRIVATEKEY, text, nullptr, ask, password));
-}
-
-inline KeyHandle read_private_key(const std::string& pem) {
-  if (pem.starts_with("-----BEGIN EC PRIVATE KEY-----"))
-    return key_from(read_pem<Owned<EC_KEY, EC_KEY_free>, read_elliptic_key>(pem));
-  return read_pem<KeyHandle, PEM_read_bio_PrivateKey>(pem);
-}
-
 // A private key, or else a public one.
 inline KeyHandle read_any_key(const std::string& pem) {
   return pem.contains("PRIVATE KEY-----") ? read_private_key(pem) : read_pem<KeyHandle, PEM_read_bio_PUBKEY>(pem);
-}
-
-inline std::vector<CertificateHandle> read_certificates(const std::string& pem) {
-  const Owned<BIO, BIO_free_all> text(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
-  char no_password[] = "";
-  std::vector<CertificateHandle> all;
-  while (X509* next = PEM_read_bio_X509(text.get(), nullptr, nullptr, no_password)) all.emplace_back(next);
-  ERR_clear_error();
-  return all;
 }
 
 CertificateFacts facts_of(X509* certificate);
