@@ -90,7 +90,9 @@ void StaticPods::start(bool is_booting) {
 void StaticPods::set_node(std::shared_ptr<const api::Node> node) {
   bool is_new = node && (!node_ || node_->metadata.uid != node->metadata.uid);
   node_ = std::move(node);
-  if (is_new) changed_.notify();
+  if (!is_new) return;
+  wanted_.reset();
+  changed_.notify();
 }
 
 void StaticPods::set_files(api::StringMap files, Report report) {
@@ -98,6 +100,7 @@ void StaticPods::set_files(api::StringMap files, Report report) {
   if (files == files_ && !(is_first && (own_ || !mirrors_.empty()))) return;
   reported_.clear();
   files_ = std::move(files);
+  wanted_.reset();
   if (own_) own_->set_files(files_, [this](const std::string& error) { report_once(error); });
   changed_.notify();
 }
@@ -135,11 +138,14 @@ awaitable<void> StaticPods::keep() {
 // Returns false when something must be tried again.
 awaitable<bool> StaticPods::sync() {
   if (!node_ || !report_) co_return true;  // without its files, it would delete all mirrors
-  std::vector<std::string> errors;
-  auto wanted = mirror_pods(files_, *node_, context_.env.clock.wall(), errors);
-  for (const auto& error : errors) report_once(error);
+  if (!wanted_) {
+    std::vector<std::string> errors;
+    wanted_ = std::make_shared<const Mirrors>(mirror_pods(files_, *node_, context_.env.clock.wall(), errors));
+    for (const auto& error : errors) report_once(error);
+  }
+  const auto wanted = wanted_;
   std::set<std::string> identities;
-  for (const auto& [key, pod] : wanted) {
+  for (const auto& [key, pod] : *wanted) {
     identities.insert(manifest_identity(pod));
   }
   if (!own_) pods_.keep_static(identities);
@@ -153,7 +159,7 @@ awaitable<bool> StaticPods::sync() {
     if (own_ && !mirror->metadata.deletionTimestamp.empty()) co_await sleep_for(context_.env, 500ms);
     is_settled = false;  // look again when it is gone
   }
-  for (const auto& [key, pod] : wanted) {
+  for (const auto& [key, pod] : *wanted) {
     if (mirrors_.contains(key)) continue;
     if (pods_.is_ending(manifest_identity(pod))) {  // its file was moved away and back
       is_settled = false;

@@ -34,6 +34,8 @@ class StaticPods {
   void on_mirror(const NodePods::PodPtr& before, const NodePods::PodPtr& after, std::uint64_t revision);
 
  private:
+  using Mirrors = std::map<std::string, nlohmann::json>;
+
   awaitable<void> keep();
   awaitable<bool> sync();
   awaitable<bool> remove(NodePods::PodPtr mirror);
@@ -43,6 +45,7 @@ class StaticPods {
   NodePods& pods_;
   std::shared_ptr<const api::Node> node_;
   api::StringMap files_;
+  std::shared_ptr<const Mirrors> wanted_;  // made from `files_` and `node_`; null after a change of these
   std::optional<ManifestPods> own_;  // without it, a pod starts when it has a mirror
   Report report_;
   std::set<std::string> reported_;
