@@ -10,20 +10,22 @@ using apiserver::Change;
 void Ledger::apply(const Change& change) {
   head_ = change.revision;
   if (change.kind == Change::Kind::kDelete) {
-    objects_.erase(change.key);
+    objects_.erase(change);
     uids_.erase(change.header->uid);
     return;
   }
   auto it = objects_.find(change.key);
   if (it != objects_.end()) {
-    if (it->second.header->uid != change.header->uid) {
-      uids_.erase(it->second.header->uid);
+    if (it->header->uid != change.header->uid) {
+      uids_.erase(it->header->uid);
       uids_.insert(change.header->uid);
     }
-    it->second = change;
+    auto entry = objects_.extract(it);
+    entry.value() = change;
+    objects_.insert(std::move(entry));
     return;
   }
-  objects_.emplace(change.key, change);
+  objects_.insert(change);
   const auto& header = *change.header;
   if (header.resource != "events") uids_.insert(header.uid);  // they own nothing, and are the most
   if (prefixes_.contains(header.resource)) return;
@@ -33,7 +35,7 @@ void Ledger::apply(const Change& change) {
 
 const Change* Ledger::find(const std::string& key) const {
   auto it = objects_.find(key);
-  return it == objects_.end() ? nullptr : &it->second;
+  return it == objects_.end() ? nullptr : &*it;
 }
 
 const Change* Ledger::find(std::string_view resource, std::string_view namespace_, std::string_view name) const {
@@ -46,7 +48,7 @@ const Change* Ledger::find(std::string_view resource, std::string_view namespace
 
 std::vector<const Change*> Ledger::list(std::string_view resource, std::string_view namespace_) const {
   std::vector<const Change*> out;
-  for (const auto& [key, change] : objects_) {
+  for (const auto& change : objects_) {
     if (!resource.empty() && change.header->resource != resource) continue;
     if (!namespace_.empty() && change.header->namespace_ != namespace_) continue;
     out.push_back(&change);

@@ -81,7 +81,16 @@ class Ledger {
   apiserver::Revision head() const { return head_; }
 
  private:
-  std::unordered_map<std::string, apiserver::Change> objects_;  // only looked up; list() sorts
+  // Hashes and compares changes by their keys, so that each key is stored once.
+  struct ByKey {
+    using is_transparent = void;
+    static std::string_view key_of(const apiserver::Change& change) { return change.key; }
+    static std::string_view key_of(const std::string& key) { return key; }
+    std::size_t operator()(const auto& one) const { return std::hash<std::string_view>()(key_of(one)); }
+    bool operator()(const auto& one, const auto& other) const { return key_of(one) == key_of(other); }
+  };
+
+  std::unordered_set<apiserver::Change, ByKey, ByKey> objects_;  // only looked up; list() sorts
   std::unordered_set<std::string> uids_;
   std::map<std::string, std::string, std::less<>> prefixes_;  // resource -> prefix of its keys
   apiserver::Revision head_ = 0;

@@ -115,5 +115,20 @@ TEST_CASE("of very many objects that are only counted, the view keeps what decid
         "ErrImagePull)");
 }
 
+TEST_CASE("of very many objects, the view keeps the labels only for a selector") {
+  ReadWorld world;
+  for (int i = 1000; i < 3000; ++i) {
+    world.hub.pods[std::to_string(i)] =
+        fmt::format(R"({{"metadata":{{"name":"a{}","namespace":"default","labels":{{"app":"web"}}}}}})", i);
+  }
+  for (const std::string selector : {"", "selector: app=web, "}) {
+    world.check = parse_one_check("objects: pods, " + selector + "count: 2000");
+    ReadView read;
+    REQUIRE(world.read(read).has_value());
+    CHECK(evaluate(read.view(), world.check) == "");
+    CHECK((at(*read.view().find("pods", "default/a2999"), {"metadata", "labels"}) == nullptr) == selector.empty());
+  }
+}
+
 }  // namespace
 }  // namespace kubeloop::simulator

@@ -1,6 +1,8 @@
 // The public container images that the simulated kubelets know: which tags exist, what an image contains, what it runs
 // and what its server needs. The tables in tables/ are the data (README there); this reads them once. Pure functions.
 #pragma once
+#include <boost/container/flat_set.hpp>
+
 #include <cstdint>
 #include <set>
 #include <string>
@@ -33,7 +35,7 @@ struct KnownImage {
   std::size_t alpine = 0;  // the position of its variant for tags with "alpine", which has other programs; 0: none
   std::vector<std::string_view> tags;
   bool has_every_program = false;
-  std::set<std::string_view> programs;
+  boost::container::flat_set<std::string_view> programs;  // flat: hundreds, for each of hundreds of images
   std::set<std::string_view> servers;  // the programs that listen on its ports
   std::int64_t size_bytes = 50'000'000;
   std::int64_t memory = 0;  // bytes that its server takes

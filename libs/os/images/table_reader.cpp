@@ -63,8 +63,7 @@ class TableReader {
       if (it == systems_.end()) {
         out_.errors.push_back(fmt::format("{}: no system \"{}\"", out_.images[i].name, systems_of_images_[i]));
       } else {
-        auto own = std::exchange(out_.images[i].programs, it->second);  // copying a set needs no comparisons
-        out_.images[i].programs.merge(own);
+        out_.images[i].programs.insert(boost::container::ordered_unique_range, it->second.begin(), it->second.end());
         if (used_systems.insert(it->first).second) out_.programs.insert(it->second.begin(), it->second.end());
       }
     }
