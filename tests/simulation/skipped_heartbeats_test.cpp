@@ -77,6 +77,30 @@ TEST_CASE("a kubelet that stops while heartbeats are left out is noticed at the 
   CHECK(skipping.at("lastTransitionTime") == playing.at("lastTransitionTime"));
 }
 
+TEST_CASE("after its Node is deleted, a kubelet sends its heartbeats, which may fail") {
+  const std::string deletion = R"(
+  - sleep: 12m
+  - delete: {object: node/node-2}
+  - sleep: 5s)";
+  const std::string rejected = R"(
+  - apply: {inline: {apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: kube-node-lease},
+                     spec: {hard: {count/leases.coordination.k8s.io: "0"}}}})" +
+                               deletion + R"(
+  - apply: {inline: {apiVersion: v1, kind: Node, metadata: {name: node-2}}}
+  - sleep: 20m
+  - assert: {events: {reason: NodeNotReady, regarding: node/node-2, count: {$gte: 1}}})";
+  const std::string later_pod = deletion + R"(
+  - sleep: 1m
+  - apply: {inline: {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: c, image: nginx}]}}}
+  - wait: {object: pod/web, condition: Ready, within: 1m}
+  - sleep: 20m)";
+  for (const std::string& steps : {rejected, later_pod}) {
+    const auto skipping = run_heartbeats(steps, false), playing = run_heartbeats(steps, true);
+    CHECK(skipping.report.steps.back().ended == playing.report.steps.back().ended);
+    CHECK(skipping.seen == playing.seen);
+  }
+}
+
 TEST_CASE("what could notice a missing heartbeat keeps all of them") {
   for (const char* step :
        {"always: {objects: nodes, condition: Ready, count: 3}", "component: {kill: scheduler}",

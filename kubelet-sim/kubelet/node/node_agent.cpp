@@ -149,7 +149,9 @@ awaitable<void> NodeAgent::keep_status() {
 
 // Whether the heartbeat after this one, with some delay, still comes before anybody looks.
 bool NodeAgent::may_skip_heartbeat(Duration period) const {
-  return skipped_ != nullptr && skipped_->is_unseen(context_.env.clock.now() + period + period / 2);
+  if (skipped_ == nullptr || !skipped_->is_unseen(context_.env.clock.now() + period + period / 2)) return false;
+  // The Lease of a deleted Node is garbage-collected, so a renewal would have to create it.
+  return node_ && lease_.contains(node_->metadata.uid);
 }
 
 // False if nothing has changed since the last check found nothing to report, and no report is due.
