@@ -150,8 +150,10 @@ void add_image_files(File& root, const KnownImage* image) {
   add_user_namespace(root, kNodeUserNamespace, 0, kAllUserIds);
   for (auto folder : {"bin", "usr/bin"}) {
     root.add(folder, kFolder)->fill = [image](File& programs) {
-      for (auto name : (image && !image->has_every_program ? image : find_known_image("debian"))->programs)
-        programs.add(base_name(name), kProgram);
+      const auto& names = (image && !image->has_every_program ? image : find_known_image("debian"))->programs;
+      for (const auto* part : {names.of_system.get(), &names.own}) {
+        for (auto name : *part) programs.add(base_name(name), kProgram);
+      }
     };
   }
   const std::string port = image && !image->ports.empty() ? std::to_string(image->ports[0].port) : "80";

@@ -23,7 +23,7 @@ class Remembered {
   }
 
  private:
-  static Handle shared(const Handle& object) { return Handle(AddReference(object.get()) == 1 ? object.get() : nullptr); }
+  static Handle shared(const Handle& one) { return Handle(AddReference(one.get()) == 1 ? one.get() : nullptr); }
 
   std::map<std::string, Handle, std::less<>> objects_;
 };

@@ -52,7 +52,9 @@ bool KnownImage::may_have_program(std::string_view program) const {
   if ((ports.empty() && !listens_as_declared) || own.size() < kStem || program.starts_with("/tmp/")) return false;
   auto is_misspelt = [&](std::string_view right) { return right.size() > kStem && differs_by_a_slip(own, right); };
   if (programs.contains(own)) return name.contains('/');  // in another folder
-  if (catalogue().tables.tools.contains(own) || std::ranges::any_of(programs, is_misspelt)) return false;
+  if (catalogue().tables.tools.contains(own) || std::ranges::any_of(programs.own, is_misspelt) ||
+      std::ranges::any_of(*programs.of_system, is_misspelt))
+    return false;
   if (name.contains('/')) return std::ranges::none_of(catalogue().tables.tools, is_misspelt);
   // Of the official images, only those of its family: redis-check-aof, pg_basebackup.
   return !program.contains('/') && (own.starts_with(name) || (name == "postgres" && own.starts_with("pg")));

@@ -1,9 +1,8 @@
 // The public container images that the simulated kubelets know: which tags exist, what an image contains, what it runs
 // and what its server needs. The tables in tables/ are the data (README there); this reads them once. Pure functions.
 #pragma once
-#include <boost/container/flat_set.hpp>
-
 #include <cstdint>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -30,12 +29,20 @@ struct ServerNeed {
   std::string log;
 };
 
+struct ImagePrograms {
+  std::set<std::string_view> own;
+  // The hundreds that all images of its system share.
+  std::shared_ptr<const std::set<std::string_view>> of_system = std::make_shared<std::set<std::string_view>>();
+
+  bool contains(std::string_view name) const { return own.contains(name) || of_system->contains(name); }
+};
+
 struct KnownImage {
   std::string_view name;
   std::size_t alpine = 0;  // the position of its variant for tags with "alpine", which has other programs; 0: none
   std::vector<std::string_view> tags;
   bool has_every_program = false;
-  boost::container::flat_set<std::string_view> programs;  // flat: hundreds, for each of hundreds of images
+  ImagePrograms programs;
   std::set<std::string_view> servers;  // the programs that listen on its ports
   std::int64_t size_bytes = 50'000'000;
   std::int64_t memory = 0;  // bytes that its server takes

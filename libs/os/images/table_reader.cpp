@@ -52,19 +52,23 @@ class TableReader {
       systems_of_images_.emplace_back("alpine");
     }
     for (const auto& image : out_.images) {
-      out_.programs.insert(image.programs.begin(), image.programs.end());
-      if (image.servers.empty()) out_.tools.insert(image.programs.begin(), image.programs.end());
+      out_.programs.insert(image.programs.own.begin(), image.programs.own.end());
+      if (image.servers.empty()) out_.tools.insert(image.programs.own.begin(), image.programs.own.end());
     }
     for (const auto& [name, programs] : systems_) out_.tools.insert(programs.begin(), programs.end());
-    std::set<std::string_view> used_systems;
+    std::map<std::string_view, std::shared_ptr<const std::set<std::string_view>>> used_systems;
     // After all tables, since a system may stand after its images.
     for (std::size_t i = 0; i < out_.images.size(); ++i) {
       auto it = systems_.find(systems_of_images_[i]);
       if (it == systems_.end()) {
         out_.errors.push_back(fmt::format("{}: no system \"{}\"", out_.images[i].name, systems_of_images_[i]));
       } else {
-        out_.images[i].programs.insert(boost::container::ordered_unique_range, it->second.begin(), it->second.end());
-        if (used_systems.insert(it->first).second) out_.programs.insert(it->second.begin(), it->second.end());
+        auto& shared = used_systems[it->first];
+        if (!shared) {
+          shared = std::make_shared<const std::set<std::string_view>>(it->second);
+          out_.programs.insert(shared->begin(), shared->end());
+        }
+        out_.images[i].programs.of_system = shared;
       }
     }
     for (const auto& image : out_.images) {
@@ -135,7 +139,7 @@ class TableReader {
     for (auto program : std::span(programs).subspan(1)) {
       bool is_server = program.ends_with('*');
       if (is_server) program.remove_suffix(1);
-      image.programs.insert(program);
+      image.programs.own.insert(program);
       if (is_server) image.servers.insert(program);
     }
     image.is_user_known = programs[0] != "any" && programs[0] != "scratch";
@@ -164,7 +168,7 @@ class TableReader {
         name.remove_prefix(name.rfind('/') + 1);
         if (name.empty() || name.starts_with('-') || name == "tini" || name == "dumb-init") continue;
         image.servers.insert(name);
-        image.programs.insert(name);
+        image.programs.own.insert(name);
         return;
       }
     }
