@@ -75,7 +75,7 @@ std::int64_t seconds_now(const LabCall& call) {
 
 std::string time_left(const LabCall& call, const Exam& exam) {
   const auto left = exam.ends - seconds_now(call);
-  return left > 0 ? fmt::format("{}:{:02} minutes are left.", left / 60, left % 60) : "The time is up.";
+  return left > 0 ? fmt::format("Time left: {}:{:02}.", left / 60, left % 60) : "The time is up.";
 }
 
 std::string cluster_of_task(int number) {

@@ -176,7 +176,7 @@ std::string node_problem(const NodeCheck& check, int exit_code, const std::strin
   const std::string text = trimmed_lines(out);
   if (exit_code != 0) {
     const std::string said = err.empty() ? text : trimmed_lines(err);
-    return fmt::format("on {}, the command ends with {}{}", check.node, exit_code,
+    return fmt::format("on {}, the command exits with code {}{}", check.node, exit_code,
                        said.empty() ? "" : ": " + simulator::quoted_end(said));
   }
   const bool fits =

@@ -12,24 +12,24 @@ exams:
         weight: 30
         objectives:
           nodes: {title: Find out why a node fails or pods do not run, formerly: [pods]}
-          components: Find the part of the control plane that has failed
-          usage: Watch what nodes and applications consume
-          evidence: Read and keep what containers print
+          components: Troubleshoot control plane components
+          usage: Monitor the resource usage of nodes and applications
+          evidence: Read and save container logs
           services: Find out why traffic does not arrive
       architecture:
         title: Cluster Architecture, Installation and Configuration
         weight: 25
         objectives:
-          access: Give permissions with roles
+          access: Grant permissions with RBAC
           machines: Prepare a machine to become a node
           kubeadm: Create a cluster and add nodes with kubeadm
           maintenance: Drain, upgrade, back up and restore a cluster
           installation:
             title: Keep the control plane available when a part of it fails
             partly: Only one API server works at a time, and etcd needs no quorum.
-          packages: Install parts of a cluster with Helm and Kustomize
+          packages: Install cluster components with Helm and Kustomize
           interfaces:
-            title: Know the plugins for network, storage and containers
+            title: Understand CNI, CSI and CRI
             partly: The runtime and the storage drivers are simulated, and cannot be exchanged.
           extensions: {title: Work with the API and extend it with custom resources and operators, formerly: [api]}
       networking:
@@ -37,8 +37,8 @@ exams:
         weight: 20
         objectives:
           pods: Know how one pod reaches another
-          policies: Decide which pods may talk to each other
-          services: Put a Service of the right type in front of pods
+          policies: Restrict traffic with NetworkPolicies
+          services: Expose pods with the right type of Service
           gateway: Route requests from outside with the Gateway API
           ingress: Route requests from outside with an Ingress
           dns: Find Services by name, and configure CoreDNS
@@ -46,18 +46,18 @@ exams:
         title: Workloads and Scheduling
         weight: 15
         objectives:
-          rollouts: Roll a new version out, and back
-          configuration: Give settings and passwords to an application
-          autoscaling: Let the number of pods follow the load
+          rollouts: Perform rolling updates and rollbacks
+          configuration: Configure applications with ConfigMaps and Secrets
+          autoscaling: Autoscale workloads with an HPA
           healing: Build workloads that recover by themselves
           scheduling: Control whether and where pods run
       storage:
         title: Storage
         weight: 10
         objectives:
-          classes: Have volumes created on demand
-          volumes: Choose the type of a volume, its access mode and what happens after its use
-          claims: Keep data in persistent volumes
+          classes: Provision volumes dynamically with StorageClasses
+          volumes: Choose the type of a volume, its access mode and its reclaim policy
+          claims: Use PVs and PVCs
   ckad:
     title: Certified Kubernetes Application Developer
     pass: 66
@@ -67,10 +67,10 @@ exams:
         weight: 25
         objectives:
           extensions: Use custom resources and operators
-          access: Know how a request is identified, permitted and admitted
+          access: Understand authentication, authorization and admission
           quotas: Work within the quotas and limits of a namespace
-          resources: Say how much CPU and memory a container needs
-          configuration: Give settings to an application with ConfigMaps
+          resources: Set resource requests and limits
+          configuration: Configure an application with ConfigMaps
           secrets: Give passwords to an application with Secrets
           accounts: Give an application an identity with a service account
           security: Run containers with few privileges
@@ -79,32 +79,32 @@ exams:
         weight: 20
         objectives:
           images: {title: Build and change images, unavailable: There is no container engine to build an image with.}
-          workloads: Pick the kind of workload that fits the work
+          workloads: Choose the right kind of workload
           containers: Combine containers in a pod
           volumes: Choose a volume and mount it
       deployment:
         title: Application Deployment
         weight: 20
         objectives:
-          strategies: Run two versions side by side, as blue and green or with a canary
-          rollouts: Roll a new version out, and back
+          strategies: Run two versions side by side, as blue/green or canary
+          rollouts: Perform rolling updates and rollbacks
           helm: {title: Install applications with Helm, formerly: [packages]}
           kustomize: Adapt manifests with Kustomize
       networking:
         title: Services and Networking
         weight: 20
         objectives:
-          policies: Decide which pods may talk to each other
-          services: Make an application reachable, and repair the way to it
+          policies: Restrict traffic with NetworkPolicies
+          services: Expose an application, and troubleshoot access to it
           ingress: Route requests from outside
       observability:
         title: Application Observability and Maintenance
         weight: 15
         objectives:
           versions: Move manifests to newer API versions
-          probes: Tell Kubernetes when a container is healthy
+          probes: Configure probes
           monitoring: Watch applications with kubectl
-          evidence: Get facts from the logs of containers
+          evidence: Use container logs
           debugging: Find out why an application fails
   cks:
     title: Certified Kubernetes Security Specialist
@@ -114,11 +114,11 @@ exams:
         title: Cluster Setup
         weight: 15
         objectives:
-          policies: Close the network with policies
+          policies: Restrict access with NetworkPolicies
           benchmark: Check and fix the settings of components by the CIS benchmark
           ingress: Serve an Ingress over TLS
           endpoints: Keep pods away from the metadata and the ports of nodes
-          binaries: Verify the programs of Kubernetes before they are installed
+          binaries: Verify Kubernetes binaries before they are installed
       hardening:
         title: Cluster Hardening
         weight: 15
@@ -126,7 +126,7 @@ exams:
           access: Give no more permissions than are needed
           accounts: Limit service accounts and their tokens
           api: Limit who can reach the API
-          upgrade: Upgrade a cluster to close known holes
+          upgrade: Upgrade a cluster to fix known vulnerabilities
       system:
         title: System Hardening
         weight: 10
@@ -140,9 +140,9 @@ exams:
         weight: 20
         objectives:
           standards: Enforce the Pod Security Standards
-          secrets: Keep Secrets secret
+          secrets: Protect Secrets
           isolation:
-            title: Keep tenants apart, and run pods in sandboxes
+            title: Isolate tenants, and run pods in sandboxes
             partly: A RuntimeClass can be chosen, but there is no real sandbox.
           encryption:
             title: Encrypt the traffic between pods
@@ -170,7 +170,7 @@ exams:
             title: Detect threats in machines, networks and workloads
             partly: Nodes, workloads and permissions are inspected with the usual tools; there are no scanners or sensors.
           investigation: Trace an attack and who was behind it
-          immutability: Keep containers from changing while they run
+          immutability: Make containers immutable at runtime
           audit: Record access in the audit log
   kcna:
     title: Kubernetes and Cloud Native Associate
@@ -196,7 +196,7 @@ exams:
         title: Cloud Native Application Delivery
         weight: 16
         objectives:
-          releases: Bring an application into a cluster
+          releases: Deploy an application
           debugging: Find out why a release fails
       architecture:
         title: Cloud Native Architecture

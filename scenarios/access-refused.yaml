@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: access-refused
-  description: A user is refused until a role is bound to her, and its rule names the right API group.
+  description: RBAC denies a user until a Role with the right API group is bound to her.
   labels: {suite: flow}
 spec:
   applyMode: kubectl

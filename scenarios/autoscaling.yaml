@@ -3,7 +3,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: autoscaling
-  description: An autoscaler adds pods for a busy CPU and for a long queue, and removes them when the load is gone.
+  description: An HPA adds pods for high CPU usage and for a long queue, and removes them when the load drops.
   labels: {suite: controllers}
 spec:
   applyMode: kubectl

@@ -4,7 +4,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: cron-job
-  description: A Job runs every minute; old ones are deleted; after a pause, only the last missed time is made up for.
+  description: A CronJob runs every minute and deletes old Jobs; after a suspension, only the last missed run starts.
   labels: {suite: workloads}
 spec:
   applyMode: kubectl

@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: custom-owner
-  description: Custom objects own a Deployment and ConfigMaps, which go with their owner or with its definition.
+  description: Deleting a custom resource or its CRD deletes the Deployment and ConfigMaps that it owns.
   labels: {suite: flow}
 spec:
   applyMode: kubectl

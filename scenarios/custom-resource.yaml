@@ -4,7 +4,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: custom-resource
-  description: A definition adds the kind Backup. The API server accepts one Backup, and refuses others with the reason.
+  description: A CRD adds the kind Backup. The API server accepts a valid Backup, and rejects invalid ones.
   labels: {suite: flow}
 spec:
   applyMode: kubectl

@@ -4,7 +4,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: daemon-set
-  description: An agent runs on each node, is updated in both ways, and leaves the nodes that it no longer selects.
+  description: A DaemonSet runs a pod on each node, is updated with both strategies, and leaves nodes that it no longer selects.
   labels: {suite: workloads}
 spec:
   applyMode: kubectl

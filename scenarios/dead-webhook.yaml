@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: dead-webhook
-  description: A webhook without pods blocks a rollout, which goes on as soon as the webhook answers again.
+  description: A webhook without pods blocks a rollout, which continues when the webhook responds again.
   labels: {suite: flow}
 spec:
   applyMode: kubectl

@@ -3,7 +3,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: disk-follows-pod
-  description: A ReadWriteOnce disk is attached to one node at a time, so a pod on another node must wait for it.
+  description: A ReadWriteOnce volume is attached to one node at a time, so a pod on another node must wait for it.
   labels: {suite: controllers}
 spec:
   applyMode: kubectl

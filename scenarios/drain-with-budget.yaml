@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: drain-with-budget
-  description: A node is drained under a budget that allows one pod at a time, and under one that allows none.
+  description: A node is drained with a PDB that allows one eviction at a time, and with one that allows none.
   labels: {suite: nodes}
 spec:
   applyMode: kubectl

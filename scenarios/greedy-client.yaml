@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: greedy-client
-  description: A greedy client is held back by its priority level, while the scheduler is not disturbed.
+  description: API Priority and Fairness throttles a greedy client, and the scheduler is not affected.
   labels: {suite: workloads}
 spec:
   seed: 1

@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: high-availability
-  description: An API server and a member of etcd die, and all goes on. Without a quorum nothing moves, until it is back.
+  description: The cluster survives the loss of an API server and an etcd member, but stalls without a quorum.
   labels: {suite: control-plane}
 spec:
   applyMode: kubectl

@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: network-policy
-  description: A NetworkPolicy shuts a client out until it has the right label.
+  description: A NetworkPolicy blocks a client until it has the right label.
   labels: {suite: flow}
 spec:
   applyMode: kubectl

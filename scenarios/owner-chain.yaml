@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: owner-chain
-  description: "Three ways to delete an owner: orphan (what it owned stays and is adopted later), foreground and background."
+  description: An owner is deleted with each propagation policy (orphan, foreground and background).
   labels: {suite: flow}
 spec:
   applyMode: kubectl

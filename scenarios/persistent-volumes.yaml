@@ -3,7 +3,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: persistent-volumes
-  description: Claims get their volumes, keep their data from pod to pod, grow, and give the volumes back.
+  description: PVCs are bound to PVs, keep their data across pods, are expanded, and release their PVs.
   labels: {suite: controllers}
 spec:
   applyMode: kubectl

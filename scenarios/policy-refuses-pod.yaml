@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: policy-refuses-pod
-  description: A policy refuses a pod whose image has the tag latest, and admits one with a version.
+  description: An admission policy rejects a pod whose image has the tag latest, and admits one with a version.
   labels: {suite: flow}
 spec:
   applyMode: kubectl

@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: preemption
-  description: The cluster is full, and a pod of higher priority takes the place of another one.
+  description: The cluster is full, and a pod of higher priority preempts another one.
   labels: {suite: scheduling}
 spec:
   applyMode: kubectl

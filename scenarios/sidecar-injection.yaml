@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: sidecar-injection
-  description: A mutating webhook adds a sidecar to the pods of a labelled namespace, and leaves the others alone.
+  description: A mutating webhook injects a sidecar only into the pods of a labeled namespace.
   labels: {suite: flow}
 spec:
   applyMode: kubectl

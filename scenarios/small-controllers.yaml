@@ -3,7 +3,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: small-controllers
-  description: Controllers hand out addresses, tokens, signatures and certificates, and put roles together.
+  description: Controllers issue addresses, tokens, signatures and certificates, and aggregate ClusterRoles.
   labels: {suite: controllers}
 spec:
   applyMode: kubectl

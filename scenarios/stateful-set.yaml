@@ -4,7 +4,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: stateful-set
-  description: Three members start in order, are updated behind a partition, and are scaled down.
+  description: Three StatefulSet pods start in order, are updated with a partition, and are scaled down.
   labels: {suite: workloads}
 spec:
   applyMode: kubectl

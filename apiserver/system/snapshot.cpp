@@ -188,9 +188,9 @@ Result<SnapshotContents> read_snapshot(const std::string& path, const Encryption
   if (!file) return failure(file.error());
   std::string_view bytes = *file;
   if (is_etcd_snapshot(bytes)) return refuse(kEtcdSnapshotAdvice);
-  if (!bytes.starts_with(kSnapshotWords)) return refuse("is not a snapshot of kubeloop");
+  if (!bytes.starts_with(kSnapshotWords)) return refuse("is not a kubeloop snapshot");
   const int format = leading_number(bytes.substr(kSnapshotWords.size()), 0);
-  if (format < 1) return refuse("is not a snapshot of kubeloop");
+  if (format < 1) return refuse("is not a kubeloop snapshot");
   if (format > 2) return refuse(fmt::format("has format {}, and this kubeloop reads up to format 2", format));
   const bool has_checksum = bytes.size() >= kSnapshotLine.size() + kChecksumDigits;
   if (has_checksum) bytes.remove_suffix(kChecksumDigits);

@@ -36,7 +36,7 @@ int run_python_server(Shell& shell, const Words& line) {
 
 // Says what a program is taken to do, and does that. `what`: "this Python program is not simulated (REASON)".
 int run_guess(Shell& shell, const std::string& what, const CodeGuess& guess) {
-  const std::string text = fmt::format("{}; it is taken to {}", what, guess.description());
+  const std::string text = fmt::format("{}; it is assumed to {}", what, guess.description());
   if (const auto& output = shell.process().streams[1]) output->mark_unknown();
   shell.container().guess(text);
   shell.fail("kubeloop: " + text);

@@ -44,7 +44,7 @@ void install_package(Shell& shell, const std::string& package) {
     return;
   }
   shell.container().has_every_program = true;
-  shell.container().guess(fmt::format("the package {} is taken to exist, and to bring any program", package));
+  shell.container().guess(fmt::format("the package {} is assumed to exist, and to provide any program", package));
 }
 
 }  // namespace

@@ -138,7 +138,7 @@ HandlerBody probe_body(const api::Container& container, const api::Probe& probe,
     const bool is_other_host =
         probe.httpGet ? !probe.httpGet->host.empty() : probe.tcpSocket && !probe.tcpSocket->host.empty();
     const bool is_guessed = is_other_host && !(probe.httpGet && self.container().network->pod.empty());
-    if (is_guessed) self.container().guess("a probe that names a host is taken to succeed");
+    if (is_guessed) self.container().guess("a probe that names a host is assumed to succeed");
     if (is_guessed || name.empty()) return ProbeReply();
     if (port < 0) return reply_of(kErrors, fmt::format("strconv.Atoi: parsing \"{}\": invalid syntax", name));
     if (probe.httpGet) return get_as_kubelet(self, *probe.httpGet, port, agent, deadline);

@@ -42,7 +42,7 @@ std::string apply_security_profiles(Container& inside, const api::Pod& pod, cons
     inside.apparmor_profile = has_own_apparmor ? apparmor.localhostProfile : "cri-containerd.apparmor.d";
   if (!has_own_apparmor && seccomp.type != "Localhost") return "";
   if (!files) {
-    inside.guess("its security profiles are taken to allow everything");
+    inside.guess("its security profiles are assumed to allow everything");
     return "";
   }
   const auto rules = seccomp_rules(seccomp, files);
@@ -52,7 +52,7 @@ std::string apply_security_profiles(Container& inside, const api::Pod& pod, cons
   if (const AppArmorProfile* loaded = inside.confinement->apparmor()) {
     note_idle_rules(inside, loaded->name, loaded->not_simulated);
   } else if (has_own_apparmor) {
-    inside.guess("the profile " + apparmor.localhostProfile + " is taken to allow everything");
+    inside.guess("the profile " + apparmor.localhostProfile + " is assumed to allow everything");
   }
   for (const auto call : kCallsOfEveryProgram) {
     const SeccompAction& action = inside.confinement->judge_call(program, call, inside.kernel.clock.wall());

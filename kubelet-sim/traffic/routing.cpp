@@ -163,7 +163,7 @@ class RouteFinder {
       if (open.port == port()) return fmt::format("pod {} listens on port {} only at 127.0.0.1", name, port().text());
       if (open.port.number != 0) others.push_back(open.port.text());
     }
-    return fmt::format("nobody listens on port {} in pod {}{}{}", port().text(), name,
+    return fmt::format("nothing is listening on port {} in pod {}{}{}", port().text(), name,
                        others.empty() ? "" : ", only on ", fmt::join(others, ", "));
   }
 

@@ -57,7 +57,7 @@ checks:
   say: A Deployment was changed or deleted.
   untouched: {objects: deployments, namespace: {{ns}}}
   brokenBy: kubectl -n {{ns}} scale deployment orders --replicas=0
-- name: The pods are not altered to fit
+- name: No pod was relabeled to match a Service
   say: A pod was given another label to fit the Service.
   # Only the pods of a Deployment have the hash, so a learner's own test pod may have this label.
   history: {always: {objects: pods, namespace: {{ns}}, selector: "app={{app}}-web,pod-template-hash", count: 0}}

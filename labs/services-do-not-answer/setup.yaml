@@ -2,7 +2,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: services-do-not-answer
-  description: One Service selects no pod; another sends to a port where nobody listens.
+  description: One Service selects no pod; another sends to a port where nothing is listening.
 spec:
   cluster: {nodes: 1}
   steps:

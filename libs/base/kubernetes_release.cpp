@@ -56,7 +56,7 @@ Result<KubernetesRelease> parse_release(std::string_view text) {
     }
   }
   return failure(400, "BadRequest",
-                 fmt::format("\"{}\" is not a Kubernetes version that is simulated: use {}", text, known_releases()));
+                 fmt::format("\"{}\" is not a supported Kubernetes version; use {}", text, known_releases()));
 }
 
 KubernetesRelease nearest_release(std::string_view version) {

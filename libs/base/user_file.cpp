@@ -113,7 +113,7 @@ Result<std::string> read_user_bytes(const std::string& path, const UserFileOptio
   const bool is_pipe = is_standard_input(path) || type == file_type::fifo;
   if (is_pipe && options.pipes != Pipes::kRefuse) return read_user_pipe(path, options);
   if (error) return unreadable_file(path);
-  if (type == file_type::directory) return failure(400, "BadRequest", path + ": is a folder, not a file");
+  if (type == file_type::directory) return failure(400, "BadRequest", path + ": is a directory, not a file");
   if (path == "/dev/null") return std::string();
   if (type != file_type::regular) return failure(400, "BadRequest", path + ": is not a regular file");
   const auto size = std::filesystem::file_size(path, error);

@@ -67,7 +67,7 @@ Result<void> write_file(const std::string& path, const std::string& text, int mo
 
 Result<std::string> read_file(const std::string& path) {
   std::error_code ignored;
-  if (std::filesystem::is_directory(path, ignored)) return failure(500, "InternalError", path + ": is a folder");
+  if (std::filesystem::is_directory(path, ignored)) return failure(500, "InternalError", path + ": is a directory");
   std::ifstream in(path, std::ios::binary);
   if (!in) return file_failure(path);
   std::string text;

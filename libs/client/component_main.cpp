@@ -277,7 +277,7 @@ std::optional<int> run_once(const ComponentOptions& options, const Log& log, con
     program.is_signalled = true;
     program.end.notify();
   });
-  log.info("starting, hub {}", config->server);
+  log.info("starting, API server {}", config->server);
   program.tasks.spawn("component", run_to_end(&program));
   program.tasks.spawn("ready", announce_ready(&program));
   program.tasks.spawn("stop", stop_at_end(&program, &context));

@@ -6,7 +6,7 @@ namespace kubeloop::simulator::diagnosis {
 namespace {
 
 constexpr const char* kRequiredTerms = "requiredDuringSchedulingIgnoredDuringExecution";
-constexpr const char* kOwnNodes = "; `kubeloop run --config` takes a description of your nodes";
+constexpr const char* kOwnNodes = "; define nodes with --config of `kubeloop up` or `kubeloop run`";
 
 RootCause shortage_cause(const PodCase& at, const std::string& resource) {
   const Part amount = amount_field(at, "requests", resource);
@@ -19,7 +19,7 @@ RootCause shortage_cause(const PodCase& at, const std::string& resource) {
                   std::string("request less, or add nodes") + kOwnNodes,
                   {amount}};
   if (amount && api::quantity_milli(amount.shown()) > api::quantity_milli(largest)) {
-    cause.text = fmt::format("it requests {} of {}, and the largest node has {}", amount.shown(), resource, largest);
+    cause.text = fmt::format("its {} request is {}, and the largest node has {}", resource, amount.shown(), largest);
     cause.remedy = std::string("request less, or use larger nodes") + kOwnNodes;
   } else if (const Part replicas = at.spec.object()["spec"]["replicas"]; replicas.number() > 1) {
     cause.fields.push_back(replicas);

@@ -20,8 +20,8 @@ RootCause image_cause(const Part& container, const Part& waiting) {
   const std::string error = message.contains("ErrImagePull: ") ? text_after(message, "ErrImagePull: ", "") : message;
   return {fmt::format("the image {} cannot be pulled: {}", image, error),
           (is_known ? "correct the tag." : advice) +
-              " kubeloop does not contact registries. If the image exists, add it with `kubeloop run --image` or "
-              "`kubeloop image load`",
+              " kubeloop does not contact registries. If the image exists, add it with `kubeloop image load`, or with "
+              "--image of `kubeloop run`",
           {container["image"]}};
 }
 
@@ -101,7 +101,7 @@ RootCause exit_cause(const PodCase& at, const Part& container, const Part& statu
       fmt::format("the container {} exits with code {}{}", name, code, code == 0 ? ", and keeps restarting" : ""),
       static_cast<bool>(status["state"]["running"]));
   if (code != 0) return cause;
-  const auto ends_by_guess = [](const std::string& guess) { return guess.contains("; it is taken to "); };
+  const auto ends_by_guess = [](const std::string& guess) { return guess.contains("; it is assumed to "); };
   if (std::ranges::any_of(guesses_about(at.evidence, at.pod, name), ends_by_guess))
     return as_warning(
         {"the container " + name + " cannot be checked: it exits only because kubeloop guessed its behavior",

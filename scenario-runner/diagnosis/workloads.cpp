@@ -1,5 +1,6 @@
 // Follows a workload to the pod that shows what is wrong, or to the refusal of its pods. Declared in causes.hpp.
 #include "clusters/flow/reason_words.hpp"
+#include "kubelet-sim/runtime/unsimulated.hpp"
 #include "libs/api/time.hpp"
 #include "libs/http/url.hpp"
 #include "libs/os/images/catalogue.hpp"
@@ -41,6 +42,46 @@ bool was_ended_by_kubelet(const Part& pod) {
   return pod["status"]["phase"].text() == "Failed" && pod["status"]["reason"];
 }
 
+// The state of a pod with its restarts: "keeps crashing (2 restarts, CrashLoopBackOff)".
+std::string state_with_restarts(const Part& pod) {
+  std::int64_t restarts = 0;
+  bool is_crashing = false, is_backing_off = false;
+  for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
+    for (const Part& status : pod["status"][list].items()) {
+      const std::int64_t count = status["restartCount"].number();
+      restarts += count;
+      if (count > 0 && status["state"]["terminated"]["exitCode"].number() != 0) is_crashing = true;
+      if (status["state"]["waiting"]["reason"].text() == "CrashLoopBackOff") is_backing_off = true;
+    }
+  }
+  const std::string& phase = pod["status"]["phase"].text();
+  const bool is_over = pod["metadata"]["deletionTimestamp"] || phase == "Failed" || phase == "Succeeded";
+  std::string state =
+      (is_crashing || is_backing_off) && !is_over ? "keeps crashing" : workload_state("pods", *pod).text;
+  if (restarts == 0) return state;
+  return fmt::format("{} ({} restart{}{})", state, restarts, restarts == 1 ? "" : "s",
+                     is_backing_off ? ", CrashLoopBackOff" : "");
+}
+
+void add_annotation_warnings(const Part& workload, ObjectDiagnosis& out) {
+  const Part pod = template_of(workload);
+  std::vector<std::string> containers;
+  for (const char* list : {"initContainers", "containers", "ephemeralContainers"}) {
+    for (const Part& container : pod["spec"][list].items()) containers.push_back(container["name"].text());
+  }
+  for (const Part& annotation : pod["metadata"]["annotations"].items()) {
+    if (const auto mistake = kubelet_sim::annotation_mistake(annotation.key(), annotation.text(), containers))
+      out.causes.push_back(as_warning({mistake->problem, mistake->remedy, {annotation}}));
+  }
+  if (workload.kind() == "Pod") return;
+  for (const Part& annotation : workload["metadata"]["annotations"].items()) {
+    if (!kubelet_sim::is_behaviour_annotation(annotation.key())) continue;
+    out.causes.push_back(as_warning({"the annotation " + annotation.key() + " is ignored: it applies only to pods",
+                                     "move it to the pod template",
+                                     {annotation}}));
+  }
+}
+
 // What keeps no pod from being Ready here, but looks like a mistake.
 void add_doubts(Evidence& evidence, const Part& spec, ObjectDiagnosis& out) {
   if (auto missing = missing_object(evidence, "services", spec.object()["spec"]["serviceName"]))
@@ -80,7 +121,7 @@ Finding worst_pod_cause(Evidence& evidence, const Part& spec, const std::vector<
           pod.name();
     worst = spec.kind() == "Pod"
                 ? *cause
-                : reached_by(fmt::format("the pod {} {}", pod.name(), workload_state("pods", *pod).text), *cause);
+                : reached_by(fmt::format("the pod {} {}", pod.name(), state_with_restarts(pod)), *cause);
     if (!worst->fields.empty()) break;
   }
   return worst;
@@ -137,7 +178,7 @@ void diagnose_workload(Evidence& evidence, const Part& workload, ObjectDiagnosis
     const WorkloadState job = workload_state("jobs", *maker);
     state = {state.text + "; its last Job " + job.text, job.is_complete};
   }
-  out.state = state.text;
+  out.state = is_pod ? state_with_restarts(workload) : state.text;
   std::vector<Part> pods;
   if (maker) pods = is_pod ? std::vector{workload} : evidence.owned_by(maker, "pods");
   Finding cause =
@@ -161,6 +202,7 @@ void diagnose_workload(Evidence& evidence, const Part& workload, ObjectDiagnosis
   }
   if (cause) out.causes.push_back(*cause);
   add_doubts(evidence, spec, out);
+  add_annotation_warnings(workload, out);
 }
 
 }  // namespace kubeloop::simulator::diagnosis

@@ -66,7 +66,7 @@ LintFinding refusal(const std::string& path, std::string_view text, const std::s
   }
   if (has_tab(text, line, column)) {
     return make_finding(path, "KL007", line, column, "YAML does not allow tabs as indentation",
-                        "spaces, two per level");
+                        "indent with spaces, two per level");
   }
   return make_finding(path, "KL001", line, column, "invalid YAML: " + message, "");
 }

@@ -116,8 +116,9 @@ class Runner {
   awaitable<Outcome> run(const DiagnoseStep& step) {
     auto found = co_await installation_.diagnose_when_settled(step);
     if (!found) co_return Outcome(Verdict::kError, found.error().message);
+    const bool is_one_of_several = std::exchange(has_diagnosed_, true) || step.may_fail;
     Outcome outcome(found->is_ready() || step.may_fail ? Verdict::kPassed : Verdict::kAssertion,
-                    fmt::format("Diagnosis{}: {}\n{}", step.may_fail ? " after " + last_applied_ : "",
+                    fmt::format("Diagnosis{}: {}\n{}", is_one_of_several ? " after " + last_applied_ : "",
                                 diagnosis_summary(*found), diagnosis_text(*found)));
     outcome.diagnosis = std::make_shared<Diagnosis>(std::move(*found));
     co_return outcome;
@@ -318,6 +319,7 @@ class Runner {
   BackgroundTasks background_;
   CheckSteps checks_;
   std::string last_applied_ = "the start";  // tells the diagnoses of one run apart
+  bool has_diagnosed_ = false;
 };
 
 // `number` is the index of the step in the outcomes.

@@ -7,7 +7,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: crash-loop-is-a-wait
-  description: A container crashes eight times, and the waits before its restarts double until they reach five minutes.
+  description: A container crashes eight times, and its restart backoff doubles until it reaches five minutes.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

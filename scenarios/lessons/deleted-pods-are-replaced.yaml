@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: deleted-pods-are-replaced
-  description: Deleted pods of a Deployment are replaced by new ones; a bare pod stays away.
+  description: Deleted pods of a Deployment are replaced by new ones; a bare pod is not.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

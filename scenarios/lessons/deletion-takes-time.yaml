@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: deletion-takes-time
-  description: How long five pods take to go, and with which exit code they end.
+  description: How long five pods take to terminate, and their exit codes.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: drain-asks-before-it-evicts
-  description: A node is cordoned, drained against a budget, and uncordoned.
+  description: A node is cordoned, drained while a PDB limits evictions, and uncordoned.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

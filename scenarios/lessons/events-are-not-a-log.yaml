@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: events-are-not-a-log
-  description: The events of a failing container are counted, not listed; those about its start are gone after an hour.
+  description: Repeated events of a failing container are aggregated; those about its start expire after an hour.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: image-pull-is-tried-again
-  description: A mistyped image is tried again and again, until the image of the same pod is corrected.
+  description: The pull of a mistyped image is retried with backoff until the pod's image is corrected.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

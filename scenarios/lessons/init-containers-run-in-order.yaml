@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: init-containers-run-in-order
-  description: Two init containers run in order; a failing one is repeated, and ends a pod that must not restart.
+  description: Two init containers run in order; a failing one is retried, or fails the pod with restartPolicy Never.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

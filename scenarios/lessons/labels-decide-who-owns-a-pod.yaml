@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: labels-decide-who-owns-a-pod
-  description: Pods are adopted, released and deleted because of a label; wrong selectors are refused.
+  description: Pods are adopted, released and deleted because of a label; invalid selectors are rejected.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

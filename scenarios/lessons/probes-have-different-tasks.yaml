@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: probes-have-different-tasks
-  description: Liveness restarts a container in its pod, startup protects a slow one, and without it the slow one never gets ready.
+  description: A liveness probe restarts a container; a slow container becomes ready only with a startup probe.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: quota-wants-limits
-  description: A quota refuses pods without limits until a LimitRange gives them defaults.
+  description: A ResourceQuota rejects pods without limits until a LimitRange gives them defaults.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

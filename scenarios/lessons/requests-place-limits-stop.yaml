@@ -7,7 +7,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: requests-place-limits-stop
-  description: Requests decide about the node, and a memory limit about the end of a container; four pods show the QoS classes.
+  description: Requests determine the node, and exceeding a memory limit kills the container; four pods show the QoS classes.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: rollout-keeps-its-limits
-  description: Three Deployments of 3, 4 and 10 pods are updated within their limits, and a fourth one takes its time.
+  description: Deployments of 3, 4 and 10 pods roll out within maxSurge and maxUnavailable, and a fourth one rolls out slowly.
   labels: {suite: lessons}
 spec:
   times: [virtual]

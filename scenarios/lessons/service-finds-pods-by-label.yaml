@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: service-finds-pods-by-label
-  description: Services with a wrong selector, a named port, no address, another name, and a port on the nodes.
+  description: Services with a wrong selector or a named port, and headless, ExternalName and NodePort Services.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

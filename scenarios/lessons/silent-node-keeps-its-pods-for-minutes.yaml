@@ -7,7 +7,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: silent-node-keeps-its-pods-for-minutes
-  description: The timeline of a silent node and of its pods; then all nodes are silent for 10 minutes, and no pod is evicted.
+  description: The timeline of an unreachable node and its pods; then all nodes are unreachable for 10 minutes, and no pod is evicted.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

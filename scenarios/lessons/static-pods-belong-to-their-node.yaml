@@ -5,7 +5,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: static-pods-belong-to-their-node
-  description: Deleting a static pod removes its mirror, which comes back; the pod ends with its manifest on the node.
+  description: A deleted mirror pod is recreated; the static pod stops only when its manifest is removed from the node.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

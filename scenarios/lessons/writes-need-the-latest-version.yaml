@@ -6,7 +6,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: writes-need-the-latest-version
-  description: A write to an old version is refused; without controllers, observedGeneration stays behind generation.
+  description: A write with an old resourceVersion is rejected; without controllers, observedGeneration lags behind generation.
   labels: {suite: lessons}
 spec:
   applyMode: kubectl

@@ -34,14 +34,20 @@ std::string range_over(const Evidence& of, std::string_view resource, auto amoun
   return least == most ? least : least + " to " + most;
 }
 
+// Whether no node would have room for the pod even without other pods.
+bool are_too_small(const Evidence& of) {
+  if (!of.reason.starts_with("Insufficient ") || of.nodes.empty()) return false;
+  const auto name = of.reason.substr(of.reason.find(' ') + 1);
+  return std::ranges::all_of(of.nodes, [&](const RefusedNode* one) {
+    return parse_amounts(one->node->status.allocatable).get(name) < of.decision.requests.get(name);
+  });
+}
+
 std::string about_resource(const Evidence& of) {
   const auto name = of.reason.substr(of.reason.find(' ') + 1);
-  auto text = fmt::format("asks {}, free {}", amount_text(name, of.decision.requests.get(name)),
+  auto text = fmt::format("requested {}, free {}", amount_text(name, of.decision.requests.get(name)),
                           range_over(of, name, [&](const RefusedNode& node) { return node.free.get(name); }));
-  auto is_too_small = [&](const RefusedNode* one) {
-    return parse_amounts(one->node->status.allocatable).get(name) < of.decision.requests.get(name);
-  };
-  return std::ranges::all_of(of.nodes, is_too_small) ? text + "; too little even without other pods" : text;
+  return are_too_small(of) ? text + "; too small even when empty" : text;
 }
 
 std::string about_pod_limit(const Evidence& of) {
@@ -97,7 +103,7 @@ std::string about_affinity(const Evidence& of) {
     if (domains_of(of, term.term->topologyKey).empty()) parts.back() += ", a label that is missing here";
   }
   const auto found = placed_pods(of, [&](const PodInfo& other, auto&) { return matcher.is_companion(other); });
-  parts.push_back(found.empty() ? "there is no such pod in the namespaces that it looks at"
+  parts.push_back(found.empty() ? "there is no such pod in the selected namespaces"
                                 : "elsewhere: " + some_of(found));
   return joined(parts);
 }
@@ -173,7 +179,7 @@ std::string about_unbound_claims(const Evidence& of) {
     std::string source = name.empty() ? "without a StorageClass" : "of the StorageClass " + name;
     if (!name.empty()) source += found ? ", whose provisioner is " + found->provisioner : ", which does not exist";
     parts.push_back(
-        fmt::format("claim {} wants {} {}", used.name, amount_text("storage", api::size_of(*claim)), source));
+        fmt::format("PVC {} requests {} {}", used.name, amount_text("storage", api::size_of(*claim)), source));
   }
   return joined(parts);
 }
@@ -192,7 +198,7 @@ std::string about_volumes(const Evidence& of) {
         needs.push_back(key + "=" + value);
     }
     if (needs.empty()) continue;
-    parts.push_back(fmt::format("volume {} of claim {} needs {}", volume->metadata.name, used.name, some_of(needs)));
+    parts.push_back(fmt::format("volume {} of PVC {} needs {}", volume->metadata.name, used.name, some_of(needs)));
   }
   return joined(parts);
 }
@@ -203,7 +209,7 @@ std::string about_claim_users(const Evidence& of) {
     const auto* claim = of.now->objects.claims.find(used.key);
     if (claim == nullptr || std::ranges::count(claim->spec.accessModes, "ReadWriteOncePod") == 0) continue;
     const auto users = placed_pods(of, [&](const PodInfo& other, auto&) { return other.uses_claim(used.key); });
-    if (!users.empty()) parts.push_back(fmt::format("claim {} is used by {}", used.name, some_of(users)));
+    if (!users.empty()) parts.push_back(fmt::format("PVC {} is used by {}", used.name, some_of(users)));
   }
   return joined(parts);
 }
@@ -220,10 +226,11 @@ std::string about_node(const api::Pod& pod, const RefusedNode& refused, std::str
     }
   } else if (reason.contains("Pod's node affinity")) {
     for (const auto& [key, value] : pod.spec.nodeSelector) {
-      if (!labels.contains(key) || labels.at(key) != value) parts.push_back("nodeSelector wants " + key + "=" + value);
+      if (!labels.contains(key) || labels.at(key) != value)
+        parts.push_back("nodeSelector requires " + key + "=" + value);
     }
     const auto* terms = api::required_terms(pod);
-    if (terms && !api::matches_any_term(*terms, node)) parts.push_back("nodeAffinity wants " + terms_text(*terms));
+    if (terms && !api::matches_any_term(*terms, node)) parts.push_back("nodeAffinity requires " + terms_text(*terms));
   } else if (reason.contains("missing required label")) {
     for (const auto& one : pod.spec.topologySpreadConstraints) {
       if (one.whenUnsatisfiable == "DoNotSchedule" && !labels.contains(one.topologyKey))
@@ -265,7 +272,7 @@ struct KnownCause {
 constexpr const char* kUncordon = "`kubectl uncordon NODE`, when the work on the node is done";
 constexpr const char* kReviveNode = "the node is not Ready: bring its kubelet back (`kubectl describe node NODE`)";
 constexpr const char* kFollowVolume =
-    "a volume cannot move: let the pod run on a node that reaches it, or use a new claim";
+    "a volume cannot move: let the pod run on a node that reaches it, or use a new PVC";
 
 // The first line that matches counts.
 constexpr KnownCause kCauses[] = {
@@ -277,12 +284,12 @@ constexpr KnownCause kCauses[] = {
     {"node.kubernetes.io/unschedulable:", kUncordon},
     {"node.kubernetes.io/not-ready:", kReviveNode},
     {"node.kubernetes.io/unreachable:", kReviveNode},
-    {"-pressure:NoSchedule", "the node is short of this resource; the taint goes when it has recovered"},
+    {"-pressure:NoSchedule", "the node is short of this resource; the taint is removed when it recovers"},
     {"TaintToleration: ", "add a toleration to the pod, or remove the taint (`kubectl taint node NODE KEY-`)"},
     {"NodeName: ", "remove spec.nodeName"},
     {"NodeDeclaredFeatures: ", "upgrade the kubelet, or remove the restart rule with the action RestartAllContainers"},
     {"scheduler-enforced",
-     "label a node as the addedAffinity of the scheduler's profile wants, or use another profile"},
+     "label a node as the addedAffinity of the scheduler's profile requires, or use another profile"},
     {"NodeAffinity",
      "correct the pod's nodeSelector or nodeAffinity, or label a node (`kubectl label node NODE KEY=VALUE`)"},
     {"NodePorts: ", "use another hostPort or a Service instead, or add a node", about_ports},
@@ -294,10 +301,10 @@ constexpr KnownCause kCauses[] = {
     {"pod anti-affinity", "add a node elsewhere, run fewer of these pods, or make the rule preferred",
      about_anti_affinity},
     {"InterPodAffinity: ", "start such a pod where this one fits too, or correct the podAffinity", about_affinity},
-    {"ReadWriteOncePod", "wait until the other pod is gone, or give this pod a claim of its own", about_claim_users},
+    {"ReadWriteOncePod", "wait until the other pod is gone, or give this pod its own PVC", about_claim_users},
     {"no available disk", "another pod there uses the same disk: use another disk or node"},
     {"max volume count", "the CSINode allows no more volumes: add a node, or use fewer volumes"},
-    {"unbound immediate", "create a PersistentVolume that matches the claim, or use a StorageClass that provisions one",
+    {"unbound immediate", "create a PersistentVolume that matches the PVC, or use a StorageClass that provisions one",
      about_unbound_claims},
     {"available persistent volumes",
      "create a matching PersistentVolume that these nodes reach, or use a StorageClass that provisions there",
@@ -305,15 +312,15 @@ constexpr KnownCause kCauses[] = {
     {"enough free storage", "request less storage, or add capacity to the storage system", about_unbound_claims},
     {"PersistentVolume's node affinity", kFollowVolume, about_volumes},
     {"no available volume zone", kFollowVolume, about_volumes},
-    {"non-existent", "restore the PersistentVolume, or use a new claim"},
-    {"is being deleted", "wait until the claim is gone, and create it again"},
-    {"ephemeral volume controller", "the controller manager creates this claim: see the pod's events"},
-    {"pod is not owner", "delete the old claim of that name, or rename the pod"},
+    {"non-existent", "restore the PersistentVolume, or use a new PVC"},
+    {"is being deleted", "wait until the PVC is gone, and create it again"},
+    {"ephemeral volume controller", "the controller manager creates this PVC: see the pod's events"},
+    {"pod is not owner", "delete the old PVC of that name, or rename the pod"},
     {": persistentvolumeclaim ", "create the PersistentVolumeClaim in the pod's namespace, or correct claimName"},
     {" not found", "create the missing object"},
-    {"cannot allocate all claims", "free such devices, add a node that has them, or ask for others", about_devices},
+    {"cannot allocate all claims", "free such devices, add a node that has them, or request others", about_devices},
     {"invalid resource pools", "correct the driver's ResourceSlices", about_devices},
-    {"timed out trying to allocate", "ask for fewer devices, or with fewer constraints"},
+    {"timed out trying to allocate", "request fewer devices, or with fewer constraints"},
     {"not available on the node", "the claim's devices are elsewhere: use their node, or another claim"},
     {"cannot schedule extended resource claim", "the scheduler deletes the claim of a failed binding, and tries again"},
     {"cannot fit resource", "add a node or a DeviceClass that provides each extended resource of the pod"},
@@ -332,7 +339,8 @@ nlohmann::json group_of(const Evidence& of, std::string_view plugin, const std::
   if (cause != std::end(kCauses)) {
     if (cause->about_record && !of.nodes.empty()) details.push_back(cause->about_record(of));
     if (cause->about_present && of.now) details.push_back(cause->about_present(of));
-    if (of.decision.outcome == Verdict::Outcome::kUnschedulable) group["remedy"] = cause->remedy;
+    if (of.decision.outcome == Verdict::Outcome::kUnschedulable)
+      group["remedy"] = are_too_small(of) ? "request less, or add a node that has enough" : cause->remedy;
   }
   details.push_back(of_node);
   std::erase(details, "");
@@ -358,7 +366,7 @@ nlohmann::json group_refusals(const PodInfo& pod, const DecisionRecord& decision
     // Without a plugin, the pod's node affinity has named nodes, and the others were not looked at.
     const auto* terms = status.plugin.empty() ? api::required_terms(*pod.pod) : nullptr;
     const auto count = decision.node_count - (terms ? decision.refused.size() + decision.feasible_count : 0);
-    const auto wanted = terms ? "nodeAffinity wants " + terms_text(*terms) : "";
+    const auto wanted = terms ? "nodeAffinity requires " + terms_text(*terms) : "";
     const auto plugin = terms ? "NodeAffinity" : status.plugin;
     if (count > 0) groups.push_back(group_of({pod, decision, now, status.message(), {}}, plugin, wanted, count));
   }

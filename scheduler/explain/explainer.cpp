@@ -28,7 +28,7 @@ class PodExplanation {
     if (kept_) {
       document_["attempt"] = {{"number", kept_->attempt}, {"time", api::format_time(kept_->time)}};
       if (!kept_->woken_by.empty()) document_["attempt"]["wokenBy"] = kept_->woken_by;
-      for (const auto& error : kept_->ignored_errors) note("It went on without an extender: " + error);
+      for (const auto& error : kept_->ignored_errors) note("It continued without an extender: " + error);
     }
     if (!node_.empty()) {
       explain_bound();
@@ -77,7 +77,7 @@ class PodExplanation {
     conclude("Scheduled", "is on " + node_ + ".");
     if (given_.status.phase == "Pending") explain_slow_start();
     if (kept_) return show(*kept_, nullptr);
-    note("No decision is kept: it is too old, the scheduler has restarted, or somebody else chose the node.");
+    note("No decision is recorded: it is too old, the scheduler has restarted, or another client chose the node.");
     if (own_profile_ == nullptr) return;
     note("This is how the scheduler would decide now.");
     show(dry_run(), &now());
@@ -88,14 +88,14 @@ class PodExplanation {
     for (const auto* list : {&given_.status.containerStatuses, &given_.status.initContainerStatuses}) {
       for (const auto& container : *list) {
         const auto& waiting = container.state.waiting;
-        if (container.state.running && !container.ready) state = "container " + container.name + " is still at work";
+        if (container.state.running && !container.ready) state = "container " + container.name + " is still running";
         if (!waiting || waiting->reason == "PodInitializing") continue;
-        state = fmt::format("container {} waits with {}", container.name, waiting->reason);
+        state = fmt::format("container {} is waiting: {}", container.name, waiting->reason);
         if (!waiting->message.empty()) state += " (" + waiting->message + ")";
       }
     }
     conclude("Scheduled", fmt::format("is on {}, and still Pending: {}.", node_, state),
-             "the scheduler's part is done; if this lasts, see the events in `kubectl describe pod`");
+             "scheduling succeeded; if the pod stays Pending, see the events in `kubectl describe pod`");
   }
 
   void explain_untried() {
@@ -116,7 +116,7 @@ class PodExplanation {
     }
     const auto decision = dry_run();
     if (decision.node.empty()) {
-      note("Besides, no node fits.");
+      note("In addition, no node fits.");
       show(decision, &now());
     }
     if (!question_.wants_changes) return;
@@ -132,7 +132,7 @@ class PodExplanation {
       conclude("Binding", "is being bound to " + kept_->node + ".",
                pod_.claims.empty()
                    ? ""
-                   : "it waits for its volumes; if this lasts, see `kubectl describe pvc` and the provisioner");
+                   : "it waits for its volumes; if this persists, see `kubectl describe pvc` and the provisioner");
       return show(*kept_, nullptr);
     }
     const auto fresh = dry_run();
@@ -167,7 +167,7 @@ class PodExplanation {
     auto is_by_pods = [](const RefusedNode& one) { return one.status.code == PluginStatus::Code::kUnschedulable; };
     auto preempts = [](const auto& entry) { return entry.plugin->name() == "DefaultPreemption"; };
     if (std::ranges::none_of(decision.refused, is_by_pods)) return "evicting other pods would not help.";
-    if (std::ranges::none_of(profile_.post_filter, preempts)) return "the profile has switched it off.";
+    if (std::ranges::none_of(profile_.post_filter, preempts)) return "the profile disables it.";
     if (given_.spec.preemptionPolicy == "Never")
       return "the pod has the preemptionPolicy Never, from its PriorityClass.";
     if (decision.eviction)
@@ -186,7 +186,7 @@ class PodExplanation {
     auto text = fmt::format("attempt {} nominated {}, of {}, and evicted {}", eviction.attempt, eviction.node,
                             counted(eviction.candidates, "candidate"), some_of(victims));
     if (eviction.budget_violations > 0)
-      text += fmt::format("; {} against a disruption budget", eviction.budget_violations);
+      text += fmt::format("; {} in violation of a PDB", eviction.budget_violations);
     entry["summary"] = text + ".";
   }
 
@@ -199,7 +199,7 @@ class PodExplanation {
     if (!decision.node.empty()) add_choice(document_, decision, question_.node);
     if (question_.wants_all_filters) {
       if (present == nullptr)
-        note("The attempt stopped at each node's first refusal; all filters were asked just now.");
+        note("The attempt stopped at each node's first rejection; all filters were run just now.");
       present = &now();
       ask_all_filters(decision, *present);
     }
@@ -226,7 +226,7 @@ class PodExplanation {
     decision.node_count = 1;
     decision.feasible_count = decision.node == node || std::ranges::count(decision.scores.node_names(), node) > 0;
     if (!decision.refused.empty() || decision.feasible_count > 0 || decision.other_nodes.is_rejected()) return;
-    note(node + " was not looked at: the search had found enough nodes, or it has joined since.");
+    note(node + " was not evaluated: the search had found enough nodes, or it has joined since.");
   }
 
   const Explainer& scheduler_;

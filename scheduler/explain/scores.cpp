@@ -84,7 +84,7 @@ void add_choice(nlohmann::json& document, const DecisionRecord& decision, const 
   }
   if (equals.size() > 1) {
     document["equals"] = equals;
-    sentences.push_back(fmt::format("{} nodes are equal with {} points ({}); the order of the search decides for {}.",
+    sentences.push_back(fmt::format("{} nodes tie at {} points ({}); {} wins by search order.",
                                     equals.size(), table.totals[winner], some_of(equals), decision.node));
   }
   if (next != nullptr) {

@@ -75,7 +75,7 @@ std::string score_table(const json& groups) {
     rows.push_back(fmt::format("  and {} with {} to {} points; --node shows one", counted(hidden, "node"),
                                plain(groups.back()["total"]), plain(groups[kMaxScoreColumns]["total"])));
   }
-  return fmt::format("\nScores (raw > normalised > weighted):\n{}\n", fmt::join(rows, "\n"));
+  return fmt::format("\nScores (raw > normalized > weighted):\n{}\n", fmt::join(rows, "\n"));
 }
 
 std::string text_for_people(const json& document) {
@@ -89,11 +89,11 @@ std::string text_for_people(const json& document) {
   }
   for (const auto& note : api::member_of(document, "notes")) text += plain(note) + "\n";
   if (const json& nodes = api::member_of(document, "nodes"); nodes.is_object()) {
-    text += fmt::format("Looked at {} of {}: {} feasible.\n", plain(nodes["lookedAt"]), counted(nodes["total"], "node"),
+    text += fmt::format("Evaluated {} of {}: {} feasible.\n", plain(nodes["lookedAt"]), counted(nodes["total"], "node"),
                         plain(nodes["feasible"]));
   }
   if (const json& groups = api::member_of(document, "refused"); !groups.empty()) {
-    text += (document.contains("fits") ? "\nWhat stops the next one:\n" : "\nRefused:\n") +
+    text += (document.contains("fits") ? "\nWhy the next one does not fit:\n" : "\nRejected nodes:\n") +
             each_group(groups, refusal_lines);
   }
   if (document.contains("scores")) text += score_table(document["scores"]);
@@ -101,7 +101,7 @@ std::string text_for_people(const json& document) {
   if (document.contains("preemption")) text += "\nPreemption: " + plain(document["preemption"]["summary"]) + "\n";
   if (const json& changes = api::member_of(document, "wouldFit"); changes.is_array()) {
     text += changes.empty()
-                ? "\nNo single change was found that is enough; --all-filters shows all that is in the way.\n"
+                ? "\nNo single change was found that is enough; --all-filters shows every obstacle.\n"
                 : "\nAny one of these changes is enough:\n" + each_group(changes, change_line);
   }
   return text;

@@ -223,7 +223,7 @@ class ChangeSearch {
     for (std::size_t i = 0; i < trials(pod_.claims); ++i) {
       PodInfo pod = pod_;
       pod.claims.erase(pod.claims.begin() + i);
-      offer("run the pod without the claim " + pod_.claims[i].name, nodes_for(pod));
+      offer("run the pod without the PVC " + pod_.claims[i].name, nodes_for(pod));
     }
     offer("remove the pod's resourceClaims", with_pod([](auto& spec) { spec.resourceClaims.clear(); }));
   }

@@ -72,7 +72,7 @@ TEST_CASE("a pipe gives its text to every reader that may take pipes") {
 
 TEST_CASE("folders, devices and large files are refused") {
   const tests::TemporaryFolder folder;
-  CHECK(read_user_file(folder.path()).error().message.ends_with(": is a folder, not a file"));
+  CHECK(read_user_file(folder.path()).error().message.ends_with(": is a directory, not a file"));
   CHECK(read_user_file("/dev/zero").error().message == "/dev/zero: is not a regular file");
   CHECK(read_user_file(folder.path() + "/none").error().code == 404);
   tests::write_text(folder.path() + "/large", std::string((1u << 20) + 1, 'x'));

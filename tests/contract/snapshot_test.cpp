@@ -61,7 +61,7 @@ TEST_CASE("a snapshot that is damaged, or lacks its key, writes nothing") {
     CHECK(error_of(restore(*to, path, keys)) == path + ": is damaged or incomplete: its checksum is wrong");
   }
   tests::write_text(path, "kind: Pod\n");
-  CHECK(error_of(restore(*to, path, keys)) == path + ": is not a snapshot of kubeloop");
+  CHECK(error_of(restore(*to, path, keys)) == path + ": is not a kubeloop snapshot");
   tests::write_text(path, std::string(16, '\0') + "\xed\xda\x0c\xed");
   CHECK(error_of(restore(*to, path, keys)).starts_with(path + ": is a snapshot of etcd"));
   CHECK(to->store().current() == 0);

@@ -81,7 +81,24 @@ class Manifests(Case):
         self.told(*words, "--save", "v2.yaml", code=1)
         self.assertIn("guessed:", self.told(*words, "--image", "ngnix:1.27"))
         self.assertRegex(story, r"Diagnosis after v1/\S+ and \d+ more: everything is ready(.|\n)*seed 1\): failed, ")
+        self.assertIn("Diagnosis after v2.yaml: not ready", story)
         self.assertIn("Diagnosis after v2.yaml: not ready", self.told("run", "v2.yaml", "--then", "v1"))
+
+    def test_restarts_are_counted(self):
+        self.write("pod.yaml", {"Pod": manifest("v1", "Pod", "crash", spec=pod_spec("false"))})
+        self.assertRegex(self.told("run", "pod.yaml", code=4), r"Pod crash keeps crashing \(\d+ restarts")
+
+    def test_an_ignored_annotation_gets_a_warning(self):
+        pod = manifest("v1", "Pod", "web", spec=pod_spec("sleep", "9999"))
+        for name, value, problem in [("run", "crash", "its value is invalid"), ("crash", "yes", "its name is unknown"),
+                                     ("stop.mian", "2s", "the pod has no such container"),
+                                     ("sandboxError.main", "ok", "it applies to the whole pod")]:
+            pod["metadata"]["annotations"] = {f"kubeloop.dev/{name}": value, "kubeloop.dev/pull.main": "1s"}
+            self.assertEqual([one["cause"] for one in self.causes({"Pod": pod}, code=0)],
+                             [f"the annotation kubeloop.dev/{name} is ignored: {problem}"])
+        objects = application("site")
+        objects["Deployment"]["metadata"]["annotations"] = {"kubeloop.dev/run": "5s exit 1"}
+        self.assertIn("applies only to pods", self.causes(objects, code=0)[0]["cause"])
 
     def test_a_job_is_judged_although_it_would_be_gone_or_not_yet_due(self):
         for policy in ["Never", "OnFailure"]:
@@ -170,7 +187,7 @@ class Manifests(Case):
         self.assertIn("kubectl delete pod orders-0", self.told("run", "v1.yaml", "--then", "v2.yaml", code=4))
 
     def test_the_protocols_of_a_service_and_its_pod_differ(self):
-        for image, ports, protocol, words in (("nginx", [], "UDP", "nobody listens on port 80/UDP"),
+        for image, ports, protocol, words in (("nginx", [], "UDP", "nothing is listening on port 80/UDP"),
                                               ("acme/dns:1", [{"containerPort": 80, "protocol": "UDP"}], "TCP", "only for UDP")):
             pod = manifest("v1", "Pod", "a", spec={"containers": [{"name": "a", "image": image, "ports": ports}]})
             pod["metadata"]["labels"] = {"app": "a"}

@@ -35,7 +35,7 @@ TEST_CASE("ssh passes input, output and the exit code, also without a kubelet an
   CHECK(cluster.home.kubeloop({"ssh", "node-2", "--", "[ -d /etc/kubernetes ]"}).code == 0);
   const auto unknown = cluster.home.kubeloop({"ssh", "nope"});
   CHECK(unknown.code == 255);
-  CHECK(contains(unknown.err, "no simulated node \"nope\""));
+  CHECK(contains(unknown.err, "no simulated node \"nope\"; the nodes are .*node-1"));
 }
 
 TEST_CASE("up, status and down; a second up restarts dead daemons") {

@@ -44,10 +44,25 @@ TEST_CASE("a running cluster takes another configuration, explains its pods and 
                    "web is on node-3");
   expect_of_script(home, "kubeloop explain pod/web --node node-1 -o yaml", "- node-1\n  plugin: Extender");
   expect_of_script(home, "kubeloop explain nobody", "^kubeloop: pods \"nobody\" not found in the namespace default\n$");
-  expect_of_script(home, "kubeloop capacity pod.yaml", "^5 more pods[^]*3 nodes: Insufficient cpu: asks 2, free 0");
+  expect_of_script(home, "kubeloop capacity pod.yaml",
+                   "^5 more pods[^]*3 nodes: Insufficient cpu: requested 2, free 0");
   const auto url = "http://127.0.0.1:" + home.record()["daemons"]["scheduler"]["port"].dump() + "/kubeloop/v1/explain";
   expect_of_script(home, "curl -s --noproxy '*' " + url, "^Unauthorized$");
   expect_of_script(home, "kubeloop down > out 2>&1; find state -type f | wc -l", "^0\n$");
+}
+
+TEST_CASE("explain gives one remedy, counts restarts, and warns of an invalid annotation") {
+  const RunningCluster cluster;
+  REQUIRE(cluster.up.code == 0);
+  const Home& home = cluster.home;
+  expect_of_script(home, "kubeloop run $TESTS/e2e/troubled-pods.yaml --on kubeloop > out; echo code $?; cat out",
+                   "^code 0\n");
+  expect_of_script(home, "kubeloop explain big | grep -i remedy:",
+                   "^ *remedy:  request less, or use larger [^\n]*\n$");
+  expect_of_script(home, "kubeloop explain typo | grep -ic remedy:", "^1\n$");
+  expect_of_script(home, "kubeloop explain typo", "\ndefault/typo is on node-.\\.\n");
+  expect_of_script(home, "kubeloop explain crash", "Pod crash .*\\([0-9] restart");
+  expect_of_script(home, "kubeloop explain invalid", "kubeloop.dev/run is ignored: its value is invalid[^]*5s exit 1");
 }
 
 }  // namespace

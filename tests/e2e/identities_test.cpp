@@ -54,6 +54,17 @@ TEST_CASE("kubeloop why answers for a running cluster, whose components' ports w
   const auto refused = home.kubeloop({"why", "jane", "delete", "deploy/web", "-n", "dev"});
   CHECK(refused.code == 4);
   CHECK(refused.out.contains("-n dev --verb=delete --resource=deployments.apps --resource-name=web"));
+  CHECK_FALSE(refused.out.contains("warning"));
+  const auto swapped = home.kubeloop({"why", "jane", "pods", "delete"});
+  CHECK(swapped.code == 4);
+  CHECK(swapped.out.contains("\"pods\" is not a standard verb; did you mean `kubeloop why jane delete pods`?"));
+  CHECK_FALSE(swapped.out.contains("kubectl create role"));
+  CHECK(home.kubeloop({"why", "jane", "get", "podz"}).out.contains("nor a CRD; did you mean pods?"));
+  const auto custom = home.kubeloop({"why", "jane", "remove", "pods", "--group", "system:masters"});
+  CHECK(custom.code == 0);
+  CHECK(custom.out.contains("warning: \"remove\" is not a standard verb"));
+  CHECK_FALSE(home.kubeloop({"why", "jane", "impersonate", "users"}).out.contains("warning"));
+  CHECK_FALSE(home.kubeloop({"why", "jane", "post", "/healthz"}).out.contains("warning"));
 
   const auto record = home.record();
   const auto pki = home.file("state/kubeloop/pki/");

@@ -40,7 +40,7 @@ TEST_CASE("a loaded image runs, its guesses are listed, and the API server passe
   CHECK(result.out.contains(R"(<a href="/api/v1/namespaces/default/pods/page/proxy/a">)"));
   CHECK(result.out.contains(":81: connect: connection refused"));
   CHECK(cluster.home.kubeloop({"explain", "own"})
-            .out.contains("  own: /server is not simulated; it is taken for a server"));
+            .out.contains("  own: /server is not simulated; it is assumed to be a server"));
   CHECK(cluster.home.kubeloop({"explain", "own", "-o", "json"}).out.contains("\"guesses\": ["));
   CHECK_FALSE(cluster.home.kubeloop({"explain", "page"}).out.contains("Guessed"));
 }

@@ -54,7 +54,7 @@ rows: |
   client db-1.db:5432 => reached: pod default/db-1
   shop/api db-0.db.default.svc.cluster.local:5432 => reached: pod default/db-0
   client db-2.db:5432 => refused: no ready pod of Service default/db has the hostname db-2
-  client db:80 => refused: nobody listens on port 80 in pod default/db-0, only on 5432
+  client db:80 => refused: nothing is listening on port 80 in pod default/db-0, only on 5432
   client empty:80 => refused: the selector app=none of Service default/empty matches no pod
   client 10-128-2-2.default.pod:8080 => reached: pod default/web
   client 10-128-2-2.web:8080 => reached: pod default/web
@@ -122,7 +122,7 @@ rows: |
   client 10.128.2.2:http => refused: its port must be a number
   client 10.128.2.2:6060 => refused: listens on port 6060 only at 127.0.0.1
   web localhost:6060 => reached: pod default/web
-  client localhost:8080 => refused: nobody listens on port 8080 in pod default/client
+  client localhost:8080 => refused: nothing is listening on port 8080 in pod default/client
   client 10.128.9.9:80 => refused: no pod, Service or node has the address 10.128.9.9
   client typo:80 => refused: the selector app=wbe of Service default/typo matches no pod
   client narrow:80 => refused: the selector app=web,tier=back of Service default/narrow matches no pod
@@ -132,7 +132,7 @@ rows: |
   client db-read:5432 => reached: pod default/db-0 // one of 2 endpoints
   client drain:5432 => reached: pod default/old
   client rolling:5432 => reached: pod default/db-1 // its only usable endpoint
-  client wrong-port:80 => refused: nobody listens on port 80 in pod default/web, only on 8080
+  client wrong-port:80 => refused: nothing is listening on port 80 in pod default/web, only on 8080
   client wrong-name:80 => refused: has the targetPort www, but pod web has no port of that name
   client late:8080 => refused: no EndpointSlice of Service default/late says so yet
   client manual:80 => reached: 198.51.100.7 in the simulated internet

@@ -109,7 +109,7 @@ TEST_CASE("bash knows the user of its container, and says which options have no 
       pod_of("{image: debian, command: [bash, -c, 'shopt -s xpg_echo; echo $UID $EUID'], "
              "securityContext: {runAsUser: 1001}}"));
   CHECK(bench.run_for(1s).log() == "1001 1001\n");
-  CHECK(bench.record().inside->guesses == Words{"the option xpg_echo of bash is taken to have no effect"});
+  CHECK(bench.record().inside->guesses == Words{"the option xpg_echo of bash is assumed to have no effect"});
 }
 
 }  // namespace kubeloop::kubelet_sim

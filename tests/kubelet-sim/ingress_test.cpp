@@ -173,7 +173,7 @@ TEST_CASE("with NET_ADMIN, a change of the network is a guess") {
   CHECK(world.run("ip route add 10.0.0.0/8 dev eth0") == "RTNETLINK answers: Operation not permitted\nexit 2");
   world.client().credentials.capabilities = kAllCapabilities;
   CHECK(world.run("ip route add 10.0.0.0/8 dev eth0") == "exit 0");
-  CHECK(std::ranges::count(world.client().guesses, "ip route add is taken to succeed, and changes nothing") == 1);
+  CHECK(std::ranges::count(world.client().guesses, "ip route add is assumed to succeed, and changes nothing") == 1);
 }
 
 }  // namespace

@@ -121,16 +121,16 @@ TEST_CASE("no Python program hangs or crashes the kubelet") {
 
 TEST_CASE("a Python program beyond the subset does not begin, and the guess is told") {
   PodBench bench(python_pod("print('begun')\nimport sys, redis\nif redis.Redis().ping():\n  sys.exit(3)"));
-  const std::string guess = "this Python program is not simulated (it imports redis); it is taken to succeed";
+  const std::string guess = "this Python program is not simulated (it imports redis); it is assumed to succeed";
   CHECK(bench.run_for(1min).log() == "kubeloop: " + guess + "\n");
   CHECK(bench.fate() == "exit 0 after 0s");
   CHECK(bench.record().inside->guesses == std::vector{guess});
   CHECK(python_ending("import os, time\nos.system('x'); time.sleep(5); exit(2)") ==
-        "exit 2 after 5s: kubeloop: this Python program is not simulated (it uses os.system); it is taken to end with "
-        "code 2 after 5s");
-  CHECK(python_ending("class A: pass\nwhile True: A()").ends_with("(it uses class); it is taken to run for ever"));
+        "exit 2 after 5s: kubeloop: this Python program is not simulated (it uses os.system); it is assumed to exit "
+        "with code 2 after 5s");
+  CHECK(python_ending("class A: pass\nwhile True: A()").ends_with("(it uses class); it is assumed to run forever"));
   CHECK(python_ending("import flask\napp = flask.Flask('a')\n@app.route('/')\ndef a(): pass\napp.run()")
-            .ends_with("(it imports flask); it is taken to answer requests on any port"));
+            .ends_with("(it imports flask); it is assumed to answer requests on any port"));
   CHECK(python_ending("print('a'.casefold())").contains("(it uses .casefold)"));
 }
 

@@ -51,13 +51,13 @@ TEST_CASE("an unknown image is trusted to do what its manifest implies") {
     pod.metadata.ownerReferences.emplace_back().kind = "Job";
     PodBench bench(pod);
     CHECK(bench.run_for(1min).fate() == "exit 0 after 2s");
-    CHECK(has_guessed(bench, "taken to succeed"));
+    CHECK(has_guessed(bench, "assumed to succeed"));
   }
   SUBCASE("it listens where it is probed") {
     PodBench bench(
         pod_of("{image: team/app, ports: [{containerPort: 9443}], livenessProbe: {tcpSocket: {port: 8081}}}"));
     CHECK(bench.exec("for p in 9443 8081 80; do nc -z localhost $p; echo $?; done") == "0\n0\n1\n");
-    CHECK(has_guessed(bench, "taken for a server"));
+    CHECK(has_guessed(bench, "assumed to be a server"));
   }
 }
 

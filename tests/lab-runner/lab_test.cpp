@@ -252,7 +252,7 @@ TEST_CASE("a command on a node must succeed and print what is expected, and a re
   const auto command = check_of<NodeCheck>("onNode: {node: n1, run: cat f, equals: 7}");
   CHECK(node_problem(command, 0, " 7\n", "noise") == "");
   CHECK(node_problem(command, 0, "77", "") == "on n1, the command prints \"77\"");
-  CHECK(node_problem(command, 1, "7", "no f\n") == "on n1, the command ends with 1: \"no f\"");
+  CHECK(node_problem(command, 1, "7", "no f\n") == "on n1, the command exits with code 1: \"no f\"");
   CHECK(node_problem(check_of<NodeCheck>("onNode: {node: n1, run: cat f, matches: 'a+b'}"), 0, "b", "") != "");
   const auto refuses = check_of<AdmissionCheck>("refuses: {object: {apiVersion: v1, kind: Pod}, message: violates}");
   CHECK(admission_problem(refuses, failure(403, "Forbidden", "it violates a rule")) == "");

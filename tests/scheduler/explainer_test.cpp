@@ -47,14 +47,14 @@ TEST_CASE("an explanation on a thousand different nodes fits on a screen, and it
   }
   const auto large = make_pod("large", asking("4", ""))->pod;
   const auto pending = cluster.explainer.explain(*large, {.wants_changes = true}).value();
-  CHECK_MESSAGE(pending.contains("1000 nodes: Insufficient cpu: asks 4, free 1.5 to 3.9\n"), pending);
+  CHECK_MESSAGE(pending.contains("1000 nodes: Insufficient cpu: requested 4, free 1.5 to 3.9\n"), pending);
   CHECK(pending.contains("cpu from 4 to 3.9  (fits on n25, n50, n75 and 37 more)"));
   CHECK(json::parse(*cluster.explainer.explain(*large, {.output = "json"}))["refused"][0]["nodes"].size() == 1000);
   const auto small = make_pod("small", asking("1", ""))->pod;
   const auto placed = cluster.explainer.explain(*small, {}).value();
-  CHECK_MESSAGE(placed.contains("Looked at 420 of 1000 nodes"), placed);
+  CHECK_MESSAGE(placed.contains("Evaluated 420 of 1000 nodes"), placed);
   CHECK(std::ranges::count(pending + placed, '\n') < 40);
-  CHECK(cluster.explainer.explain(*small, {.node = "n999"})->contains("n999 was not looked at"));
+  CHECK(cluster.explainer.explain(*small, {.node = "n999"})->contains("n999 was not evaluated"));
   CHECK(cluster.explainer.explain(*small, {.node = "moon"}).error().code == 404);
 }
 
@@ -78,8 +78,8 @@ TEST_CASE("capacity counts the copies that fit, and says what stops the next") {
   cluster.cache.add_pod(make_pod("there", asking("2", "", "n1")));
   json pod = asking("1500m", "");
   CHECK(cluster.capacity(pod).starts_with(
-      "5 more pods like this would fit.\n  2 on each of n2, n3\n  1 on n1\n\nWhat stops the next one:\n"
-      "  3 nodes: Insufficient cpu: asks 1.5, free 0.5 to 1\n"));
+      "5 more pods like this would fit.\n  2 on each of n2, n3\n  1 on n1\n\nWhy the next one does not fit:\n"
+      "  3 nodes: Insufficient cpu: requested 1.5, free 0.5 to 1\n"));
   CHECK(cluster.capacity(pod, {.max_pods = 4}).starts_with("At least 4 more"));
   CHECK(cluster.capacity(json::object()).starts_with("329 more"));
   pod.merge_patch(json::parse(R"({"metadata": {"labels": {"app": "a"}}, "spec": {"topologySpreadConstraints": [

@@ -204,7 +204,7 @@ class Imports(Case):
     def test_a_state_of_an_unknown_version_is_refused(self):
         replay = self.replay(unbalanced("v1.36.4"))
         self.write("state.json", (self.folder / "state.json").read_text().replace('"1.36"', '"1.99"'))
-        self.assertIn('"1.99" is not a Kubernetes version', kubeloop("sched", "record", replay, codes=(1,)))
+        self.assertIn('"1.99" is not a supported Kubernetes version', kubeloop("sched", "record", replay, codes=(1,)))
 
 
 class Diffs(Case):

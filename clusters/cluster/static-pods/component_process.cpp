@@ -33,7 +33,7 @@ class ComponentProcess final : public MemoryProcess {
     for (int term = 1;; ++term) {
       Env env(env_.executor, env_.clock, env_.rng.fork(std::to_string(term)), env_.log, env_.faults, env_.release);
       component_ = program->make(std::move(env), *link_);
-      env_.log.info("starting, hub {}", config->server);
+      env_.log.info("starting, API server {}", config->server);
       try {
         co_await component_.run();
         co_return 1;

@@ -181,8 +181,8 @@ bool Stepper::report_pull(const api::Container& container) {
   if (!pull.rule.empty()) {
     event(
         "Normal", "UnknownImage",
-        fmt::format("kubeloop asks no registry, and assumes that \"{0}\" does not exist: {1}. If it does, declare it: "
-                    "kubeloop image load {0}",
+        fmt::format("kubeloop does not contact registries, and assumes that \"{0}\" does not exist: {1}. If it does, "
+                    "declare it: kubeloop image load {0}",
                     container.image, pull.rule),
         container.name);
   }

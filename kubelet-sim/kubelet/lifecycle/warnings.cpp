@@ -6,14 +6,33 @@
 #include "kubelet-sim/runtime/unsimulated.hpp"
 
 namespace kubeloop::kubelet_sim {
+namespace {
+
+constexpr std::size_t kMaxAnnotationWarnings = 5;  // of one pod; a kubelet sends only 25 events about it at once
+
+std::vector<std::string> annotation_warnings(const api::Pod& pod) {
+  std::vector<std::string> warnings;
+  for (const auto& [key, value] : pod.metadata.annotations) {
+    if (!key.starts_with("kubeloop.dev/") || warnings.size() == kMaxAnnotationWarnings) continue;
+    // Any container name is accepted here, because it may be that of an ephemeral container that is added later.
+    const std::vector<std::string> containers = {key.substr(key.find('.', key.find('/')) + 1)};
+    if (const auto mistake = annotation_mistake(key, value, containers))
+      warnings.push_back(mistake->problem + "; " + mistake->remedy);
+  }
+  return warnings;
+}
+
+}  // namespace
 
 void Stepper::warn_once(const char* reason, const std::string& message, const std::string& container) {
   if (state_.warnings.insert(message).second) event("Warning", reason, message, container);
 }
 
 void Stepper::warn_of_spec() {
+  if (state_.stage != Stage::kSyncing) return;
+  for (const auto& warning : annotation_warnings(pod_)) warn_once("InvalidAnnotation", warning);
   const auto& extras = observed_.pod_runtime->extras;
-  if (!extras || state_.stage != Stage::kSyncing) return;
+  if (!extras) return;
   for (const auto& warning : extras->warnings) warn_once("NotSimulated", warning);
   if (!observed_.objects || !state_.has_volumes) return;  // by then, a Secret from the same manifest has arrived
   std::vector<std::string> missing;

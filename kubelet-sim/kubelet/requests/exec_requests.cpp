@@ -69,7 +69,15 @@ http::Response serve_command(KubeletSim& sim, const http::Request& request) {
 http::Response serve_console(KubeletSim& sim, const std::string& node, const http::Request& request) {
   const auto url = http::parse_url(request.target);
   const auto system = sim.system_of(node);
-  if (!system) return http::status_response(404, "NotFound", fmt::format("there is no simulated node \"{}\"", node));
+  if (!system) {
+    constexpr std::size_t kMaxListed = 5;
+    const auto names = sim.node_names();
+    std::string text = fmt::format("there is no simulated node \"{}\"", node);
+    for (std::size_t i = 0; i < std::min(names.size(), kMaxListed); ++i)
+      text += (i == 0 ? "; the nodes are " : ", ") + names[i];
+    if (names.size() > kMaxListed) text += fmt::format(" and {} more", names.size() - kMaxListed);
+    return http::status_response(404, "NotFound", text);
+  }
   if (!url.has("command")) return refusal(400, "you must specify at least 1 command");
   auto wanted = channels_in(url);
   wanted.is_console = true;

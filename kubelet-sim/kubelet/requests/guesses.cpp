@@ -15,12 +15,12 @@ Words guesses_about_image(const api::Pod& pod, const api::Container& container) 
   Words guesses;
   const KnownImage* image = find_known_image(container.image);
   if (!image || image->has_every_program)
-    guesses.push_back(fmt::format("the content of {} is not known; any program is taken to be there", container.image));
+    guesses.push_back(fmt::format("the image {} is unknown; it is assumed to contain any program", container.image));
   const std::int64_t user = image_user(pod, container, image);
   if ((!image || !image->is_user_known) && credentials_of(pod, container, -1).user < 0)
     guesses.push_back(user == 0
-                          ? "its image is taken to run as root"
-                          : fmt::format("its image is taken to run as the user {}, since root is forbidden", user));
+                          ? "its image is assumed to run as root"
+                          : fmt::format("its image is assumed to run as the user {}, since root is forbidden", user));
   return guesses;
 }
 
@@ -28,15 +28,15 @@ Words guesses_about_pod(const KubeletSim& sim, const api::Pod& pod) {
   Words guesses;
   const auto* node = sim.find_node(pod.spec.nodeName);
   if (node && node->is_adopted)
-    guesses.emplace_back("its node is taken to have every host path, security profile and runtime handler");
-  if (!pod.spec.runtimeClassName.empty()) guesses.emplace_back("its runtime handler is taken to act like runc");
-  if (!pod.spec.resourceClaims.empty()) guesses.emplace_back("the drivers of its devices are taken to succeed");
+    guesses.emplace_back("its node is assumed to have every host path, security profile and runtime handler");
+  if (!pod.spec.runtimeClassName.empty()) guesses.emplace_back("its runtime handler is assumed to act like runc");
+  if (!pod.spec.resourceClaims.empty()) guesses.emplace_back("the drivers of its devices are assumed to succeed");
   for (const auto& volume : pod.spec.volumes) {
-    if (volume.nfs) guesses.push_back(fmt::format("the NFS server {} is taken to exist", volume.nfs->server));
+    if (volume.nfs) guesses.push_back(fmt::format("the NFS server {} is assumed to exist", volume.nfs->server));
     if (volume.nfs || volume.emptyDir || volume.hostPath || volume.persistentVolumeClaim || volume.ephemeral ||
         is_projected(volume))
       continue;
-    guesses.push_back(fmt::format("the volume {} is taken to mount, and to be empty", volume.name));
+    guesses.push_back(fmt::format("the volume {} is assumed to mount as an empty directory", volume.name));
   }
   return guesses;
 }

@@ -79,7 +79,7 @@ http::Response serve_pod_port(const KubeletSim& sim, const PodTarget& to, const 
   if (rules.empty()) {
     const std::size_t known = inside->guesses.size();
     inside->guess(request.method == "POST" ? kWebhookGuess
-                                           : "as the server of an APIService, it is taken to have no resources");
+                                           : "as the server of an APIService, it is assumed to have no resources");
     if (inside->guesses.size() > known)
       sim.runtime().announce_change(*sim.runtime().find(to.pod->spec.nodeName, identity_of(*to.pod)));
   }

@@ -164,7 +164,7 @@ Result<void> show_client_certificate(Shell& shell, http::Request& request, const
 }
 
 void guess_about_certificate(Shell& shell, const CertificateCheck& check, const std::string& host) {
-  if (check.issuer.empty()) shell.container().guess("the certificate of " + host + " is taken to be trusted");
+  if (check.issuer.empty()) shell.container().guess("the certificate of " + host + " is assumed to be trusted");
 }
 
 }  // namespace kubeloop::kubelet_sim

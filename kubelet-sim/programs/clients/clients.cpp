@@ -130,7 +130,7 @@ std::expected<WebPage, std::string> fetch_page(Shell& shell, Connection& connect
   const bool is_write = request.method != "GET" && request.method != "HEAD" && !request.target.ends_with("reviews");
   if (is_write && request.target.starts_with("/api") && request.headers.has("Authorization") &&
       is_repeated_run(shell)) {
-    shell.container().guess("kubelet-sim has restarted; earlier writes to the API server are taken to have succeeded");
+    shell.container().guess("kubelet-sim has restarted; earlier writes to the API server are assumed successful");
     return WebPage{200, "HTTP/1.1 200 OK\r\n\r\n", {}, request.body};
   }
   const auto recorder = std::make_shared<HeadRecorder>(connection.in);

@@ -82,7 +82,7 @@ bool changes_network(const Words& operands) {
 int change_network(Shell& shell, const Words& operands) {
   if (!shell.container().credentials.can(Capability::kNetAdmin))
     return shell.fail(std::string(shell.has_busybox() ? "ip: " : "") + "RTNETLINK answers: Operation not permitted", 2);
-  shell.container().guess(fmt::format("ip {} {} is taken to succeed, and changes nothing", operands[0], operands[1]));
+  shell.container().guess(fmt::format("ip {} {} is assumed to succeed, and changes nothing", operands[0], operands[1]));
   return 0;
 }
 

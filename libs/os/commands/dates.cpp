@@ -75,7 +75,7 @@ int play_date(Shell& shell, const Words& line) {
   if (options.has('s') && !shell.container().credentials.can(Capability::kSysTime))
     return shell.fail(
         fmt::format("date: {} set date: Operation not permitted", shell.has_busybox() ? "can't" : "cannot"));
-  if (options.has('s')) shell.container().guess("date is taken to set the clock, but the cluster's clock goes on");
+  if (options.has('s')) shell.container().guess("date is assumed to set the clock, but the cluster's clock goes on");
   auto time = parse_date(options.value('s', options.value('d', "now")), shell.process().wall());
   if (!time) return shell.fail(fmt::format("date: invalid date '{}'", options.value('d')));
   if (options.has('r')) {

@@ -91,8 +91,8 @@ int unconditional_exit_code(std::string_view code, bool is_python) {
 
 std::string CodeGuess::description() const {
   if (serves) return "answer requests on any port";
-  if (takes >= kLongestRun) return "run for ever";
-  const std::string end = exit_code == 0 ? "succeed" : fmt::format("end with code {}", exit_code);
+  if (takes >= kLongestRun) return "run forever";
+  const std::string end = exit_code == 0 ? "succeed" : fmt::format("exit with code {}", exit_code);
   return takes < 1s ? end : fmt::format("{} after {}s", end, takes / 1s);
 }
 

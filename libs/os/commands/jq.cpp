@@ -38,7 +38,7 @@ class JqCommand {
     if (is_input_unknown_) {
       if (const auto& output = shell_.process().streams[1]) output->mark_unknown();
       if (has('e') && status_ == 0 && !last_)
-        return shell_.container().guess("jq -e is taken to succeed on input that is not known"), 0;
+        return shell_.container().guess("jq -e is assumed to succeed on input that is not known"), 0;
     }
     if (status_ != 0 || !has('e')) return status_;
     return !last_ ? kNoResultCode : *last_ ? 0 : 1;

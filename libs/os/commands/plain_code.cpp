@@ -60,7 +60,7 @@ std::optional<int> run_plain_code(Shell& shell, std::string_view code, bool prin
        i = i + 1 < program.size() ? i + 1 : loop) {
     const auto& [action, value] = program[i];
     const std::string end = print_ends_line || action == kPrintLine ? "\n" : "";
-    if (action == kImport) shell.container().guess(fmt::format("`{}` is taken to succeed", value));
+    if (action == kImport) shell.container().guess(fmt::format("`{}` is assumed to succeed", value));
     if (action == kPrint || action == kPrintLine) shell.print(value + end);
     if (action == kSleep) shell.process().sleep(sleep_length(value).value_or(kLongestRun));
     if (action == kExit) return static_cast<int>(whole_number(value) & 0xff);

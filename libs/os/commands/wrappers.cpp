@@ -128,7 +128,7 @@ int play_wrapper(Shell& shell, const Words& line) {
   Words command = rest_of(options.operands, name == "gosu" ? 1 : 0);
   if (command.empty()) return 0;
   if (name == "gosu" || options.has('u'))
-    shell.container().guess(fmt::format("{} is taken to succeed, and the user stays the same", name));
+    shell.container().guess(fmt::format("{} is assumed to succeed, and the user stays the same", name));
   if (name == "sudo") {
     command.insert(command.begin(), "env");
     return play_env(shell, command);

@@ -99,7 +99,7 @@ Value present_date(Call& call, const std::string& format) {
 
 Value path_exists(Call& call) {
   Shell& shell = call.machine.shell;
-  if (shell.is_assumed(call.text(0))) shell.container().guess(fmt::format("{} is taken to exist", call.text(0)));
+  if (shell.is_assumed(call.text(0))) shell.container().guess(fmt::format("{} is assumed to exist", call.text(0)));
   return boolean(shell.has_file(call.text(0)));
 }
 

@@ -158,7 +158,7 @@ void Machine::raise(std::string type, std::string_view message) {
 NestingLevel Machine::descend() {
   shell.process().work(kCommandCost / 10);
   if (depth_ >= kMaxDepth) {
-    shell.container().guess("a deep recursion in Python is taken to be endless");  // Python allows 1000 calls
+    shell.container().guess("a deep recursion in Python is assumed to be endless");  // Python allows 1000 calls
     raise("RecursionError", "maximum recursion depth exceeded");
   }
   deepest_ = std::max(deepest_, depth_);

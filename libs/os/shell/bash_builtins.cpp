@@ -56,7 +56,7 @@ struct BashBuiltins {
       } else if (is_changed) {
         options.has('s') ? void(shell.scope_.options.insert(name)) : void(shell.scope_.options.erase(name));
         if (!is_simulated)
-          shell.container().guess(fmt::format("the option {} of bash is taken to have no effect", name));
+          shell.container().guess(fmt::format("the option {} of bash is assumed to have no effect", name));
       } else {
         if (!is_on && line.back() == options.operands.back()) status = 1;
         if (options.has('q')) continue;

@@ -74,7 +74,7 @@ struct Builtins {
     shell.status_ = 0;
     if (!shell.is_text_known(line[1])) {
       shell.container().has_unknown_functions = true;
-      shell.container().guess(fmt::format("{} is taken to define the functions that the script calls", line[1]));
+      shell.container().guess(fmt::format("{} is assumed to define the functions that the script calls", line[1]));
     }
     const bool has_arguments = line.size() > 2 && shell.kind_ != ShellKind::kDash;
     Words parameters(line.begin() + 1, line.end());
@@ -227,7 +227,7 @@ struct Builtins {
       if (shell.is_bash() && (line[i] == "ERR" || line[i] == "RETURN"))
         number = line[i] == "ERR" ? kErrorTrap : kReturnTrap;
       if (shell.is_bash() && line[i] == "DEBUG") {
-        shell.container().guess("the trap for DEBUG is taken to have no effect");
+        shell.container().guess("the trap for DEBUG is assumed to have no effect");
         continue;
       }
       if (!number && line[i] == "ERR" && shell.kind_ != ShellKind::kDash) continue;
@@ -364,7 +364,7 @@ struct Builtins {
   static int ulimit(Shell& shell, const Words& line) {
     const CommandLine options(shell, line);
     if (options.operands.empty()) shell.print(options.has('n') ? "1048576\n" : "unlimited\n");
-    if (!options.operands.empty()) shell.container().guess("ulimit is taken to succeed, and changes nothing");
+    if (!options.operands.empty()) shell.container().guess("ulimit is assumed to succeed, and changes nothing");
     return 0;
   }
 };

@@ -55,7 +55,7 @@ bool Shell::is_assumed(std::string_view given) const {
   }
   if (!container().runs_unknown_program && !is_assumed_proc_file(path) && !may_contain(container().image, path))
     return false;
-  container().guess(path + " is taken to exist");
+  container().guess(path + " is assumed to exist");
   return true;
 }
 

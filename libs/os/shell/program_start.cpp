@@ -121,7 +121,7 @@ int Shell::exec(const Words& line) {
   const std::string path = program_path(name);
   if (container().has_unknown_functions && may_be_function(*this, name, path)) {
     if (const auto& output = process_->streams[1]) output->mark_unknown();
-    container().guess(name + " is taken for a function that succeeds");
+    container().guess(name + " is assumed to be a function that succeeds");
     return 0;
   }
   if (path.empty()) {

@@ -231,7 +231,7 @@ bool Shell::set_option(std::string_view name, bool is_on) {
   const auto is_among = [&](std::string_view names) { return std::ranges::count(split(names, ' '), other) > 0; };
   if (std::ranges::count(kSetOptions, other) > 0 || is_among("e u x f a") || is_among(kWithoutEffect)) return true;
   if (!is_among(kGuessed)) return false;
-  if (is_on) container().guess(fmt::format("the option {} of the shell is taken to have no effect", name));
+  if (is_on) container().guess(fmt::format("the option {} of the shell is assumed to have no effect", name));
   return true;
 }
 

@@ -41,10 +41,17 @@ std::map<std::string, const json*> nodes_in_dump(const Dump& dump) {
 }
 
 std::unexpected<Status> not_in_dump(const char* what, const std::string& name, const std::set<std::string>& known) {
-  const std::string guess = did_you_mean(name, known);
-  return failure(
-      400, "BadRequest",
-      fmt::format("the dump has no {} \"{}\"{}", what, name, guess.empty() ? "" : "; did you mean " + guess + "?"));
+  constexpr std::size_t kMaxListed = 10;
+  std::string text = fmt::format("the dump has no {} \"{}\"", what, name);
+  if (const std::string guess = did_you_mean(name, known); !guess.empty()) {
+    text += "; did you mean " + guess + "?";
+  } else if (known.size() <= kMaxListed) {
+    const char* separator = "; it has: ";
+    for (const auto& one : known) {
+      if (!one.empty()) text += std::exchange(separator, ", ") + one;
+    }
+  }
+  return failure(400, "BadRequest", text);
 }
 
 std::set<std::string> names_of_nodes(const auto& nodes) {

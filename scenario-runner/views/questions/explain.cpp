@@ -11,6 +11,7 @@
 #include "scenario-runner/diagnosis/diagnose.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/views/ui/answers.hpp"
+#include "scheduler/explain/explanation.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -45,7 +46,25 @@ Result<Patient> patient_named(const std::string& word, const std::string& namesp
       .may_be_gone = true};
 }
 
-// `decision` is the scheduler's answer in the same format, or "".
+// The diagnosis and the scheduler both say what is wrong and what helps. Keeps the words of the one that knows more.
+void remove_repetitions(ObjectDiagnosis& pod, nlohmann::json& decision) {
+  const std::string state = api::text_at(decision, "state");
+  const bool has_groups = state == "Unschedulable" && api::member_of(decision, "refused").size() > 1;
+  if (has_groups || state == "Nominated" || state == "Queued" || state == "Binding" || state == "Error") {
+    for (auto& cause : pod.causes) {
+      if (!cause.is_warning && !cause.remedy.contains("did you mean")) cause.remedy.clear();
+    }
+  } else {
+    decision.erase("remedy");
+  }
+  if (state == "Scheduled" && decision.contains("nodes"))
+    decision["summary"] = fmt::format("{} is on {}.", api::text_at(decision, "pod"), api::text_at(decision, "node"));
+  const bool is_advised = state == "Unschedulable" || state == "Nominated";
+  if (!is_advised || has_groups || !decision.contains("refused")) return;
+  for (auto& group : decision["refused"]) group.erase("remedy");
+}
+
+// `decision` is the scheduler's answer, or "": as YAML for that output, and otherwise as JSON.
 std::string explanation(Diagnosis found, const std::string& decision, const nlohmann::json& guesses,
                         const std::string& output) {
   nlohmann::json document = {{"diagnosis", nlohmann::json(diagnosis_json(found).front())}};
@@ -56,8 +75,14 @@ std::string explanation(Diagnosis found, const std::string& decision, const nloh
     return document.dump(2) + "\n";
   }
   if (decision.empty()) return diagnosis_text(found);
-  found.objects.front().guesses.clear();
-  return (found.is_ready() ? "" : diagnosis_text(found) + "\n") + decision + guesses_text(guesses);
+  auto parsed = nlohmann::json::parse(decision, nullptr, false);
+  if (!parsed.is_object()) return diagnosis_text(found);
+  ObjectDiagnosis& pod = found.objects.front();
+  pod.guesses.clear();
+  if (!pod.is_ready()) remove_repetitions(pod, parsed);
+  const bool is_notable = !pod.causes.empty() || pod.state.contains(" restart");
+  return (is_notable ? diagnosis_text(found) + "\n" : "") + scheduler::render_explanation(parsed, output) +
+         guesses_text(guesses);
 }
 
 // The end of the message for a missing pod, if a workload has its name; otherwise "".
@@ -87,7 +112,9 @@ awaitable<Result<std::string>> explain_object(const AskedCluster& cluster, sched
   nlohmann::json guesses;
   if (is_pod) {
     question.pod = patient->manifest["metadata"]["name"];
-    decision = co_await cluster.ask_scheduler(http::Request("GET", question.target(scheduler::kExplainPath)));
+    scheduler::Question asked = question;
+    if (asked.output != "yaml") asked.output = "json";
+    decision = co_await cluster.ask_scheduler(http::Request("GET", asked.target(scheduler::kExplainPath)));
     if (!decision && decision.error().code == 404 && found->objects.empty()) {
       const std::string hint = co_await workload_hint(cluster, client, question);
       decision.error().message += hint;

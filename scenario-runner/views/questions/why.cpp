@@ -9,6 +9,7 @@
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/api_client.hpp"
+#include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
 
 namespace kubeloop::simulator {
@@ -54,6 +55,43 @@ apiserver::Access asked_access(const AccessQuestion& question, const apiserver::
   return access;
 }
 
+// The verbs that the API server itself checks. Roles may have others, for programs that send their own reviews.
+std::vector<std::string> known_verbs(bool is_path) {
+  if (is_path) return {"get", "post", "put", "patch", "delete", "head", "options"};
+  return {"get",   "list", "watch", "create",   "update",      "patch",   "delete", "deletecollection",
+          "proxy", "use",  "bind",  "escalate", "impersonate", "approve", "sign",   "attest"};
+}
+
+// "" if the verb is known.
+std::string verb_warning(const AccessQuestion& question) {
+  const std::string& verb = question.verb;
+  const auto verbs = known_verbs(question.target.starts_with('/'));
+  const bool is_special = verb == "*" || verb.contains(':') || verb == "request-serviceaccounts-token-audience";
+  if (is_special || std::ranges::count(verbs, verb) > 0) return "";
+  const std::string text = fmt::format("\"{}\" is not a standard verb", verb);
+  if (std::ranges::count(known_verbs(verb.starts_with('/')), question.target) > 0)
+    return fmt::format("{}; did you mean `kubeloop why {} {} {}`?", text, question.user, question.target, verb);
+  if (const std::string near = did_you_mean(verb, verbs); !near.empty()) return text + "; did you mean " + near + "?";
+  return text + (question.target.starts_with('/') ? "; for a path, use an HTTP method such as get or post"
+                                                  : ", such as get, list, watch, create, update, patch or delete");
+}
+
+// "" if the resource is built in, or is one that only roles name.
+std::string resource_warning(const apiserver::Access& access) {
+  if (access.is_path || access.group.ends_with("metrics.k8s.io")) return "";
+  if (std::ranges::count(split("* users groups uids userextras signers", ' '), access.resource) > 0) return "";
+  if (kind_called(std::string(access.resource), access.group) != nullptr) return "";
+  std::set<std::string> known;
+  for (const auto& kind : api::Schema::newest().kinds()) {
+    if (!kind->is_served) continue;
+    known.insert(std::string(kind->plural) + (access.group.empty() || kind->group.empty() ? "" : "." + kind->group));
+  }
+  const auto name = fmt::format("{}{}{}", access.resource, access.group.empty() ? "" : ".", access.group);
+  const std::string near = did_you_mean(name, known);
+  return fmt::format("\"{}\" is neither a built-in resource nor a CRD{}", name,
+                     near.empty() ? "" : "; did you mean " + near + "?");
+}
+
 }  // namespace
 
 awaitable<Result<AccessAnswer>> explain_permission(http::Transport& hub, AccessQuestion question) {
@@ -85,7 +123,13 @@ awaitable<Result<AccessAnswer>> explain_permission(http::Transport& hub, AccessQ
   }
   const auto status = api::member_of(api::parse_document(*answer), "status");
   const bool is_allowed = api::member_of(status, "allowed") == true;
-  const std::string explanation = apiserver::explain_access(access, status, objects);
+  std::string explanation = apiserver::explain_access(access, status, objects);
+  const std::string about_resource = target.custom ? "" : resource_warning(access);
+  // `kubectl create role` rejects an unknown resource.
+  if (!about_resource.empty()) explanation = explanation.substr(0, explanation.find("to allow it:\n"));
+  for (const std::string& warning : {about_resource, verb_warning(question)}) {
+    if (!warning.empty()) explanation.insert(explanation.find('\n') + 1, "warning: " + warning + "\n");
+  }
   AccessAnswer found{is_allowed ? 0 : 4, explanation};
   if (question.output != "json") co_return found;
   nlohmann::ordered_json result;

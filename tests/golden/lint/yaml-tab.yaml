@@ -1,5 +1,5 @@
 # expect: KL007 8:2 YAML does not allow tabs as indentation
-# meant: spaces, two per level
+# meant: indent with spaces, two per level
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}

@@ -61,7 +61,7 @@ spec:
       pod: cpu
       wouldFit: true
       contains:
-      - "2 nodes: Insufficient cpu: asks 3, free 1 to 1.5"
+      - "2 nodes: Insufficient cpu: requested 3, free 1 to 1.5"
       - "remedy: request less"
       - "request for cpu from 3 to 1.5"
       - "kubectl delete pod web -n default"
@@ -71,13 +71,14 @@ spec:
       pod: memory
       wouldFit: true
       contains:
-      - "Insufficient memory: asks 64Gi, free 8Gi; too little even without other pods"
+      - "Insufficient memory: requested 64Gi, free 8Gi; too small even when empty"
+      - "remedy: request less, or add a node that has enough"
       - "memory from 64Gi to 8Gi"
   - explain:
       pod: taint
       wouldFit: true
       contains:
-      - "Insufficient example.com/gpu: asks 1, free 0"
+      - "Insufficient example.com/gpu: requested 1, free 0"
       - "gpu-1: node(s) had untolerated taint(s): team=ml:NoSchedule"
       - "let the pod tolerate team=ml:NoSchedule  (fits on gpu-1)"
       - "kubectl taint node gpu-1 team=ml:NoSchedule-"
@@ -97,14 +98,14 @@ spec:
       pod: selector
       wouldFit: true
       contains:
-      - "nodeSelector wants disk=ssd"
+      - "nodeSelector requires disk=ssd"
       - "remove disk=ssd from the pod's nodeSelector"
       - "kubectl label node main-1 disk=ssd"
   - explain:
       pod: affinity
       wouldFit: true
       contains:
-      - "nodeAffinity wants rack In (r1, r2)"
+      - "nodeAffinity requires rack In (r1, r2)"
       - "kubectl label node main-1 rack=r1"
   - explain:
       pod: port
@@ -152,13 +153,13 @@ spec:
       pod: no-class
       wouldFit: true
       contains:
-      - "claim unbound wants 1Gi of the StorageClass gold, which does not exist"
+      - "PVC unbound requests 1Gi of the StorageClass gold, which does not exist"
       - "remedy: create a PersistentVolume"
   - explain:
       pod: far-volume
       wouldFit: true
       contains:
-      - "volume far of claim far needs pool In (old)"
+      - "volume far of PVC far needs pool In (old)"
       - "remedy: a volume cannot move"
       - "kubectl uncordon old-1"
   - explain:
@@ -194,7 +195,7 @@ spec:
       pod: no-image
       wouldFit: true
       contains:
-      - "is on main-1, and still Pending: container main waits with"
+      - "is on main-1, and still Pending: container main is waiting: "
       - "Image"
 
   - explain:
@@ -205,7 +206,7 @@ spec:
       lacks: main-1
       contains:
       - "untolerated taint"
-      - "nodeSelector wants disk=ssd"
+      - "nodeSelector requires disk=ssd"
       - "No single change"
   - name: The advice works
     patch: {object: node/main-1, with: {metadata: {labels: {disk: ssd}}}}

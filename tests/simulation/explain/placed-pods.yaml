@@ -15,7 +15,7 @@ spec:
   - explain:
       pod: first
       contains:
-      - "3 nodes are equal with 450 points"
+      - "3 nodes tie at 450 points"
   - create: {template: pod, name: packed, count: 1, set: {spec.schedulerName: packing, "spec.containers[0].resources.limits": {cpu: 1, memory: 2Gi}}}
   - sleep: 5s
   - assert: {placement: {selector: "!app", sameNode: true}}
@@ -40,12 +40,12 @@ spec:
       contains:
       - "was nominated for the pod and fits"
       - "and evicted default/packed (priority 0)"
-  - explain: {pod: large-1, contains: "asks 4, free 1\n"}   # as it was then
+  - explain: {pod: large-1, contains: "requested 4, free 1\n"}   # as it was then
   - component: {kill: scheduler}
   - component: {start: scheduler}
   - sleep: 5s
   - explain:
       pod: first
       contains:
-      - "No decision is kept"
-      - "2 nodes: Insufficient cpu: asks 2, free 0"
+      - "No decision is recorded"
+      - "2 nodes: Insufficient cpu: requested 2, free 0"
