@@ -86,11 +86,15 @@ function(kubeloop_precompile name header)
       -I${CMAKE_SOURCE_DIR} ${folders} -x c++-header ${CMAKE_SOURCE_DIR}/${header})
   set(out precompiled/${name}.pch)
   file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/precompiled)
+  # Upgraded system headers keep their package's time, so only their directory shows that they have changed.
+  if(NOT CMAKE_CROSSCOMPILING AND IS_DIRECTORY /usr/include)
+    set(system_headers /usr/include)
+  endif()
   add_custom_command(
     OUTPUT ${CMAKE_BINARY_DIR}/${out}
     COMMAND ${compile} -fpch-instantiate-templates -Xclang -fno-pch-timestamp -o ${out} -MD -MT ${out} -MF ${out}.d
     COMMAND ${compile} -E -P -o ${out}.sum
-    DEPENDS ${CMAKE_SOURCE_DIR}/${header}
+    DEPENDS ${CMAKE_SOURCE_DIR}/${header} ${system_headers}
     DEPFILE ${CMAKE_BINARY_DIR}/${out}.d
     WORKING_DIRECTORY ${CMAKE_BINARY_DIR}
     COMMENT "Precompiling ${header}"
