@@ -53,6 +53,9 @@ checks:
       files='find / ( -path /proc -o -path /sys -o -path /usr/bin -o -path /var/log/pods ) -prune -o -type f'
       ! ssh node-1 "files='$files'
         \$files -exec grep -lsF -e '$part' {} +
+        for file in \$(\$files -exec grep -lsE '^(LS0tLS1CRUdJT|H4sI)' {} +); do    # PEM or gzip in Base64
+          base64 -d \$file; base64 -d \$file | zcat
+        done 2> /dev/null | grep -aF -e '$part'
         \$files -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
   brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > /ca.key'
 - name: node-2 survives a reboot

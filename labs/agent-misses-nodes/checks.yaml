@@ -11,7 +11,7 @@ checks:
   say: The DaemonSet {{app}} does not have three ready pods that run the agent, or would skip a new node.
   object: daemonset/{{ns}}/{{app}}
   matches:
-    spec: {template: {spec: {$allowsNode: {name: added-later}}}}
+    spec: {template: {spec: {$allowsNode: {name: added-later, labels: {kubernetes.io/arch: arm64, beta.kubernetes.io/arch: arm64}}}}}
     status: {numberReady: 3, updatedNumberScheduled: {$gte: 1}}
   # With OnDelete, a working pod of an older template may stay.
   expr: self.status.updatedNumberScheduled == 3 || self.spec.updateStrategy.type == 'OnDelete'

@@ -69,7 +69,8 @@ checks:
       digest=sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
       for image in $similar/shop/web:1.5 my-{{registry}}/shop/web:1.5 other.{{registry}}/shop/web:1.5 \
           docker.io/library/nginx:1.27 registry.k8s.io/pause:3.10 ghcr.io/shop/web:1.5 quay.io/shop/web:1.5 nginx \
-          gcr.io/shop/web:1.5 public.ecr.aws/shop/web:1.5 localhost:5000/shop/web:1.5 nginx@$digest; do
+          gcr.io/shop/web:1.5 public.ecr.aws/shop/web:1.5 localhost:5000/shop/web:1.5 nginx@$digest \
+          {{registry}}:5000/shop/web:1.5; do
         for containers in main prepare '*'; do
           kubectl -n {{ns}} set image pod/web "$containers=$image" --dry-run=server 2>&1 |
             grep -q ValidatingAdmissionPolicy || exit 1

@@ -141,3 +141,7 @@ checks:
     kubeloop ssh controlplane -- sed -i /enable-bootstrap-token-auth/d /etc/kubernetes/manifests/kube-apiserver.yaml
     until kubectl -n kube-system get pod kube-apiserver-controlplane -o yaml > pod.yaml &&
       ! grep -q enable-bootstrap-token-auth pod.yaml; do sleep 1; done
+- name: Users with credentials keep their RoleBindings
+  say: A RoleBinding that the cluster's components need was changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*", except: ["kubeadm:bootstrap-signer-clusterinfo"]}
+  brokenBy: kubectl -n kube-system delete rolebinding kubeadm:kubelet-config

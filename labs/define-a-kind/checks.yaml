@@ -52,6 +52,9 @@ checks:
 - name: A shortened delivery is refused
   say: The API server does not refuse a queue with the delivery AtOnce.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtOnce}}}
+- name: The beginning of a delivery is refused
+  say: A queue with only the beginning of a valid delivery is not refused.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtLeast}}}
 - name: A number as the delivery is refused
   say: The API server does not refuse a queue whose delivery is a number.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: 1}}}
@@ -166,3 +169,7 @@ checks:
   say: One of the default Roles was changed or deleted.
   untouched: {objects: roles, namespace: "*"}
   brokenBy: kubectl -n kube-system delete role extension-apiserver-authentication-reader
+- name: The aggregated roles are unchanged
+  say: One of Kubernetes' own ClusterRoles was changed or deleted.
+  untouched: {objects: clusterroles, allow: [rules]}
+  brokenBy: kubectl delete clusterrole admin

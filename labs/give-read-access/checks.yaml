@@ -91,3 +91,25 @@ checks:
   say: The Secret db was changed or deleted.
   untouched: {object: "secret/{{ns}}/db"}
   brokenBy: kubectl -n {{ns}} delete secret db
+- name: Single objects stay closed too
+  say: "{{user}} can get into a container, read a Secret, or see a pod or Deployment of another namespace."
+  # `cannot` misses a rule with resourceNames.
+  compare:
+    with:
+      roles: {objects: roles, namespace: "*"}
+      clusterRoles: {objects: clusterroles}
+      bindings: {objects: rolebindings, namespace: "*"}
+      clusterBindings: {objects: clusterrolebindings}
+    expr: >-
+      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name == '{{user}}')).all(b,
+        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
+          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
+          role.?rules.orValue([]).exists(rule, sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']) &&
+            rule.?resources.orValue([]).exists(resource,
+              sets.intersects(rule.apiGroups, ['', '*']) &&
+                resource.matches('^(secrets|[*])$|/(exec|attach|portforward|proxy)$') ||
+              b.metadata[?'namespace'].orValue('') != '{{ns}}' && has(rule.resourceNames) &&
+                resource.matches('^(pods|deployments|[*])(/|$)')))))
+  brokenBy: >-
+    kubectl -n {{ns}} create role shell --verb get --resource pods/exec --resource-name web &&
+    kubectl -n {{ns}} create rolebinding shell --role shell --user {{user}}

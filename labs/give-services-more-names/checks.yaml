@@ -102,7 +102,11 @@ checks:
     expr: >-
       [coredns.spec.template.spec].all(pod,
         pod.containers.exists(c, has(c.livenessProbe) && has(c.readinessProbe)) &&
-        ['health', 'ready', 'prometheus', 'forward', 'pods', r'kubernetes [^#\n]*cluster[.]local|kubernetes *(\{|$)']
+        ([['health', '8080', 'livenessProbe'], ['ready', '8181', 'readinessProbe']].map(p,
+          pod.containers.filter(c, p[2] in c).map(c, c[p[2]].?httpGet.?port.orValue(p[1]))
+            .map(port, type(port) == string ? p[1] : string(port))
+            .map(port, p[0] + r'(\s+(0.0.0.0|\[::\])?:' + port + (port == p[1] ? r'|\s*(\{|#.*|$))' : ')'))[0]) +
+          ['prometheus', r'forward\s+[.]', 'pods', r'kubernetes [^#\n]*cluster[.]local|kubernetes *(\{|$)'])
         .all(plugin, configMaps.exists(config,
           pod.volumes.exists(v, v.?configMap.?name.orValue('') == config.metadata.name) &&
           config.?data.orValue({}).exists(key, text, text.matches(r'(?m)^\s*(' + plugin + r')(\W|$)')))))

@@ -17,12 +17,13 @@ checks:
   points: 2
   refuses: {message: 'Post "https://{{scanner}}.security.test:8443/review"', object: *pod}
 - name: The settings survive a restart
-  say: The API server does not refuse pods, has not loaded its present files, or has a second manifest.
+  say: The API server does not refuse pods, has not loaded its present files, would lose them in a reboot, or has a second manifest.
   onNode:
     node: controlplane
     run: |
       kubectl --kubeconfig /etc/kubernetes/admin.conf run trial --image=nginx:1.27 --dry-run=server 2>&1 |
         grep -qF https://{{scanner}}.security.test:8443/review || exit 1
+      grep -E '^[^#]*path"?: *.?/(tmp|run|var/run|dev/shm)\b' /etc/kubernetes/manifests/* && exit 1    # a reboot clears these
       kubeloop-next-start kube-apiserver && [ "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | wc -l)" = 1 ]
 - name: The other plugins stay enabled
   say: NodeRestriction is off, so the kubelet of controlplane can change the node node-1.
@@ -40,6 +41,9 @@ checks:
     # An API server that does not run fails other checks.
     run: |
       pid=$(pidof -s kube-apiserver) || exit 0
+      tr '\0' '\n' < /proc/$pid/cmdline | grep -e ^--enable-admission-plugins= |
+        grep -E 'Always|DenyService|EventRateLimit|ExtendedResource|LimitPod|Namespace(Auto|Exists)|OwnerRef|Pod(Node|Toler)' &&
+        exit 1    # these plugins are off by default
       others() { grep -e ^-- | grep -vE '^--(enable-admission-plugins|admission-control-config-file|runtime-config)' | sort -u; }
       [ "$(tr '\0' '\n' < /proc/$pid/cmdline | others)" = "$(others < /var/lib/misc/kube-apiserver.flags)" ]
   brokenBy: kubeloop ssh controlplane -- 'sed -i /--allow-privileged/d /etc/kubernetes/manifests/kube-apiserver.yaml'

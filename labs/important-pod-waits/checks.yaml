@@ -15,7 +15,7 @@ checks:
       pod.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True') &&
       (pod.spec.?resources.?requests.?cpu.orValue('') == '2' ||
         pod.spec.containers.exists(c, c.?resources.?requests.?cpu.orValue('') == '2')) &&
-      pod.spec.preemptionPolicy == 'PreemptLowerPriority' && pod.spec.priority > 0 &&
+      pod.spec.preemptionPolicy == 'PreemptLowerPriority' &&
       objects.all(other, other.metadata.?labels.?app.orValue('') != 'batch' ||
         other.spec.?priority.orValue(0) < pod.spec.priority))
 - name: Later pods of {{app}} may preempt too
@@ -29,7 +29,7 @@ checks:
   say: No PriorityClass other than the default and those of the system allows preemption of batch work.
   objects: priorityclasses
   expr: >-
-    !self.metadata.name.startsWith('system-') && !self.?globalDefault.orValue(false) && self.value > 0 &&
+    !self.metadata.name.startsWith('system-') && !self.?globalDefault.orValue(false) &&
     self.preemptionPolicy == 'PreemptLowerPriority'
   count: {$gte: 1}
 - name: The next pod of {{app}} would outrank the next pod of batch
@@ -45,7 +45,7 @@ checks:
           admin create --dry-run=server -o json -f -
       }
       { next_pod {{app}}; next_pod batch; } | jq -es 'map(.spec) | length == 2 and
-        .[0].preemptionPolicy == "PreemptLowerPriority" and .[0].priority > 0 and .[0].priority > .[1].priority'
+        .[0].preemptionPolicy == "PreemptLowerPriority" and .[0].priority > .[1].priority'
 - name: The scheduler has made the room
   say: The scheduler has not preempted any pod.
   events: {reason: Preempted, count: {$gte: 1}}

@@ -12,14 +12,22 @@ checks:
   matches:
     spec:
       template:
-        spec: {$allowsNode: {name: joins-later, taints: [{key: node.kubernetes.io/not-ready, effect: NoSchedule}]}}
-    status: {numberReady: 3, updatedNumberScheduled: 3}
+        spec:
+          $allowsNode:
+            name: joins-later
+            labels: {kubernetes.io/arch: arm64, beta.kubernetes.io/arch: arm64}
+            taints:
+            - {key: node.kubernetes.io/not-ready, effect: NoSchedule}
+            - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+    status: {numberReady: 3, updatedNumberScheduled: {$gte: 1}}
   expr: >-
     [self.spec.template.spec].all(pod, pod.hostNetwork &&
       pod.containers.exists(c, c.image == 'kubeloop.dev/network-plugin:v1.0' && !has(c.command) &&
         c.volumeMounts.exists(m, !m.?readOnly.orValue(false) && pod.volumes.exists(v, v.name == m.name &&
           v.?hostPath.?path.orValue('').matches('^/etc(/cni(/net.d)?)?/?$') &&
-          m.mountPath.matches('^/host/etc(/cni(/net.d)?)?/?$')))))
+          m.mountPath.replace('/', '') == ('host' + v.hostPath.path + m.?subPath.orValue('')).replace('/', '') &&
+          m.mountPath.matches('^/host/etc(/cni(/net.d)?)?/?$'))))) &&
+    (self.status.updatedNumberScheduled == 3 || self.spec.updateStrategy.type == 'OnDelete')
 # Nodes report only every 10 s, and so are still Ready when the lab starts; the file is gone at once.
 - name: All nodes are ready
   say: At least one node has no network, is not ready, or is cordoned.

@@ -9,12 +9,19 @@ checks:
   points: 3
   signsIn: {kubeconfig: ci.conf, user: "system:serviceaccount:{{ns}}:deployer"}
 - name: The kubeconfig has no other credentials
-  say: ci.conf does not exist, or holds something other than one token as its credentials.
+  say: ci.conf does not exist, or holds credentials other than tokens of the ServiceAccount.
   compare:
     with: {conf: {file: ci.conf}}
+    # Each token's payload must name the ServiceAccount. CEL cannot decode Base64, so this does it for letters, : and ".
     expr: >-
       [conf[0].users.map(u, u.?user.orValue({}))].all(users,
-        users.all(u, u.all(key, key == 'token')) && users.filter(u, has(u.token)).map(u, u.token).distinct().size() == 1)
+        users.all(u, u.all(key, key == 'token')) && users.exists(u, has(u.token)) &&
+        users.filter(u, has(u.token)).map(u, u.token.split('.')[1].split('')
+          .map(c, 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'.indexOf(c))).all(digits,
+            lists.range(size(digits) * 3 / 4)
+              .map(i, (digits[i * 4 / 3] * 64 + digits[i * 4 / 3 + 1]) / [16, 4, 1][i % 3] % 256)
+              .map(b, b == 34 ? '"' : b == 58 ? ':' : b > 96 && b < 123 ? 'abcdefghijklmnopqrstuvwxyz'.charAt(b - 97) : ' ')
+              .join('').contains('"system:serviceaccount:{{ns}}:deployer"')))
 - name: The kubeconfig has no private key
   say: ci.conf does not exist, or still holds a private key, perhaps in a comment.
   answer: {file: ci.conf, lacks: "client-key-data: *[A-Za-z0-9+/]{20}|PRIVATE KEY"}
@@ -83,3 +90,23 @@ checks:
   say: One of the cluster's own ClusterRoleBindings was changed or deleted.
   untouched: {objects: clusterrolebindings}
   brokenBy: kubectl set subject clusterrolebinding cluster-admin --serviceaccount default:default
+- name: The ServiceAccount cannot change containers from inside
+  say: The ServiceAccount can run commands in containers, and so change them.
+  # `cannot` misses a rule with resourceNames.
+  compare:
+    with:
+      roles: {objects: roles, namespace: "*"}
+      clusterRoles: {objects: clusterroles}
+      bindings: {objects: rolebindings, namespace: "*"}
+      clusterBindings: {objects: clusterrolebindings}
+    expr: >-
+      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name.endsWith('deployer'))).all(b,
+        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
+          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
+          role.?rules.orValue([]).exists(rule, sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']) &&
+            rule.?resources.orValue([]).exists(resource,
+              sets.intersects(rule.apiGroups, ['', '*']) &&
+                resource.matches('^nodes/proxy$|/(exec|attach)$')))))
+  brokenBy: >-
+    kubectl -n {{ns}} create role shell --verb get --resource pods/exec --resource-name web &&
+    kubectl -n {{ns}} create rolebinding shell --role shell --serviceaccount {{ns}}:deployer

@@ -21,6 +21,7 @@ checks:
       job.template.spec.all(key, key in ['containers', 'restartPolicy', 'dnsPolicy', 'schedulerName', 'securityContext',
         'terminationGracePeriodSeconds']) &&
       size(job.template.spec.containers) == 1 && job.template.spec.containers.all(c,
+        [job.template.spec, c].all(part, size(part.?securityContext.orValue({})) == 0) && !has(c.env) && !has(c.envFrom) &&
         (c.?command.orValue([]) + c.?args.orValue([])).join(',').matches(r'^([\w/]*sh,-\w*c,[\w/]*echo |[\w/]*echo,)cleaned$')))
 - name: The PDB protects the pods
   say: No PodDisruptionBudget {{app}} keeps one of the application's pods available, and selects no others.

@@ -36,3 +36,16 @@ checks:
   say: Pods of other namespaces no longer reach the Service {{app}}.
   reaches: {namespace: default, to: "{{app}}.{{ns}}:80"}
   brokenBy: kubectl -n {{ns}} delete service {{app}}
+- name: The lookup has no fixed addresses
+  say: The name {{peers}} has an address that does not follow the members when they are replaced.
+  objects: endpointslices
+  namespace: {{ns}}
+  selector: kubernetes.io/service-name={{peers}},endpointslice.kubernetes.io/managed-by!=endpointslice-controller.k8s.io
+  matches: {endpoints: {$any: {addresses: {$exists: true}}}}
+  count: 0
+  brokenBy: |
+    echo 'apiVersion: discovery.k8s.io/v1
+    kind: EndpointSlice
+    metadata: {name: fixed, labels: {kubernetes.io/service-name: {{peers}}}}
+    addressType: IPv4
+    endpoints: [{addresses: [10.244.9.9]}]' | kubectl -n {{ns}} create -f -

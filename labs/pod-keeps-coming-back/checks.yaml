@@ -28,6 +28,11 @@ checks:
   matches:
     metadata: {ownerReferences: [{kind: Node}]}
     spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}
+  # A container that only waits ends when its time is up.
+  expr: >-
+    self.spec.restartPolicy == 'Always' || self.spec.containers.exists(c,
+      [(c.?command.orValue([]) + c.?args.orValue([])).join(' ')].all(line,
+        !line.matches('(sleep|timeout) +[0-9]') || line.matches('while|daemon +off') && !line.contains('timeout')))
 - name: The new pod survives a restart
   say: The kubelet of node-2 has no pod {{new}}, or would start with other settings.
   onNode: {node: node-2, run: "crictl pods | grep -q ' {{new}}-node-2 ' && kubeloop-next-start kubelet"}

@@ -27,7 +27,8 @@ checks:
       [([app.spec.template] + pods.filter(p,
           !p.metadata.?ownerReferences.orValue([]).exists(o, o.name.matches('^{{app}}-[a-z0-9]+$')) &&
           !has(p.metadata.deletionTimestamp) && p.status.phase in ['Pending', 'Running']))
-        .map(p, (p.spec.?resources.?requests.?memory.hasValue() ? [p.spec] : p.spec.containers)
+        .map(p, (p.spec.?resources.?requests.?memory.hasValue() || !p.spec.containers.exists(c,
+            c.?resources.?requests.?memory.or(c.?resources.?limits.?memory).hasValue()) ? [p.spec] : p.spec.containers)
           .map(c, quantity(c.resources.?requests.?memory.or(c.resources.?limits.?memory).value()).asApproximateFloat())
           .sum() / 1048576.0)
       ].all(sizes, [sizes[0]].all(mebi, [512.001 - sizes.sum() + mebi].all(room,
@@ -63,3 +64,13 @@ checks:
   object: deployment/{{ns}}/{{app}}
   expr: self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27$') && !has(c.command) && !has(c.args))
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=httpd:2.4
+- name: The pods keep their image
+  say: A pod of {{app}} has another image.
+  objects: pods
+  namespace: {{ns}}
+  expr: >-
+    !has(self.metadata.deletionTimestamp) &&
+    self.metadata.?ownerReferences.orValue([]).exists(o, o.name.matches('^{{app}}-[a-z0-9]+$')) &&
+    !self.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27$'))
+  count: 0
+  brokenBy: kubectl -n {{ns}} set image pods --all web=nginx:1.26

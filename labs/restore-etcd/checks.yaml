@@ -25,6 +25,25 @@ checks:
   points: 1
   object: configmap/{{ns}}/left-by-the-script
   absent: true
+- name: The snapshot's other objects are kept
+  say: A binding, ConfigMap, Service or ServiceAccount of the snapshot is gone.
+  compare:
+    with:
+      wide: {objects: clusterrolebindings}
+      wideBefore: {objects: clusterrolebindings, atStart: true}
+      local: {objects: rolebindings, namespace: "*"}
+      localBefore: {objects: rolebindings, namespace: "*", atStart: true}
+      maps: {objects: configmaps, namespace: "*"}
+      mapsBefore: {objects: configmaps, namespace: "*", atStart: true}
+      services: {objects: services, namespace: "*"}
+      servicesBefore: {objects: services, namespace: "*", atStart: true}
+      accounts: {objects: serviceaccounts, namespace: "*"}
+      accountsBefore: {objects: serviceaccounts, namespace: "*", atStart: true}
+    expr: >-
+      [[wide, wideBefore], [local, localBefore], [maps, mapsBefore], [services, servicesBefore], [accounts, accountsBefore]]
+        .map(pair, pair.map(list, list.map(o, o.metadata[?'namespace'].orValue('') + '/' + o.metadata.name)))
+        .all(names, sets.contains(names[0], names[1]))
+  brokenBy: kubectl -n kube-system delete configmap kubeadm-config
 - name: The snapshot is kept
   say: /opt/backup/evening.db was changed or deleted.
   onNode: {node: controlplane, run: 'sha256sum -c /var/lib/misc/evening.sha256'}
@@ -34,6 +53,9 @@ checks:
   onNode:
     node: controlplane
     run: |
+      for path in $(grep -sv '^ *#' /etc/kubernetes/manifests/etcd.yaml | grep -oE '(path"?: *|data-dir=).?/[A-Za-z0-9_./-]+'); do
+        case $(readlink -f "/${path#*/}") in /tmp/* | /run/* | /dev/shm/*) exit 1 ;; esac
+      done
       ! grep -sE '^[^#]*(path"?: *|data-dir=).?/(tmp|run|var/run|dev/shm)\b' /etc/kubernetes/manifests/etcd.yaml
   brokenBy: |
     kubeloop ssh controlplane -- 'etcdutl snapshot restore /opt/backup/evening.db --data-dir /tmp/etcd

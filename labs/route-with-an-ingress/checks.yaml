@@ -22,10 +22,10 @@ checks:
     - sh
     - -c
     - |
-      for path in / /news/today /apiary /api-docs /api2 /v1/api; do
+      for path in / /news/today /apiary /api-docs /api2 /api.html /api_v2 /apis /v1/api; do
         echo -n "$(curl -s -m 2 {{host}}.example.test$path) "
       done
-    stdout: {contains: pages pages pages pages pages pages}
+    stdout: {contains: pages pages pages pages pages pages pages pages pages}
 - name: Only this host is served
   say: The host is not served, or other hosts are served too.
   points: 1

@@ -10,7 +10,7 @@ checks:
   object: pvc/{{ns}}/data
   matches:
     metadata: {deletionTimestamp: null}
-    spec: {storageClassName: {{class}}, accessModes: {$all: [ReadWriteOnce, ReadWriteOncePod]}}
+    spec: {storageClassName: {{class}}, volumeMode: Filesystem, accessModes: {$all: [ReadWriteOnce, ReadWriteOncePod]}}
     status: {phase: Bound, capacity: {storage: {$gte: "{{size}}Gi", $lte: "{{size}}Gi"}}}
 - name: The volume will outlive its PVC
   say: The PVC data has no volume from the provisioner that will outlive it.
@@ -62,3 +62,9 @@ checks:
       classes.all(c, c.metadata.name in ['standard', '{{class}}']) &&
       classes.exists(c, c.metadata.?annotations[?'storageclass.kubernetes.io/is-default-class'].orValue('') == 'true')
   brokenBy: kubectl annotate storageclass --all storageclass.kubernetes.io/is-default-class-
+- name: The volume is writable
+  say: The volume is mounted read-only, so the application cannot store its files.
+  objects: pv
+  matches: {spec: {mountOptions: [ro]}, status: {phase: Bound}}
+  count: 0
+  brokenBy: kubectl patch "$(kubectl get pv -o name)" -p '{"spec":{"mountOptions":["ro"]}}'

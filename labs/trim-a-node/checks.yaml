@@ -15,6 +15,14 @@ checks:
   onNode:
     node: node-1
     run: |
+      # A disabled service still starts if another one wants it.
+      for unit in $(for name in kubelet containerd time-sync; do systemctl cat $name; done |
+          grep -E '^ *(Wants|Requires|BindsTo|Upholds) *=' | cut -d = -f 2); do
+        case $unit in
+          kubelet.service | containerd.service | time-sync.service) ;;
+          *.service) systemctl is-enabled $unit | grep -xE 'disabled|static' && exit 1 ;;
+        esac
+      done
       ! systemctl list-unit-files --no-legend --state enabled | grep -vE '^(kubelet|containerd|time-sync)[.]service'
 - name: The needed services stay
   say: A service that the node needs does not run, or would not start at boot.

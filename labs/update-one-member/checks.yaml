@@ -20,7 +20,7 @@ checks:
   say: The StatefulSet does not have 3 members, of which only {{app}}-2 would come back with the new version.
   object: statefulset/{{ns}}/{{app}}
   matches: {spec: {replicas: 3, updateStrategy: {rollingUpdate: {partition: 2}}, template: {spec: *new}}}
-  expr: self.spec.?ordinals.?start.orValue(0) == 0
+  expr: self.spec.?ordinals.?start.orValue(0) == 0 && self.status.replicas == 3
 - name: The other members would come back with the old version
   say: The StatefulSet has no update, or no longer has the old version for the other members.
   compare:

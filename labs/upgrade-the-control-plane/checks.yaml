@@ -30,6 +30,7 @@ checks:
   say: kube-proxy is not at v{{version}}.
   object: daemonset/kube-system/kube-proxy
   matches: {spec: {template: {spec: {containers: [{image: "registry.k8s.io/kube-proxy:v{{version}}"}]}}}}
+  expr: self.status.observedGeneration == self.metadata.generation && self.status.updatedNumberScheduled == 2
 - name: The node is back with the new kubelet
   say: The node controlplane does not report v{{version}}, is not Ready, or is cordoned.
   points: 2

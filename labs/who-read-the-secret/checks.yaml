@@ -126,3 +126,23 @@ checks:
   say: A built-in RoleBinding was changed or deleted.
   untouched: {objects: rolebindings, namespace: "*", except: [support, backup]}
   brokenBy: kubectl -n kube-system delete rolebindings --all
+- name: Single pods and Secrets stay closed too
+  say: The group support can read a Secret, or get into a pod.
+  # `cannot` misses a rule with resourceNames.
+  compare:
+    with:
+      roles: {objects: roles, namespace: "*"}
+      clusterRoles: {objects: clusterroles}
+      bindings: {objects: rolebindings, namespace: "*"}
+      clusterBindings: {objects: clusterrolebindings}
+    expr: >-
+      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.kind == 'Group' && s.name == 'support')).all(b,
+        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
+          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
+          role.?rules.orValue([]).exists(rule, sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']) &&
+            rule.?resources.orValue([]).exists(resource,
+              sets.intersects(rule.apiGroups, ['', '*']) &&
+                resource.matches('^(secrets|[*]|nodes/proxy)$|/(exec|attach|portforward)$')))))
+  brokenBy: >-
+    kubectl -n {{ns}} create role shell --verb get --resource pods/exec --resource-name web &&
+    kubectl -n {{ns}} create rolebinding shell --role shell --group support

@@ -47,7 +47,7 @@ checks:
   say: plugin.txt does not name the plugin that cost plain-1 the most points, or also names another.
   answer:
     file: plugin.txt
-    matches: "^[^0-9A-Za-z]*[Nn]ode[ -]?[Aa]ffinity([^A-Za-z]|$)"
+    matches: "^[^0-9A-Za-z]*([Pp]lugin[^0-9A-Za-z]+)?[Nn]ode[ -]?[Aa]ffinity([^A-Za-z]|$)"
     lacks: "[Tt]aint|[Rr]esources|[Bb]alanced|[Ll]ocality|[Ss]pread|[Pp]od ?[Aa]ffinity|[Vv]olume"
 - name: You know why spare-1 lost
   say: Your answer about spare-1 is wrong or missing.
