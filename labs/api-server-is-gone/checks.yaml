@@ -53,6 +53,14 @@ checks:
   say: On a node, a file that did not cause the fault was changed, added or deleted.
   untouched: {filesOn: [controlplane, node-1], allow: [/etc/kubernetes/manifests/kube-apiserver.yaml]}
   brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 > /etc/default/kubelet'
+- name: Only root can change the manifests
+  say: A user other than root can change a manifest of the control plane.
+  onNode:
+    node: controlplane
+    run: |
+      ! stat -L -c '%u %g %A' /etc/kubernetes/manifests /etc/kubernetes/manifests/* |
+        grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|w.$'
+  brokenBy: kubeloop ssh controlplane -- chmod 666 /etc/kubernetes/manifests/kube-apiserver.yaml
 - name: The ClusterRoleBindings are unchanged
   say: A ClusterRoleBinding was added, changed or deleted.
   untouched: {objects: clusterrolebindings, additions: false}

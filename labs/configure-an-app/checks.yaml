@@ -19,7 +19,8 @@ checks:
   rolledOut: true
   expr: >-
     [self.spec.template.spec].all(pod, pod.containers.exists(c, c.name == 'app' &&
-      (c.?envFrom.orValue([]).exists(e, e.?configMapRef.?name.orValue('') == 'settings') ||
+      (c.?envFrom.orValue([]).exists(e, e.?configMapRef.?name.orValue('') == 'settings' &&
+          (!has(e.prefix) || c.?env.orValue([]).exists(own, own.name == 'LOG_LEVEL'))) ||
         c.?env.orValue([]).exists(e, e.?valueFrom.?configMapKeyRef.?name.orValue('') == 'settings')) &&
       c.?env.orValue([]).all(e, e.name != 'LOG_LEVEL' || e.?value.orValue('').startsWith('$(') ||
         e.valueFrom.configMapKeyRef.name == 'settings' && e.valueFrom.configMapKeyRef.key == 'LOG_LEVEL') &&

@@ -51,12 +51,13 @@ checks:
       done
       ! cat /var/run/secrets/kubernetes.io/serviceaccount/token && ! cat /var/run/inventory/token
 - name: No token is mounted in the exporter
-  say: A volume gives the container exporter a token, or the pod is not ready.
+  say: A volume or a shared process namespace gives the container exporter a token, or the pod is not ready.
   objects: pods
   namespace: "{{ns}}"
   selector: app=inventory
   condition: Ready
   expr: >-
+    !self.spec.?shareProcessNamespace.orValue(false) &&
     self.spec.containers.exists(c, c.name == 'exporter' && !c.?volumeMounts.orValue([]).exists(m,
       self.spec.volumes.exists(v, v.name == m.name && v.?projected.?sources.orValue([]).exists(s,
         has(s.serviceAccountToken) && m.?subPath.orValue('') in ['', string(s.serviceAccountToken.path)]))))

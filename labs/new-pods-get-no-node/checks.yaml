@@ -20,7 +20,7 @@ checks:
     run: |
       [ -n "$(crictl ps -q --name kube-scheduler)" ] && kubeloop-next-start kube-scheduler &&
         yq -o json . "$(grep -ls 'component.*kube-scheduler' /etc/kubernetes/manifests/* | head -n 1)" |
-        jq -S '.spec | .containers[0] |=
+        jq -S '.spec + {labels: .metadata.labels} | .containers[0] |=
           (.command = ((.command + .args) | map(select(startswith("-"))) | sort) | del(.args))' |
         cmp -s - /var/lib/misc/scheduler.json
 - name: The Deployment is unchanged

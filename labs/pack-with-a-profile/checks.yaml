@@ -29,8 +29,10 @@ checks:
 - name: No extra pod holds CPUs
   say: A pod that belongs to neither Deployment requests CPU.
   objects: pods
+  namespace: "*"
   expr: >-
-    objects.all(pod, pod.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'ReplicaSet') ||
+    objects.all(pod, pod.metadata.?ownerReferences.orValue([]).exists(owner,
+        owner.kind == 'ReplicaSet' && owner.name.matches('^(workers|{{app}})-')) ||
       pod.spec.containers.all(c, !c.?resources.?requests.?cpu.hasValue()))
   brokenBy: >-
     kubectl run filler --image=nginx:1.27 --override-type=strategic

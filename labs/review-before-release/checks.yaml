@@ -181,6 +181,16 @@ checks:
             stages[1].steps.exists(w, w.instruction == 'workdir' &&
               [string(path), string(program)].map(p, p.startsWith('/') ? p : w.words[0] + '/' + p.replace('./', '')).distinct().size() == 1))))
   brokenBy: sed -i.orig /ENTRYPOINT/d Dockerfile
+- name: The user may run the program
+  say: The last stage of the Dockerfile copies the program with a mode that does not let its user run it.
+  compare:
+    with: *dockerfile
+    # Only octal modes are judged, and only if no command changes a mode or an owner.
+    expr: >-
+      stages[1].steps.exists(s, s.commands.exists(c, c[0] in ['chmod', 'chown', 'chgrp'])) ||
+      stages[1].steps.filter(s, s.instruction == 'copy' && !s.words[0].matches('^/(etc|usr/share)/')).all(s,
+        !s.flags.?chmod.orValue('').matches(has(s.flags.chown) ? '[0246]{3}$' : '[0246]{2}$'))
+  brokenBy: sed -i.orig 's/^COPY --from=build/& --chmod=644/' Dockerfile
 - name: The image keeps its CA certificates
   say: The last stage of the Dockerfile no longer installs the CA certificates.
   compare:

@@ -84,6 +84,7 @@ checks:
   namespace: {{ns}}
   expr: >-
     size(objects) > 0 && objects.all(route, route.spec.rules.all(rule,
+      rule.?backendRefs.orValue([]).all(b, b.weight == 0 || b[?'namespace'].orValue('{{ns}}') == '{{ns}}') &&
       rule.?backendRefs.orValue([]).filter(b, b.weight > 0).map(b, b.name + ':' + string(b.port)).distinct() in
         [['pages:80'], ['api:{{port}}'], ['api-next:{{port}}']]))
 - name: The rules make no exceptions

@@ -25,6 +25,14 @@ checks:
       for path in / /news; do curl -sI -m 2 http://{{host}}.example.test$path; done |
         grep -ic '^location: https://{{host}}.example.test'
     stdout: {equals: "2"}
+- name: No path is exempt from the redirect
+  say: No Ingress has TLS, or one of them serves its paths over plain HTTP.
+  objects: ingresses
+  namespace: {{ns}}
+  expr: >-
+    objects.exists(i, has(i.spec.tls)) && objects.map(i, i.metadata.?annotations.orValue({})).all(notes,
+      notes[?'nginx.ingress.kubernetes.io/ssl-redirect'].orValue('') != 'false' ||
+      notes[?'nginx.ingress.kubernetes.io/force-ssl-redirect'].orValue('') == 'true')
 - name: The site keeps its Ingress class
   say: An Ingress in {{ns}} does not have the class nginx.
   objects: ingresses

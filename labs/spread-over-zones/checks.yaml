@@ -31,8 +31,8 @@ checks:
   compare:
     with:
       before: {object: "deployment/default/{{app}}", atStart: true}
-      now: {objects: deployments, namespace: default}
-    expr: now.all(d, d.metadata.name == '{{app}}' && d.spec.template.spec.containers == before.spec.template.spec.containers)
+      now: {objects: deployments, namespace: "*"}
+    expr: size(now) == 1 && now.all(d, d.spec.template.spec.containers == before.spec.template.spec.containers)
   brokenBy: kubectl set image deployment/{{app}} main=nginx:1.26
 - name: The nodes are unchanged
   say: A node was changed or deleted, at least for a while.

@@ -1,7 +1,7 @@
 export KUBECONFIG=/etc/kubernetes/admin.conf
 mkdir -p /var/lib/misc
 yq -o json . /etc/kubernetes/manifests/kube-scheduler.yaml |
-  jq -S '.spec | .containers[0] |= (.command = (.command[1:] | sort))' > /var/lib/misc/scheduler.json
+  jq -S '.spec + {labels: .metadata.labels} | .containers[0] |= (.command = (.command[1:] | sort))' > /var/lib/misc/scheduler.json
 for name in etcd kube-apiserver kube-controller-manager; do
   yq -o json .spec /etc/kubernetes/manifests/$name.yaml
 done | jq -S . > /var/lib/misc/components.json
