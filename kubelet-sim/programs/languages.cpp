@@ -36,6 +36,7 @@ int run_python_server(Shell& shell, const Words& line) {
 
 // Says what a program is taken to do, and does that. `what`: "this Python program is not simulated (REASON)".
 int run_guess(Shell& shell, const std::string& what, const CodeGuess& guess) {
+  if (shell.container().is_machine) return shell.fail("kubeloop: " + what);  // nodes never guess
   const std::string text = fmt::format("{}; it is assumed to {}", what, guess.description());
   if (const auto& output = shell.process().streams[1]) output->mark_unknown();
   shell.container().guess(text);
@@ -54,7 +55,7 @@ int run_code(Shell& shell, const Words& line, const std::string& code, const Wor
     if (outcome.obstacle.empty()) return outcome.exit_code;
     what = fmt::format("{}this Python program is not simulated ({})", outcome.has_begun ? "the rest of " : "",
                        outcome.obstacle);
-    if (outcome.has_begun) return run_guess(shell, what, guess_at_code(code, true));
+    if (outcome.has_begun || shell.container().is_machine) return run_guess(shell, what, guess_at_code(code, true));
   }
   const bool print_ends_line = is_python || std::ranges::any_of(line, [](const auto& word) {
                                  return word.starts_with('-') && word.size() < 5 && word.contains('l');

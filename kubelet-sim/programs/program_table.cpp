@@ -23,6 +23,11 @@ int play_any_install(Shell& shell, const Words& line) {
   return is_usual ? play_install_files(shell, line) : play_program(shell, line);
 }
 
+int run_node_python(Machine& /*machine*/, Shell& shell, const Words& line) {
+  const bool runs_module = line.size() > 2 && line[1] == "-m" && line[2] != "http.server";
+  return runs_module ? not_simulated(shell) : play_program(shell, line);
+}
+
 // Each command with its names.
 constexpr std::pair<CommandFunction, std::string_view> kCommandNames[] = {
     {play_cat, "cat less more"},
@@ -145,6 +150,7 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodeTools[] = {
     {run_node_kubectl, "kubectl"},
     {run_k, "k"},
     {run_yq, "yq"},
+    {run_node_python, "python3"},
     {run_editor, "vi vim nano editor ex view"},
     {run_pager, "less more pager"},
     {run_sudo, "sudo"},

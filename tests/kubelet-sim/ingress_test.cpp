@@ -176,5 +176,18 @@ TEST_CASE("with NET_ADMIN, a change of the network is a guess") {
   CHECK(std::ranges::count(world.client().guesses, "ip route add is assumed to succeed, and changes nothing") == 1);
 }
 
+TEST_CASE("the pod of an installed ingress-nginx follows the Ingresses") {
+  IngressWorld world;
+  world.create_pod(world.pod_body("own", "registry.k8s.io/ingress-nginx/controller:v1.13.0", "node-1"));
+  world.run_for(1min);
+  const std::string ip = world.pod("own")["status"]["podIP"].get<std::string>();
+  const std::string curl = fmt::format("curl --resolve shop.test:80:{0} --resolve shop.test:443:{0} ", ip);
+  world.expect(curl + "-i shop.test", "404 Not Found");
+  world.ingress("old", {}, shop_tls());
+  world.expect(curl + "-i shop.test", "308 Permanent Redirect");
+  world.expect(curl + "https://shop.test", "(60) SSL certificate problem");
+  CHECK(world.run(curl + "-k https://shop.test") == "old\nexit 0");
+}
+
 }  // namespace
 }  // namespace kubeloop::kubelet_sim

@@ -89,6 +89,7 @@ TEST_CASE("all labs bring the same definitions of the Gateway API") {
     return tests::read_text(source_folder() + "/labs/" + lab + "/files/gateway-api.yaml");
   };
   const auto first = definitions("route-with-a-gateway");
+  CHECK(first == addon_manifest("gateway-api"));
   CHECK(first.contains("httproutes.gateway.networking.k8s.io"));
   CHECK(definitions("replace-an-ingress") == first);
   CHECK(definitions("send-a-share-elsewhere") == first);

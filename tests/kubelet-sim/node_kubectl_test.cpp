@@ -113,5 +113,20 @@ TEST_CASE("yq says what it cannot keep, and then leaves the file alone") {
   CHECK(node.run("yq -o xml /tmp/f") == Contains("not simulated"));
 }
 
+TEST_CASE("kubectl has stand-ins for the manifests of a few add-ons, and says so") {
+  NodeShell node;
+  node.give_kubeconfig();
+  const std::string files = "k apply -f https://raw.githubusercontent.com/";
+  const std::string releases = "k apply -f https://github.com/kubernetes-sigs/";
+  for (const auto& command : {files + "kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml",
+                              files + "metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml",
+                              releases + "metrics-server/releases/latest/download/components.yaml",
+                              releases + "gateway-api/releases/download/v1.3.0/standard-install.yaml"}) {
+    CHECK(node.run(command + " >/dev/null 2>/tmp/said; echo $?; grep -c stand-in /tmp/said") == "0\n1\n");
+  }
+  CHECK(node.run("k -n ingress-nginx get svc -o jsonpath={..type}") == "NodePort");
+  CHECK(node.run(releases + "other/releases/latest/download/components.yaml") == Contains("not simulated"));
+}
+
 }  // namespace
 }  // namespace kubeloop::kubelet_sim

@@ -168,5 +168,18 @@ TEST_CASE("dmesg shows gVisor in a pod whose handler is runsc") {
         "dmesg: read kernel buffer failed: Operation not permitted\ncommand terminated with exit code 1\n");
 }
 
+TEST_CASE("Python on a node runs what is simulated, and never guesses") {
+  NodeShell node;
+  CHECK(node.run("echo 6 > /tmp/n; python3 -c 'print(int(open(\"/tmp/n\").read()) * 7)'") == "42\n");
+  for (const std::string words : {"-c 'import ctypes; print(1)'", "-m venv"})
+    CHECK(node.run("python3 " + words + " 2>/tmp/said; echo $?; grep -c 'not simulated' /tmp/said") == "1\n1\n");
+}
+
+TEST_CASE("a line of prose in a script is no gap of the simulation") {
+  NodeShell node;
+  CHECK(node.run("kubeloop-strict 2>/dev/null <<< 'Look at it; true'; echo $?") == "0\n");
+  CHECK(node.run("kubeloop-strict 2>/dev/null <<< 'trivy image a; true'; echo $?") == "125\n");
+}
+
 }  // namespace
 }  // namespace kubeloop::kubelet_sim

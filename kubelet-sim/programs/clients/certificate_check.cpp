@@ -78,6 +78,18 @@ CertificateCheck check_server_certificate(const TlsSettings& server, const std::
   return {"CN=localhost", "CN=localhost-ca", "self-signed certificate in certificate chain"};
 }
 
+// The built-in one, or an installed ingress-nginx, which passes requests to it.
+bool is_ingress_controller(const traffic::Cluster& cluster, const Connection& connection) {
+  if (connection.peer == traffic::ingress_pod().status.podIP) return true;
+  if (connection.port != 443) return false;
+  for (const auto* pod : cluster.pods.with(connection.peer)) {
+    for (const auto& container : pod->spec.containers) {
+      if (container.image.contains("ingress-nginx/controller")) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 TlsSettings tls_settings_at(Shell& shell, const Dialed& dialed) {
@@ -101,7 +113,7 @@ CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std
   const std::string ca_file = uses_bundle ? kSystemCaBundle : named_file;
   const auto trusted = ca_file.empty() ? "" : shell.text_of_file(ca_file);
   const bool is_api = is_api_server(shell, dialed);
-  const bool is_ingress = dialed.connection->peer == traffic::ingress_pod().status.podIP;
+  const bool is_ingress = is_ingress_controller(network->cluster(), *dialed.connection);
   const auto* gateway = traffic::gateway_at(network->cluster(), dialed.connection->peer);
   CertificateCheck check;
   if (is_api) {

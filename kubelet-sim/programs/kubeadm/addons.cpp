@@ -1,23 +1,12 @@
 // Fills in the embedded manifests of the add-ons, and parses them.
 #include "kubelet-sim/programs/kubeadm/addons.hpp"
 
-#include <algorithm>
-
 #include "kubelet-sim/programs/kubeadm/configuration.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/invariant.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
-namespace {
-
-std::string addon_manifest(std::string_view name) {
-  const auto found = std::ranges::find(embedded_addons(), std::string(name) + ".yaml", &EmbeddedAddon::name);
-  must_hold(found != embedded_addons().end(), "the add-on has a manifest");
-  return std::string(found->text);
-}
-
-}  // namespace
 
 std::vector<nlohmann::json> addon_objects(std::string_view name, const ClusterPlan& plan, std::string_view version) {
   auto documents = api::parse_yaml(replace_all(addon_manifest(name), "{{address}}", plan.address), name);

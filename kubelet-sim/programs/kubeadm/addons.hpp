@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kubelet-sim/programs/addon_manifests.hpp"
 #include "kubelet-sim/programs/kubeadm/install.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
@@ -19,11 +20,5 @@ std::vector<std::string> addon_images(std::string_view version);
 
 // Writes /root/network-plugin.yaml, which is to be applied after a `kubeadm init`.
 void add_network_plugin_files(FileSystem& files);
-
-struct EmbeddedAddon {
-  std::string_view name, text;
-};
-// cmake/embed_tables.cmake generates this function.
-const std::vector<EmbeddedAddon>& embedded_addons();
 
 }  // namespace kubeloop::kubelet_sim::kubeadm

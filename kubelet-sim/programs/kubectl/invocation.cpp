@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kubelet-sim/programs/addon_manifests.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
@@ -69,8 +70,10 @@ Target Invocation::target_in_namespace(Kind kind, std::string name) const {
 
 void Invocation::add_manifests(const std::string& path, int depth, std::vector<Target>& found) {
   constexpr int kMaxDepth = 20;
-  if (path.contains("://")) give_up("kubeloop: manifests from a URL are not simulated");
-  if (path != "-" && !shell.has_file(path)) give_up(fmt::format("the path \"{}\" does not exist", path));
+  const auto stand_in = find_stand_in(path);
+  if (stand_in) shell.fail("kubeloop: nothing is downloaded; this is " + stand_in->description);
+  if (!stand_in && path.contains("://")) give_up("kubeloop: manifests from a URL are not simulated");
+  if (!stand_in && path != "-" && !shell.has_file(path)) give_up(fmt::format("the path \"{}\" does not exist", path));
   if (const auto folder = shell.find_file(path); path != "-" && folder && folder->is_folder()) {
     for (const auto& name : shell.names_in(path)) {
       shell.take_step();
@@ -84,7 +87,7 @@ void Invocation::add_manifests(const std::string& path, int depth, std::vector<T
     return;
   }
   const std::string file = path == "-" ? "STDIN" : path;
-  for (Json& document : read_yaml(shell, read_file(shell, path), file)) {
+  for (Json& document : read_yaml(shell, stand_in ? stand_in->manifest : read_file(shell, path), file)) {
     const bool is_list = text_at(document, "kind").ends_with("List") && document.contains("items");
     Json items = is_list ? std::move(document["items"]) : Json::array({std::move(document)});
     for (Json& manifest : items) {

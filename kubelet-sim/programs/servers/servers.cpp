@@ -213,6 +213,7 @@ int run_image_server(Shell& shell, const KnownImage& image, const Words& line) {
   plan.texts = server_texts(name, image.name);
   plan.ready_after = image.ready_after;
   plan.memory = image.memory;
+  if (name == "nginx-ingress-controller") plan.ports = ports_of_ingress_nginx(shell, line);
   if (image.listens_as_declared) return run_unknown_server(shell, plan);
   plan.handles_sigterm = name != "node" && name != "npm" && !name.starts_with("python");
   plan.is_daemon = goes_to_background(name, line);

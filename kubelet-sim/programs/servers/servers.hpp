@@ -43,6 +43,8 @@ int run_unknown_server(Shell& shell, ServerPlan plan = ServerPlan());
 int run_site(Shell& shell, std::int64_t port, Site site, ServerPlan plan = ServerPlan());
 // nginx, which reads its configuration (nginx.cpp).
 int run_nginx(Shell& shell, const KnownImage& image, const Words& line);
+// The HTTP and HTTPS ports of the controller of ingress-nginx; none outside a cluster (ingress_nginx.cpp).
+std::vector<ServerPlan::Port> ports_of_ingress_nginx(const Shell& shell, const Words& line);
 // podinfo, whose chart tests what it answers (podinfo.cpp).
 http::Response podinfo_page(const WebRequest& web);
 

@@ -125,7 +125,9 @@ int Shell::exec(const Words& line) {
     return 0;
   }
   if (path.empty()) {
-    if (container().is_machine && !name.contains('/')) process_->session->note_gap(name + ": command not found");
+    const bool is_prose = name[0] >= 'A' && name[0] <= 'Z';  // a real machine has no such program either
+    if (container().is_machine && !name.contains('/') && !is_prose)
+      process_->session->note_gap(name + ": command not found");
     const char* problem = kind_ != ShellKind::kBash ? "not found"
                           : name.contains('/')      ? kNoSuchFile.data()
                                                     : "command not found";
