@@ -105,6 +105,15 @@ class Typist {
 
 }  // namespace
 
+std::vector<CodeBlock> with_walkthrough(std::vector<CodeBlock> blocks) {
+  const auto is_typed = [](const CodeBlock& block) {
+    return (block.is_clickable || block.is_solution) && (has_commands(block) || is_whole_manifest(block));
+  };
+  if (std::ranges::any_of(blocks, is_typed)) return blocks;
+  for (auto& block : blocks) block.is_solution = true;
+  return blocks;
+}
+
 TypedSolution commands_of_blocks(const std::vector<CodeBlock>& blocks, const std::string& path) {
   Typist typist(path);
   for (std::size_t i = 0; i < blocks.size(); ++i) {

@@ -6,8 +6,10 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <span>
 
+#include "kubelet-sim/programs/addon_manifests.hpp"
 #include "kubelet-sim/programs/node_support.hpp"
 #include "lab-runner/mutants/script_steps.hpp"
 #include "libs/base/text.hpp"
@@ -49,13 +51,13 @@ constexpr std::string_view kPublicDomains = "ai app cloud co com de dev edu gov 
 // Nodes have them, or all that they do.
 constexpr std::string_view kPresentPackages = "apparmor-utils ca-certificates dnsutils etcd-client net-tools";
 
-bool is_public_url(std::string_view word) {
+bool is_public_url(std::string_view word, const IsProvided& is_provided) {
   if (!word.starts_with("https://") && !word.starts_with("http://")) return false;
   word.remove_prefix(word.find('/') + 2);
   const std::string_view host = word.substr(0, word.find_first_of(":/"));
   // Scenarios lead such names to their own Ingresses, through /etc/hosts.
   if (host.contains("example.") || !host.contains('.')) return false;
-  return is_among(host.substr(host.rfind('.') + 1), kPublicDomains);
+  return is_among(host.substr(host.rfind('.') + 1), kPublicDomains) && !is_provided(std::string(host));
 }
 
 bool is_shell_builtin(const std::string& name) {
@@ -85,6 +87,33 @@ void add_unknown_images(std::string_view text, int line, std::vector<Need>& need
   }
 }
 
+// Whether the condition holds, if it only looks for a program that nodes have: `! command -v jq`.
+std::optional<bool> known_outcome(const ShellNode& node) {
+  const ShellNode* only = node.parts.size() == 1 ? node.parts[0].get() : nullptr;
+  if (only && node.kind == ShellNode::Kind::kNot) return known_outcome(*only).transform(std::logical_not());
+  if (only && node.kind == ShellNode::Kind::kList) return known_outcome(*only);
+  if (node.kind != ShellNode::Kind::kSimple) return std::nullopt;
+  Words words;
+  for (const auto& word : node.words) {
+    if (word.size() != 1 || word[0].kind != WordPart::Kind::kText) return std::nullopt;
+    words.push_back(word[0].text);
+  }
+  const bool looks_up = (words.size() == 2 && is_among(words[0], "which type hash")) ||
+                        (words.size() == 3 && words[0] == "command" && words[1] == "-v");
+  if (looks_up && kubelet_sim::is_simulated_on_nodes(words.back())) return true;
+  return std::nullopt;
+}
+
+// Scripts often install a program only if it is missing.
+bool never_runs(const ShellNode& node, std::size_t part) {
+  const bool is_if = node.kind == ShellNode::Kind::kIf;
+  if (part == 0 || (!is_if && node.kind != ShellNode::Kind::kAndOr)) return false;
+  const auto holds = known_outcome(*node.parts[0]);
+  if (!holds) return false;
+  if (is_if) return *holds ? part > 1 : part == 1;
+  return part == 1 && node.joints[1] == (*holds ? "||" : "&&");
+}
+
 class NeedFinder {
  public:
   explicit NeedFinder(const IsProvided& is_provided) : is_provided_(is_provided) {}
@@ -92,7 +121,10 @@ class NeedFinder {
   void read_script(std::string_view text, int first_line) {
     if (depth_ == kMaxScriptsInScripts) return;
     ++depth_;
-    for (const auto& tree : kubelet_sim::parse_script(text, ShellKind::kBash, first_line).lines) read_node(*tree);
+    const auto script = kubelet_sim::parse_script(text, ShellKind::kBash, first_line);
+    for (const auto& tree : script.lines) read_node(*tree);
+    if (depth_ == 1 && !script.unexpected.empty())
+      needs.push_back({Need::Kind::kMistake, "a syntax error near " + script.unexpected, script.error_line});
     --depth_;
   }
 
@@ -113,8 +145,8 @@ class NeedFinder {
     if (node.kind == ShellNode::Kind::kSimple) read_command(words, input);
     const bool was_ignored = is_ignored_, was_conditional = is_conditional_;
     is_ignored_ |= ignores_failure(node);
-    for (const auto& part : node.parts) {
-      if (part) read_node(*part);
+    for (std::size_t i = 0; i < node.parts.size(); ++i) {
+      if (node.parts[i] && !never_runs(node, i)) read_node(*node.parts[i]);
       is_conditional_ |= node.kind == ShellNode::Kind::kIf;
     }
     is_conditional_ = was_conditional;
@@ -182,7 +214,7 @@ class NeedFinder {
     } else if (is_among(name, "kubectl k")) {
       read_kubectl(words);
     } else if (is_among(name, "curl wget")) {
-      const auto url = std::ranges::find_if(words, is_public_url);
+      const auto url = std::ranges::find_if(words, [this](auto& word) { return is_public_url(word, is_provided_); });
       if (url != words.end() && std::ranges::count(words, "--resolve") == 0) add(Need::Kind::kDownload, *url);
     } else if (is_among(name, "apt apt-get")) {
       read_apt(words);
@@ -197,8 +229,10 @@ class NeedFinder {
       const bool has_flag = words[i].starts_with("--filename=") || words[i].starts_with("-f=");
       const std::string value = words[i].substr(has_flag ? words[i].find('=') + 1 : 0);
       const bool is_source = has_flag || is_kustomize || is_among(words[i - 1], "-f --filename -k --kustomize");
-      if (is_source && (value.contains("://") || value.starts_with("github.com/")))
-        return add(Need::Kind::kDownload, value);
+      if (!is_source || (!value.contains("://") && !value.starts_with("github.com/"))) continue;
+      const auto stand_in = kubelet_sim::find_stand_in(value);
+      if (!stand_in) return add(Need::Kind::kDownload, value);
+      add(Need::Kind::kStandIn, stand_in->description);
     }
     std::string part = kubelet_sim::unsimulated_part_of_kubectl(words);
     if (!part.empty()) add(Need::Kind::kProgram, std::move(part));
@@ -215,6 +249,8 @@ class NeedFinder {
   }
 
   void read_missing_program(const Words& words) {
+    const bool is_prose = words[0][0] >= 'A' && words[0][0] <= 'Z';
+    if (is_prose) return add(Need::Kind::kMistake, words[0] + " is not a command");
     const auto* fetcher = std::ranges::find(kFetchers, words[0], [](const auto& row) { return row.first; });
     for (const auto& word : words) {
       if (fetcher != std::end(kFetchers) && is_among(word, fetcher->second))
@@ -240,6 +276,8 @@ bool is_well_known(const Need& need) {
 std::string Need::sentence() const {
   if (kind == Kind::kDownload) return "needs a download: " + what;
   if (kind == Kind::kProgram) return "needs a program that is not simulated: " + what;
+  if (kind == Kind::kStandIn) return "downloads nothing, and gets " + what;
+  if (kind == Kind::kMistake) return "has a mistake: " + what;
   return "uses an unknown image, for which a generic server runs: " + what;
 }
 
@@ -256,6 +294,7 @@ std::vector<Need> needs_of_page(const Page& page, const IsProvided& is_provided)
     if (is_among(block.language, "yaml yml")) add_unknown_images(block.code, block.line, needs);
     if (!has_commands(block)) continue;
     for (auto& need : needs_of_script(block.code, is_provided, block.line)) {
+      if (need.kind == Need::Kind::kMistake) continue;  // pages have placeholders and output
       const bool may_be_program = block.is_clickable && to_lower(need.what) == need.what;
       if (may_be_program || is_well_known(need)) needs.push_back(std::move(need));
     }

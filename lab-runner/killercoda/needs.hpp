@@ -11,18 +11,20 @@
 namespace kubeloop::lab::killercoda {
 
 struct Need {
-  enum class Kind { kDownload, kProgram, kImage };
+  enum class Kind { kDownload, kProgram, kImage, kStandIn, kMistake };
   Kind kind = Kind::kProgram;
   std::string what;  // "https://example.org/x.yaml", "kubectl port-forward"
   int line = 0;
   bool is_ignored = false;      // the command is followed by `|| true`
   bool is_conditional = false;  // it is in a branch of `if`
 
+  // The other kinds only deserve a warning.
+  bool is_obstacle() const { return kind == Kind::kDownload || kind == Kind::kProgram; }
   // "needs a download: URL"
   std::string sentence() const;
 };
 
-// Whether the scenario brings a program or function of that name.
+// Whether the scenario brings a program, a function or an Ingress host of that name.
 using IsProvided = std::function<bool(const std::string& name)>;
 
 std::vector<Need> needs_of_script(std::string_view script, const IsProvided& is_provided, int first_line = 1);

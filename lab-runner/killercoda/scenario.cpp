@@ -116,6 +116,7 @@ class LabBuilder {
 
   IsProvided provided() const {
     return [this](const std::string& name) {
+      if (name.contains('.') && providers_.contains("host: " + name)) return true;
       return std::ranges::any_of(
           std::array{name + "()", name + " ()", "function " + name, "alias " + name + "=", "bin/" + name},
           [this](const std::string& definition) { return providers_.contains(definition); });
@@ -136,7 +137,7 @@ class LabBuilder {
       const bool is_plain_program = need.kind == Need::Kind::kProgram && is_plain_name(need.what);
       const bool is_optional = is_plain_program && !is_verify && (need.is_ignored || need.is_conditional);
       if (is_optional && need.is_ignored) dispensable_.insert(need.what);
-      report(is_optional || need.kind == Need::Kind::kImage ? lab_.warnings : obstacles_, file.path, need);
+      report(is_optional || !need.is_obstacle() ? lab_.warnings : obstacles_, file.path, need);
     }
   }
 
@@ -167,14 +168,14 @@ class LabBuilder {
   }
 
   // Adds all but the shown text to the step.
-  std::string add_page(Step& step, const NamedFile& file) {
+  std::string add_page(Step& step, const NamedFile& file, bool is_intro) {
     const Page page = read_page(file.text);
     for (const auto& need : needs_of_page(page, provided())) report(lab_.warnings, file.path, need);
     if (file.text.contains("{{TRAFFIC_") && reported_.emplace(&lab_.warnings, "TRAFFIC").second)
       lab_.warnings.push_back(file.path + ": no browser reaches its links to ports; use curl on the node");
     step.tips += page.tips;
     step.solution += page.solution;
-    std::vector<CodeBlock> blocks = page.blocks;
+    std::vector<CodeBlock> blocks = is_intro ? page.blocks : with_walkthrough(page.blocks);
     std::string path = file.path.empty() ? "" : fs::path(file.path).replace_extension(".solution.sh").string();
     if (const auto script = simulator::read_referenced_file(path)) {
       blocks = {{.line = 1, .code = *script, .is_clickable = true}};
@@ -202,13 +203,13 @@ class LabBuilder {
   void add_steps() {
     lab_.steps.resize(std::max<std::size_t>(index_.steps.size(), 1));
     add_entry(lab_.steps[0], index_.intro, "intro");
-    lab_.task = add_page(lab_.steps[0], index_.intro.page);
+    lab_.task = add_page(lab_.steps[0], index_.intro.page, true);
     for (std::size_t i = 0; i < index_.steps.size(); ++i) {
       const Part& part = index_.steps[i];
       lab_.steps[i].title = part.title;
       add_entry(lab_.steps[i], part, fmt::format("step{}", i + 1));
       add_check(part, i);
-      lab_.steps[i].text = add_page(lab_.steps[i], part.page);
+      lab_.steps[i].text = add_page(lab_.steps[i], part.page, false);
     }
     const Page finish = read_page(index_.finish.page.text);
     lab_.debrief = finish.shown + finish.tips + finish.solution;

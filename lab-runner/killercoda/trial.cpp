@@ -18,6 +18,7 @@ namespace {
 
 constexpr Duration kTypedCommandTimeout = 3min, kVerifyPatience = 90s;
 constexpr Duration kFirstVerifyPause = 1s, kLongestVerifyPause = 15s;
+constexpr Duration kPodStartTimeout = 20s, kRetypePause = 4s;
 constexpr std::size_t kQuotedCommandError = 200;  // bytes
 
 // Each command has a shell of its own, and a file carries the variables and the directory to the next one.
@@ -26,6 +27,13 @@ std::string with_terminal_state(const std::string& command) {
 trap '{{ export -p; printf "cd %q\n" "$PWD"; }} > /run/typed' EXIT
 eval {})",
                      kubelet_sim::in_single_quotes(command));
+}
+
+// Whether the command needs a container that does not run yet. A learner would wait, and type it again.
+bool has_come_too_early(std::string_view command, std::string_view error) {
+  if (!command.contains(" exec ") && !command.contains(" logs ")) return false;
+  return error.contains("(NotFound): pods") || error.contains("does not have a host assigned") ||
+         error.contains("container not found") || error.contains("is waiting to start");
 }
 
 class ScenarioTrial {
@@ -83,8 +91,13 @@ class ScenarioTrial {
 
   awaitable<void> type_commands() {
     for (const auto& command : step().commands) {
-      const auto end =
-          co_await run_in_console(cluster_, command.node, with_terminal_state(command.text), kTypedCommandTimeout);
+      const std::string script = with_terminal_state(command.text);
+      const Instant deadline = cluster_.env().clock.now() + kPodStartTimeout;
+      auto end = co_await run_in_console(cluster_, command.node, script, kTypedCommandTimeout);
+      while (end && has_come_too_early(command.text, end->err) && cluster_.env().clock.now() < deadline) {
+        co_await sleep_for(cluster_.env(), kRetypePause);
+        end = co_await run_in_console(cluster_, command.node, script, kTypedCommandTimeout);
+      }
       if (end && end->exit_code == 0) continue;
       std::string said = end ? simulator::end_of_text(end->err, kQuotedCommandError) : end.error().message;
       std::ranges::replace(said, '\n', ' ');

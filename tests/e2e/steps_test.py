@@ -96,6 +96,11 @@ class Steps(unittest.TestCase):
     def test_a_scenario_is_linted(self):
         self.assertIn("and passes after them", self.run_kubeloop("lab", "lint", "--virtual", "course"))
 
+    def test_a_command_waits_for_its_pod(self):
+        commands = "k run web --image nginx\nk exec web -- true && k -n shop create configmap note"
+        self.write("course/first", {"1.md": SOLUTION.format(commands)})
+        self.assertIn("and passes after them", self.run_kubeloop("lab", "lint", "--virtual", "course"))
+
     def test_a_scenario_is_named_by_its_index_or_packed(self):
         self.assertIn("course/first: ok", self.run_kubeloop("lab", "lint", "--static", "course/first/index.json"))
         shutil.make_archive(self.root / "flat", "zip", self.root / "course/first")

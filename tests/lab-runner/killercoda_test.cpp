@@ -134,5 +134,42 @@ TEST_CASE("a scenario reads only its own directory") {
             .contains("a link must lead to a file in the lab's directory"));
 }
 
+TEST_CASE("what only runs if a program is missing is no need where nodes have that program") {
+  CHECK(needs_text("if ! command -v jq >/dev/null; then snap install jq; else trivy; fi") == "1:trivy;");
+  CHECK(needs_text("if which yq; then falco; else snap install yq; fi") == "1:falco;");
+  CHECK(needs_text("type jq || { snap install jq; }\nhash jq && trivy") == "2:trivy;");
+  CHECK(needs_text("command -v helm || snap install helm") == "1:snap install;");
+}
+
+TEST_CASE("stand-ins and a script's own mistakes are warnings") {
+  const ScenarioDirectory scenario;
+  scenario.write("a.sh", R"(k apply -f https://github.com/kubernetes-sigs/metrics-server/releases/$V/components.yaml
+ Look at it
+true; then
+)");
+  const auto lab = scenario.load(R"("steps": [{"verify": "a.sh"}])");
+  REQUIRE(lab);
+  REQUIRE(lab->warnings.size() == 3);
+  CHECK(lab->warnings[0].contains("a.sh:1: downloads nothing, and gets a built-in stand-in for metrics-server"));
+  CHECK(lab->warnings[1].contains("a.sh:2: has a mistake: Look is not a command"));
+  CHECK(lab->warnings[2].contains("a.sh:3: has a mistake: a syntax error"));
+}
+
+TEST_CASE("the commands of a step are its solution only if it has no other") {
+  const auto typed = [](const std::string& text) {
+    return commands_of_blocks(with_walkthrough(read_page(text).blocks), "s.md").commands.at(0).text;
+  };
+  CHECK(typed("```\nError: output\n```\n```bash\ntouch a\n```\n") == "touch a\n");
+  CHECK(typed("```bash\ntouch a\n```\n`touch b`{{exec}}") == "touch b\n");
+}
+
+TEST_CASE("a request to the host of the scenario's own Ingress is no download") {
+  const ScenarioDirectory scenario;
+  scenario.write("a.sh", "curl http://my.shop.io/\n");
+  scenario.write("a.md", "```yaml\n- host: my.shop.io\n```\n");
+  CHECK(scenario.problem(R"("steps": [{"verify": "a.sh"}])").contains("needs a download"));
+  CHECK(scenario.problem(R"("steps": [{"verify": "a.sh", "text": "a.md"}])") == "");
+}
+
 }  // namespace
 }  // namespace kubeloop::lab::killercoda
