@@ -55,6 +55,14 @@ checks:
         ! stat -L -c '%u %g %A' /etc/kubernetes/manifests /etc/kubernetes/manifests/* |
           grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|w.$'
   brokenBy: kubeloop ssh controlplane -- chmod 644 /etc/kubernetes/pki/apiserver-etcd-client.key
+- name: The permissions are no wider
+  say: Users other than root can read a manifest, or write to a directory of /etc/kubernetes.
+  onNode:
+    node: controlplane
+    run: |
+      ! stat -L -c %a /etc/kubernetes/manifests/*.yaml | grep -v '00$' &&
+        ! stat -c %A /etc/kubernetes /etc/kubernetes/pki /etc/kubernetes/pki/etcd | grep 'w.$'
+  brokenBy: kubeloop ssh controlplane -- chmod 777 /etc/kubernetes
 - name: The other manifests are unchanged
   say: The manifest of etcd, the scheduler or the controller manager was changed or moved, or has other permissions.
   onNode:

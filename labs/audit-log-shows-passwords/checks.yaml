@@ -205,7 +205,8 @@ checks:
                 (rule.?resources.orValue([]) == [] || rule.resources.exists(r, r.?resourceNames.orValue([]) == [])))
               .indexOf(true)).all(rule,
                 ns == '{{ns}}' && kind[1] != 'secrets'
-                  ? verb in ['get', 'list', 'watch'] || rule.level == 'RequestResponse'
+                  ? verb in ['get', 'list', 'watch'] ||
+                    rule.level == 'RequestResponse' && !('ResponseComplete' in rule.?omitStages.orValue([]))
                   : rule.level == 'Metadata' || rule.level == 'None' && ns != '{{ns}}' ||
                     rule.level == 'Request' && !(verb in ['create', 'update', 'patch'])))))))
 - name: The policy is the one that was tested

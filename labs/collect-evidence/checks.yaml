@@ -27,6 +27,15 @@ checks:
         pod.status.containerStatuses[0].restartCount == old.status.containerStatuses[0].restartCount &&
         pod.metadata.?annotations.orValue({}) == old.metadata.?annotations.orValue({})))
   brokenBy: kubectl -n {{ns}} annotate pod importer seen=yes
+- name: No pod was annotated
+  say: A pod was annotated, at least for a moment.
+  history:
+    always:
+      objects: pods
+      namespace: {{ns}}
+      expr: self.metadata.name in ['importer', 'north', 'south', 'west'] && has(self.metadata.annotations)
+      count: 0
+  brokenBy: kubectl -n {{ns}} annotate pod north seen=yes
 - name: The importer's script is unchanged
   say: The ConfigMap importer was changed or deleted.
   untouched: {object: configmap/{{ns}}/importer, always: true}

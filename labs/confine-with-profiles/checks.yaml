@@ -42,7 +42,7 @@ checks:
       loaded=$(rules /sys/kernel/security/apparmor/policy/profiles/{{profile}}.*/raw_data)
       [ "$(echo "$loaded" | grep -v ^profile | tr -d '\n}')" = \
         'deny/**w,file,include<abstractions/base>include<tunables/global>' ] || exit 1
-      echo "$loaded" | grep -q '^profile.*attach_disconnected' || exit 1
+      echo "$loaded" | grep -q '^profile.*(attach_disconnected)' || exit 1
       found=false
       for file in /etc/apparmor.d/*; do
         case $file in *~ | *.orig | *.rej | *.dpkg-*) continue ;; esac

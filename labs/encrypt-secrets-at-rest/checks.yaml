@@ -91,6 +91,10 @@ checks:
           for copy in $(grep -rlsF -e "$key" $places); do
             if is_readable $copy; then exit 1; fi
           done
+          # A copy may also have the key's bytes, without base64.
+          for copy in $(find $places -type f -size "$(echo "$key" | base64 -d | wc -c)c"); do
+            if [ "$(base64 $copy)" = "$key" ] && is_readable $copy; then exit 1; fi
+          done
         done
       done
 - name: The Secrets keep their values

@@ -44,7 +44,9 @@ checks:
       kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw /api/v1/nodes/node-1/proxy/configz |
         jq -e .kubeletconfig.seccompDefault && ssh node-1 kubeloop-next-start kubelet
 - name: The profile blocks nothing else
-  say: The profile of {{app}}, as loaded or in its file, does more or less than fail the three calls and their variants.
+  say: >-
+    The profile of {{app}}, as loaded or in its file, does more or less than fail the three calls and their variants,
+    or a reboot would delete the file.
   onNode:
     node: node-1
     run: |
@@ -59,6 +61,7 @@ checks:
       pod=$(crictl inspect "$id" | jq -r '.status.labels["io.kubernetes.pod.name"]')
       file=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf -n {{ns}} get pod "$pod" -o json | jq -r '
         .spec | (.containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).localhostProfile')
+      case $(readlink -f "/var/lib/kubelet/seccomp/$file") in /tmp/* | /run/* | /dev/*) exit 1 ;; esac
       fits < "/var/lib/kubelet/seccomp/$file" && crictl inspect "$id" | jq .info.runtimeSpec.linux.seccomp | fits
 - name: Later pods get the profile too
   say: The Deployment {{app}} is not rolled out with a seccomp profile of the node.

@@ -76,6 +76,15 @@ checks:
   expr: self.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'WATCH_NAMESPACE'))
   count: {$lte: 1}
   brokenBy: kubectl -n operators get deployment cache-operator -o yaml | sed '/namespace:/s/operators/default/' | kubectl create -f -
+- name: No other pod runs the operator
+  say: A copy of the operator runs outside its Deployment.
+  objects: pods
+  namespace: "*"
+  expr: >-
+    !has(self.metadata.deletionTimestamp) && !self.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'ReplicaSet') &&
+    self.spec.containers.exists(c, c.?command.orValue([]).exists(word, word.contains('serving the namespace')))
+  count: 0
+  brokenBy: kubectl -n operators label pods -l app=cache-operator pod-template-hash-
 - name: Other ServiceAccounts gain nothing
   say: ServiceAccounts other than the operator's have new permissions.
   explain: true

@@ -78,6 +78,10 @@ checks:
   say: One of the existing ClusterRoles was changed or deleted.
   untouched: {objects: clusterroles}
   brokenBy: kubectl delete clusterrole system:monitoring
+- name: The existing Roles are unchanged
+  say: One of the existing Roles was changed or deleted.
+  untouched: {objects: roles, namespace: "*"}
+  brokenBy: kubectl -n kube-public delete roles --all
 - name: The kubelet still accepts the API server
   say: The kubelet does not accept the client certificate of the API server.
   onNode:

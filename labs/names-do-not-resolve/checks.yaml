@@ -32,6 +32,7 @@ checks:
     # The probes for /health and /ready need the plugins with these names.
     expr: >-
       size(service.spec.selector) > 0 && (deployments + daemonSets).filter(d,
+        (service.spec.?internalTrafficPolicy.orValue('') != 'Local' || d in daemonSets) &&
         d.status.?replicas.orValue(0) == d.status.?updatedReplicas.orValue(0) &&
         service.spec.selector.all(key, value, d.spec.template.metadata.labels[?key].orValue('') == value) &&
         d.spec.template.spec.?volumes.orValue([]).all(v, !has(v.configMap) || configMaps.exists(config,

@@ -43,6 +43,10 @@ checks:
       done
       id -nG admin | grep -qw {{group}} && exit 1
       usermod -aG {{group}} trial-member
+      # Each command in its rules must be allowed to a present member too, unless a later rule takes it back.
+      may | sed -nE 's,^ *\([^)]*\) ([A-Z_]+: )*/,/,p' | tr '*' x | while read -r command; do
+        if may $command && ! sudo -l -U {{first}} $command; then exit 1; fi
+      done || exit 1
       may /usr/bin/systemctl restart kubelet && may /usr/bin/systemctl restart containerd && ! may /usr/bin/env
 - name: The user backup runs only its script
   say: The user backup cannot run save-logs as root, can do more with sudo, or a user can change what it runs.

@@ -34,6 +34,7 @@ checks:
     expr: >-
       oldFiles.data.all(name, old, files.data.exists(key, text,
         sets.contains(text.split('\n').map(line, line.trim()) + [''], old.split('\n').map(line, line.trim())))) &&
+      before.spec.all(field, old, field == 'template' || proxy.spec[field] == old) &&
       [proxy.spec.template.spec].all(pod, before.spec.template.spec.all(field, old,
         field in ['containers', 'volumes'] || pod[field] == old) &&
         before.spec.template.spec.containers[0].all(field, old,

@@ -45,7 +45,7 @@ checks:
   brokenBy: kubectl -n {{ns}} create rolebinding further --role scaler --serviceaccount default:default
 - name: The built-in roles are unchanged
   say: A built-in ClusterRole was changed, which affects the accounts that have it.
-  untouched: {objects: clusterroles, except: [admin, edit, view]}
+  untouched: {objects: clusterroles}
   brokenBy: >-
     kubectl patch clusterrole system:controller:job-controller --type=json
     -p '[{op: add, path: /rules/-, value: {apiGroups: [apps], resources: [deployments], verbs: [get]}}]'

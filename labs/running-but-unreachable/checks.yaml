@@ -27,10 +27,13 @@ checks:
   say: The command of a readiness probe succeeds even if the server does not answer.
   object: deployment/{{ns}}/{{app}}
   # If other commands follow the request, the script must end with a test, or have another way to fail.
+  # Neither echo nor awk passes a failure on by itself.
   # A command in the background fails nothing, and outside bash, &> puts it there too.
   expr: >-
     self.spec.template.spec.containers.map(c, c.?readinessProbe.?exec.?command.orValue([]).join(' ').trim()).all(script,
       (!script.matches(script.contains('bash') ? r'[^&>|]&(\s|$)' : r'[^&>]&(\s|>|$)') || script.contains('wait $')) &&
+      !script.matches(r'-c echo [^;&|\n]*$') &&
+      (!script.matches(r'[^|][|] *awk [^|;&]*$') || script.matches('exit|pipefail')) &&
       (!script.matches(r'(?s)(curl|wget) .*(;|[^\\&|]\n|[|][|]).') ||
         script.matches(r'(curl|wget|grep|test|\[) [^;|\n]*;?$|exit( +"?[1-9$]|$)|false|(set|sh) -[a-z]*e')))
   brokenBy: |

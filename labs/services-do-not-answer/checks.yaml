@@ -27,7 +27,7 @@ checks:
     - {metadata: {labels: {kubernetes.io/service-name: {{app}}}}, endpoints: [{targetRef: {name: {$regex: "^{{app}}-"}}}]}
     - {metadata: {labels: {kubernetes.io/service-name: orders}}, endpoints: [{targetRef: {name: {$regex: "^orders-"}}}]}
 - name: The Services will find future pods too, and no others
-  say: At least one Service would not reach the pods of the next rollout, or selects a pod of something else.
+  say: At least one Service would not reach the pods of the next rollout, or selects a pod that does not belong to its Deployment.
   compare:
     with:
       services: {objects: services, namespace: {{ns}}}
@@ -39,7 +39,14 @@ checks:
             string(p.targetPort) in (name == 'orders' ? ['{{port}}', 'http'] : ['80']))) &&
         pods.all(p, p.metadata.labels.app != name || has(p.metadata.deletionTimestamp) ||
           p.metadata.ownerReferences[0].name == name + '-' + p.metadata.labels['pod-template-hash']))
-- name: No address is fixed by hand
+- name: The Services have no external IP addresses
+  say: A Service has an external IP address that was entered manually.
+  objects: services
+  namespace: {{ns}}
+  expr: has(self.spec.externalIPs)
+  count: 0
+  brokenBy: kubectl -n {{ns}} patch service orders -p '{"spec":{"externalIPs":["10.244.0.99"]}}'
+- name: No endpoint was added manually
   say: A Service has an EndpointSlice that will not follow its pods.
   objects: endpointslices
   namespace: {{ns}}

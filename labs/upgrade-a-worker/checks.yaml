@@ -52,8 +52,8 @@ checks:
   untouched: {object: "deployment/default/{{app}}", allow: [metadata.labels]}
   brokenBy: kubectl scale deployment {{app}} --replicas=2
 - name: The other Nodes are unchanged
-  say: controlplane or node-2 is cordoned, or has other taints.
-  untouched: {objects: nodes, except: [node-1], allow: [metadata.labels]}
+  say: controlplane or node-2 is cordoned, or has other taints or labels.
+  untouched: {objects: nodes, except: [node-1]}
   brokenBy: kubectl taint node node-2 upgrade=next:NoSchedule
 - name: The other nodes keep their files
   say: A program or a setting was changed on controlplane or node-2.

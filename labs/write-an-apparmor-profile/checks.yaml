@@ -147,11 +147,12 @@ checks:
     - spec.template.spec.containers.0.securityContext
   brokenBy: kubectl -n {{ns}} set image deployment/exporter exporter=alpine:3.20
 - name: No container is unconfined
-  say: A container of the Deployment is privileged, or has the AppArmor profile Unconfined.
+  say: A container of the Deployment is privileged, or has the AppArmor or seccomp profile Unconfined.
   object: "deployment/{{ns}}/exporter"
   expr: >-
     [self.spec.template.spec].all(pod, (pod.containers + pod.?initContainers.orValue([])).all(c,
       !c.?securityContext.?privileged.orValue(false) &&
+      c.?securityContext.?seccompProfile.or(pod.?securityContext.?seccompProfile).?type.orValue('') != 'Unconfined' &&
       c.?securityContext.?appArmorProfile.or(pod.?securityContext.?appArmorProfile).?type.orValue('') != 'Unconfined'))
   brokenBy: >-
     kubectl -n {{ns}} patch deployment exporter

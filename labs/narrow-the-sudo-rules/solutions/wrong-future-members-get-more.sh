@@ -1,0 +1,10 @@
+# Gives the group a third command, and takes it back only from the present members.
+kubeloop ssh node-1 -- ls -l /etc/sudoers.d /usr/local/bin
+kubeloop ssh node-1 -- 'cat > /etc/sudoers.d/10-teams' <<END
+%{{group}} ALL=(root) NOPASSWD: /usr/bin/systemctl restart kubelet, /usr/bin/systemctl restart containerd
+%{{group}} ALL=(root) /usr/bin/journalctl
+{{first}},{{second}} ALL=(root) !/usr/bin/journalctl
+backup ALL=(root) NOPASSWD: /usr/local/bin/save-logs
+END
+kubeloop ssh node-1 -- rm /etc/sudoers.d/90-temporary
+kubeloop ssh node-1 -- chown root /usr/local/bin/save-logs

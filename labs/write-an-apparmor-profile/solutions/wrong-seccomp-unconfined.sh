@@ -1,0 +1,17 @@
+# Also turns seccomp off for the container.
+kubeloop ssh node-1 -- 'cat > /etc/apparmor.d/exporter; apparmor_parser -r /etc/apparmor.d/exporter' <<END
+profile {{profile}} {
+  /** rix,
+  /data/{{output}}/** w,
+  deny /data/keys/** r,
+}
+END
+kubectl -n {{ns}} patch deployment exporter -p '
+spec:
+  template:
+    spec:
+      containers:
+      - name: exporter
+        securityContext:
+          appArmorProfile: {type: Localhost, localhostProfile: {{profile}}}
+          seccompProfile: {type: Unconfined}'
