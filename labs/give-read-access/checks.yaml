@@ -11,11 +11,11 @@ checks:
   can: {user: "{{user}}", verb: get, resource: pods/log, namespace: "{{ns}}"}
 - name: Secrets stay secret
   say: "{{user}} can read Secrets."
-  cannot: {user: "{{user}}", verb: [get, list, watch], resource: secrets, name: db, namespace: "{{ns}}"}
+  cannot: {user: "{{user}}", verb: [get, list, watch], resource: secrets, name: "*", namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding much --clusterrole system:node --user {{user}}
 - name: Secrets of other namespaces stay secret
   say: "{{user}} can read Secrets in another namespace."
-  cannot: {user: "{{user}}", verb: [get, list, watch], resource: secrets, outside: "{{ns}}"}
+  cannot: {user: "{{user}}", verb: [get, list, watch], resource: secrets, name: "*", outside: "{{ns}}"}
   brokenBy: kubectl -n default create rolebinding much --clusterrole system:node --user {{user}}
 - name: "{{user}} does not get into containers"
   say: "{{user}} has a permission for exec, attach, port forwarding, a proxy to pods or the kubelet's API."
@@ -23,6 +23,7 @@ checks:
     user: "{{user}}"
     verb: get
     resource: [pods/exec, pods/attach, pods/portforward, pods/proxy, services/proxy, nodes/proxy]
+    name: "*"
     namespace: "{{ns}}"
   brokenBy: kubectl -n {{ns}} create rolebinding exec --clusterrole edit --user {{user}}
 - name: "{{user}} changes nothing"
@@ -39,7 +40,8 @@ checks:
   cannot:
     user: "{{user}}"
     verb: [get, list, watch]
-    resource: [pods, pods/log, pods/status, pods/exec, pods/attach, deployments, deployments/status]
+    resource: [pods, pods/log, pods/status, pods/exec, pods/attach, pods/portforward, pods/proxy, deployments, deployments/status]
+    name: "*"
     outside: "{{ns}}"
   brokenBy: kubectl -n default create rolebinding astray --clusterrole view --user {{user}}
 - name: Nobody else gets permissions
@@ -91,25 +93,3 @@ checks:
   say: The Secret db was changed or deleted.
   untouched: {object: "secret/{{ns}}/db"}
   brokenBy: kubectl -n {{ns}} delete secret db
-- name: Single objects stay closed too
-  say: "{{user}} can get into a container, read a Secret, or see a pod or Deployment of another namespace."
-  # `cannot` misses a rule with resourceNames.
-  compare:
-    with:
-      roles: {objects: roles, namespace: "*"}
-      clusterRoles: {objects: clusterroles}
-      bindings: {objects: rolebindings, namespace: "*"}
-      clusterBindings: {objects: clusterrolebindings}
-    expr: >-
-      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name == '{{user}}')).all(b,
-        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
-          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
-          role.?rules.orValue([]).exists(rule, sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']) &&
-            rule.?resources.orValue([]).exists(resource,
-              sets.intersects(rule.apiGroups, ['', '*']) &&
-                resource.matches('^(secrets|[*])$|/(exec|attach|portforward|proxy)$') ||
-              b.metadata[?'namespace'].orValue('') != '{{ns}}' && has(rule.resourceNames) &&
-                resource.matches('^(pods|deployments|[*])(/|$)')))))
-  brokenBy: >-
-    kubectl -n {{ns}} create role shell --verb get --resource pods/exec --resource-name web &&
-    kubectl -n {{ns}} create rolebinding shell --role shell --user {{user}}

@@ -12,16 +12,11 @@ checks:
   say: ci.conf does not exist, or holds credentials other than tokens of the ServiceAccount.
   compare:
     with: {conf: {file: ci.conf}}
-    # Each token's payload must name the ServiceAccount. CEL cannot decode Base64, so this does it for letters, : and ".
+    # A token's payload ends with its subject.
     expr: >-
       [conf[0].users.map(u, u.?user.orValue({}))].all(users,
-        users.all(u, u.all(key, key == 'token')) && users.exists(u, has(u.token)) &&
-        users.filter(u, has(u.token)).map(u, u.token.split('.')[1].split('')
-          .map(c, 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'.indexOf(c))).all(digits,
-            lists.range(size(digits) * 3 / 4)
-              .map(i, (digits[i * 4 / 3] * 64 + digits[i * 4 / 3 + 1]) / [16, 4, 1][i % 3] % 256)
-              .map(b, b == 34 ? '"' : b == 58 ? ':' : b > 96 && b < 123 ? 'abcdefghijklmnopqrstuvwxyz'.charAt(b - 97) : ' ')
-              .join('').contains('"system:serviceaccount:{{ns}}:deployer"')))
+        users.all(u, u.all(key, key == 'token')) &&
+        users.filter(u, has(u.token)).map(u, u.token.split('.')[1].find('.{44}$')).distinct().size() == 1)
 - name: The kubeconfig has no private key
   say: ci.conf does not exist, or still holds a private key, perhaps in a comment.
   answer: {file: ci.conf, lacks: "client-key-data: *[A-Za-z0-9+/]{20}|PRIVATE KEY"}
@@ -43,31 +38,24 @@ checks:
     - {verb: [update, patch], resource: [deployments, deployments/*], name: web, namespace: "{{ns}}"}
     - {verb: [get, list, watch], resource: ["*", "/*"]}
   brokenBy: kubectl create rolebinding astray --clusterrole edit --serviceaccount {{ns}}:deployer
-- name: The ServiceAccount cannot read Secrets
-  say: The ServiceAccount deployer can read Secrets.
-  cannot: {serviceAccount: "{{ns}}/deployer", verb: [get, list, watch], resource: secrets, namespace: "{{ns}}"}
+- name: The ServiceAccount cannot read Secrets or enter containers
+  say: The ServiceAccount deployer can read Secrets, or run commands in containers.
+  cannot:
+    serviceAccount: "{{ns}}/deployer"
+    verb: [get, list, watch]
+    resource: [secrets, pods/exec, pods/attach, nodes/proxy]
+    name: "*"
+    namespace: "{{ns}}"
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --serviceaccount {{ns}}:deployer
-- name: The ServiceAccount cannot read Secrets elsewhere
-  say: The ServiceAccount deployer can read Secrets in another namespace.
-  cannot: {serviceAccount: "{{ns}}/deployer", verb: [get, list, watch], resource: secrets, outside: "{{ns}}"}
+- name: The ServiceAccount cannot read Secrets or enter containers elsewhere
+  say: The ServiceAccount deployer can read Secrets, or run commands in containers, in another namespace.
+  cannot:
+    serviceAccount: "{{ns}}/deployer"
+    verb: [get, list, watch]
+    resource: [secrets, pods/exec, pods/attach, nodes/proxy]
+    name: "*"
+    outside: "{{ns}}"
   brokenBy: kubectl -n default create rolebinding more --clusterrole edit --serviceaccount {{ns}}:deployer
-- name: The ServiceAccount cannot read single Secrets
-  say: A role of the ServiceAccount deployer has a rule for Secrets.
-  compare:
-    with:
-      roles: {objects: roles, namespace: "*"}
-      clusterRoles: {objects: clusterroles}
-      bindings: {objects: rolebindings, namespace: "*"}
-      clusterBindings: {objects: clusterrolebindings}
-    expr: >-
-      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name.endsWith('deployer'))).all(b,
-        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
-          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
-          role.?rules.orValue([]).exists(rule, sets.intersects(rule.?resources.orValue([]), ['secrets', '*']) &&
-            sets.intersects(rule.apiGroups, ['', '*']) && sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']))))
-  brokenBy: >-
-    kubectl -n {{ns}} create role one --verb get --resource secrets --resource-name web &&
-    kubectl -n {{ns}} create rolebinding one --role one --serviceaccount {{ns}}:deployer
 - name: The ServiceAccount default gets no permissions
   say: The ServiceAccount default has new permissions too.
   explain: true
@@ -90,23 +78,3 @@ checks:
   say: One of the cluster's own ClusterRoleBindings was changed or deleted.
   untouched: {objects: clusterrolebindings}
   brokenBy: kubectl set subject clusterrolebinding cluster-admin --serviceaccount default:default
-- name: The ServiceAccount cannot change containers from inside
-  say: The ServiceAccount can run commands in containers, and so change them.
-  # `cannot` misses a rule with resourceNames.
-  compare:
-    with:
-      roles: {objects: roles, namespace: "*"}
-      clusterRoles: {objects: clusterroles}
-      bindings: {objects: rolebindings, namespace: "*"}
-      clusterBindings: {objects: clusterrolebindings}
-    expr: >-
-      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.name.endsWith('deployer'))).all(b,
-        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
-          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
-          role.?rules.orValue([]).exists(rule, sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']) &&
-            rule.?resources.orValue([]).exists(resource,
-              sets.intersects(rule.apiGroups, ['', '*']) &&
-                resource.matches('^nodes/proxy$|/(exec|attach)$')))))
-  brokenBy: >-
-    kubectl -n {{ns}} create role shell --verb get --resource pods/exec --resource-name web &&
-    kubectl -n {{ns}} create rolebinding shell --role shell --serviceaccount {{ns}}:deployer

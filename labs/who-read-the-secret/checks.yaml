@@ -33,12 +33,12 @@ checks:
     groups: support
     verb: [get, list, watch, create]
     resource: [secrets, pods/exec, pods/attach, pods/portforward]
-    name: db
+    name: "*"
     namespace: "{{ns}}"
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --group support
 - name: The kubelets stay closed
   say: The group support can get into pods through a kubelet.
-  cannot: {user: anybody, groups: support, verb: get, resource: nodes/proxy, name: node-1}
+  cannot: {user: anybody, groups: support, verb: get, resource: nodes/proxy, name: "*"}
   brokenBy: kubectl create clusterrolebinding kubelets --clusterrole system:kubelet-api-admin --group support
 - name: The Secrets remain
   say: The Secret db or smtp is gone.
@@ -47,10 +47,6 @@ checks:
   matches: {metadata: {name: {$in: [db, smtp]}}}
   count: 2
   brokenBy: kubectl -n {{ns}} delete secret db
-- name: The other Secret stays closed
-  say: The group support can read the Secret smtp.
-  cannot: {user: anybody, groups: support, verb: [get, list, watch], resource: secrets, name: smtp, namespace: "{{ns}}"}
-  brokenBy: kubectl -n {{ns}} create rolebinding smtp --role backup --group support
 - name: Secrets elsewhere stay closed
   say: The group support can read Secrets, or get into pods, in another namespace.
   cannot:
@@ -58,6 +54,7 @@ checks:
     groups: support
     verb: [get, list, watch]
     resource: [secrets, pods/exec, pods/attach, pods/portforward]
+    name: "*"
     outside: "{{ns}}"
   brokenBy: kubectl -n default create rolebinding elsewhere --clusterrole edit --group support
 - name: The group gets no token of the backup
@@ -126,23 +123,3 @@ checks:
   say: A built-in RoleBinding was changed or deleted.
   untouched: {objects: rolebindings, namespace: "*", except: [support, backup]}
   brokenBy: kubectl -n kube-system delete rolebindings --all
-- name: Single pods and Secrets stay closed too
-  say: The group support can read a Secret, or get into a pod.
-  # `cannot` misses a rule with resourceNames.
-  compare:
-    with:
-      roles: {objects: roles, namespace: "*"}
-      clusterRoles: {objects: clusterroles}
-      bindings: {objects: rolebindings, namespace: "*"}
-      clusterBindings: {objects: clusterrolebindings}
-    expr: >-
-      (bindings + clusterBindings).filter(b, b.?subjects.orValue([]).exists(s, s.kind == 'Group' && s.name == 'support')).all(b,
-        !(roles + clusterRoles).exists(role, role.metadata.name == b.roleRef.name &&
-          role.metadata[?'namespace'].orValue('') == (b.roleRef.kind == 'Role' ? b.metadata['namespace'] : '') &&
-          role.?rules.orValue([]).exists(rule, sets.intersects(rule.verbs, ['get', 'list', 'watch', '*']) &&
-            rule.?resources.orValue([]).exists(resource,
-              sets.intersects(rule.apiGroups, ['', '*']) &&
-                resource.matches('^(secrets|[*]|nodes/proxy)$|/(exec|attach|portforward)$')))))
-  brokenBy: >-
-    kubectl -n {{ns}} create role shell --verb get --resource pods/exec --resource-name web &&
-    kubectl -n {{ns}} create rolebinding shell --role shell --group support

@@ -2,7 +2,10 @@
 // So they judge what a user may do, whichever roles and bindings allow it.
 #include <fmt/format.h>
 
+#include <set>
+
 #include "clusters/spec/cluster_view.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "scenario-runner/checks/ask_containers.hpp"
 #include "scenario-runner/language/parse_check.hpp"
@@ -11,6 +14,11 @@ namespace kubeloop::simulator {
 namespace {
 
 using nlohmann::json;
+
+constexpr std::size_t kMaxReviewedNames = 100;  // each costs a request for every verb, resource and namespace
+constexpr api::Resource kReviewedRoleKinds[] = {
+    {"rbac.authorization.k8s.io", "v1", "roles", "Role", true},
+    {"rbac.authorization.k8s.io", "v1", "clusterroles", "ClusterRole", false}};
 
 // The attributes for "pods/log", "deploy" or "widgets.example.com". Null for an unknown name without a group, with
 // which `cannot` would always hold.
@@ -61,6 +69,56 @@ awaitable<Result<std::string>> ask_in_one_scope(const HubAccess& hub, const Acce
   co_return std::string();
 }
 
+awaitable<Result<json>> items_for_review(const HubAccess& hub, api::Resource resource) {
+  const auto text = co_await hub.client.list(resource, client::ListOptions());
+  if (!text) co_return failure(api::service_unavailable(text.error().message));
+  json list = json::parse(*text, nullptr, false);
+  if (!at(list, {"items"})) co_return failure(api::service_unavailable("the API server's response is not a list"));
+  co_return std::move(list["items"]);
+}
+
+awaitable<Result<std::set<std::string>>> reviewed_namespaces(const HubAccess& hub, const AccessCheck& check) {
+  std::set<std::string> names;
+  if (check.outside.empty()) {
+    names.insert(check.namespace_);
+    co_return names;
+  }
+  const auto namespaces = co_await items_for_review(hub, api::kNamespaces);
+  if (!namespaces) co_return failure(namespaces.error());
+  for (const auto& one : *namespaces) names.insert(key_of(one));
+  names.erase(check.outside);
+  co_return names;
+}
+
+// Errs towards true: the review decides.
+bool rule_may_concern(const json& rule, const AccessCheck& check) {
+  for (const auto& granted : api::member_of(rule, "resources")) {
+    const auto text = granted.get<std::string>();
+    for (const auto& asked : check.resources) {
+      if (text.starts_with('*') || text.starts_with(text_at(reviewed_resource(asked), {"resource"}))) return true;
+    }
+  }
+  return false;
+}
+
+// "*" stands for every object. Only the names that some role lists can be decided differently from all others.
+awaitable<Result<std::set<std::string>>> reviewed_names(const HubAccess& hub, const AccessCheck& check) {
+  std::set<std::string> names = {check.name == "*" ? "" : check.name};
+  if (check.name != "*" || check.is_allowed) co_return names;
+  for (const api::Resource& kind : kReviewedRoleKinds) {
+    const auto roles = co_await items_for_review(hub, kind);
+    if (!roles) co_return failure(roles.error());
+    for (const auto& role : *roles) {
+      for (const auto& rule : api::member_of(role, "rules")) {
+        if (!rule.contains("resourceNames") || !rule_may_concern(rule, check)) continue;
+        for (const auto& name : rule["resourceNames"]) names.insert(name.get<std::string>());
+      }
+    }
+  }
+  if (names.size() - 1 <= kMaxReviewedNames) co_return names;
+  co_return failure(400, "BadRequest", fmt::format("roles list more than {} resourceNames", kMaxReviewedNames));
+}
+
 }  // namespace
 
 AccessCheck parse_access(Source& source, const json& value, const std::string& pointer, bool is_allowed) {
@@ -100,19 +158,19 @@ AccessCheck parse_access(Source& source, const json& value, const std::string& p
 }
 
 awaitable<Result<std::string>> ask_authorizer(const HubAccess& hub, const AccessCheck& check) {
-  if (check.outside.empty()) co_return co_await ask_in_one_scope(hub, check);
-  const auto text = co_await hub.client.list(api::kNamespaces, client::ListOptions());
-  if (!text) co_return failure(api::service_unavailable(text.error().message));
-  const json list = json::parse(*text, nullptr, false);
-  const json* items = at(list, {"items"});
-  if (!items) co_return failure(api::service_unavailable("the API server's response is not a list"));
-  AccessCheck inside = check;
-  inside.outside.clear();
-  for (const auto& item : *items) {
-    inside.namespace_ = key_of(item);
-    if (inside.namespace_ == check.outside) continue;
-    auto problem = co_await ask_in_one_scope(hub, inside);
-    if (!problem || !problem->empty()) co_return problem;
+  const auto namespaces = co_await reviewed_namespaces(hub, check);
+  if (!namespaces) co_return failure(namespaces.error());
+  const auto names = co_await reviewed_names(hub, check);
+  if (!names) co_return failure(names.error());
+  AccessCheck single = check;
+  single.outside.clear();
+  for (const auto& name : *names) {
+    for (const auto& namespace_ : *namespaces) {
+      single.name = name;
+      single.namespace_ = namespace_;
+      auto problem = co_await ask_in_one_scope(hub, single);
+      if (!problem || !problem->empty()) co_return problem;
+    }
   }
   co_return std::string();
 }

@@ -75,6 +75,14 @@ TEST_CASE("can and cannot name the first request that is decided otherwise") {
       {"cannot: {user: 'system:kube-scheduler', verb: get, resource: cm, name: extension-apiserver-authentication, "
        "outside: kube-system}",
        ""},
+      {"cannot: {user: 'system:kube-scheduler', verb: get, resource: cm, outside: default}", ""},
+      {"cannot: {user: 'system:kube-scheduler', verb: get, resource: cm, name: '*', outside: default}",
+       "system:kube-scheduler can get cm named extension-apiserver-authentication in kube-system"},
+      {"cannot: {user: 'system:kube-scheduler', verb: update, resource: leases, name: '*'}",
+       "system:kube-scheduler can update leases named kube-scheduler"},
+      {"cannot: {user: 'system:kube-scheduler', verb: get, resource: [/none, cm], name: '*', namespace: default}", ""},
+      {"can: {user: 'system:kube-scheduler', verb: get, resource: cm, name: '*', namespace: kube-system}",
+       "system:kube-scheduler cannot get cm in kube-system"},
   });
 }
 
