@@ -62,6 +62,15 @@ bool can_mount_claim(const api::Pod& pod, const api::PersistentVolumeClaim& clai
   return !is_disk || objects.attached.contains({volume->metadata.name, pod.spec.nodeName});
 }
 
+bool is_mounted_block_volume(const api::Pod& pod, const api::Volume& volume, const ReferencedObjects& objects) {
+  const auto* bound = objects.bound_volume(pod, volume);
+  if (!bound || bound->spec.volumeMode != "Block") return false;
+  const auto mounts_it = [&](const api::Container& container) {
+    return std::ranges::count(container.volumeMounts, volume.name, &api::VolumeMount::name) > 0;
+  };
+  return std::ranges::any_of(pod.spec.containers, mounts_it) || std::ranges::any_of(pod.spec.initContainers, mounts_it);
+}
+
 }  // namespace
 
 const api::PersistentVolume* ReferencedObjects::bound_volume(const api::Pod& pod, const api::Volume& volume) const {
@@ -114,6 +123,8 @@ std::vector<MissingVolume> missing_volumes(const api::Pod& pod, const Referenced
               "error processing PVC {}: failed to fetch PVC from API server: persistentvolumeclaims \"{}\" not found",
               key, name),
           true);
+    } else if (is_mounted_block_volume(pod, volume, objects)) {
+      add(volume, fmt::format("volume {} has volumeMode Block, but is specified in volumeMounts", volume.name), true);
     } else if (!can_mount_claim(pod, *claim->second, objects.bound_volume(pod, volume), objects)) {
       missing.push_back({volume.name, "", false, claim->second->spec.volumeName.empty()});
     }

@@ -9,6 +9,16 @@
 #include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
 
 namespace kubeloop::kubelet_sim {
+namespace {
+
+std::string unprocessed_volumes_text(const std::vector<std::string>& names, const std::vector<std::string>& errors) {
+  return fmt::format(
+      "Unable to attach or mount volumes: unmounted volumes=[{0}], unattached volumes=[], failed to process "
+      "volumes=[{0}]: {1}",
+      fmt::join(names, " "), fmt::join(errors, ", "));
+}
+
+}  // namespace
 
 void Stepper::begin_sync() {
   allocate();
@@ -84,6 +94,10 @@ void Stepper::mount_volumes() {
       longest = std::max(longest, timings_.backoff_first);
       report_unbound(one.volume);
     }
+    if (one.is_claim) {
+      longest = std::max(longest, timings_.backoff_first);
+      event("Warning", "FailedMount", unprocessed_volumes_text({one.volume}, {one.error}));
+    }
     if (one.is_claim || one.error.empty()) continue;
     longest = kLastDelay;
     event("Warning", "FailedMount",
@@ -96,10 +110,9 @@ void Stepper::mount_volumes() {
 
 void Stepper::report_unbound(const std::string& name) {
   const auto& volume = *std::ranges::find(pod_.spec.volumes, name, &api::Volume::name);
-  event("Warning", "FailedMount",
-        fmt::format("Unable to attach or mount volumes: unmounted volumes=[{0}], unattached volumes=[], failed to "
-                    "process volumes=[{0}]: error processing PVC {1}/{2}: PVC is not bound",
-                    name, pod_.metadata.namespace_, api::claim_name_of(pod_, volume)));
+  const auto error = fmt::format("error processing PVC {}/{}: PVC is not bound", pod_.metadata.namespace_,
+                                 api::claim_name_of(pod_, volume));
+  event("Warning", "FailedMount", unprocessed_volumes_text({name}, {error}));
 }
 
 // A claim that does not exist is an error at once; anything else is waited for.
@@ -113,10 +126,7 @@ void Stepper::begin_mounting() {
     }
   }
   if (!errors.empty()) {
-    event("Warning", "FailedMount",
-          fmt::format("Unable to attach or mount volumes: unmounted volumes=[{0}], unattached volumes=[], failed to "
-                      "process volumes=[{0}]: {1}",
-                      fmt::join(names, " "), fmt::join(errors, ", ")));
+    event("Warning", "FailedMount", unprocessed_volumes_text(names, errors));
     requeue(timings_.backoff_first);
     finish_piece();
     return;
