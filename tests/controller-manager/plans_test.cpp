@@ -14,6 +14,8 @@
 #include "controller-manager/controllers/ttl/reconciler.hpp"
 #include "controller-manager/framework/controller.hpp"
 #include "controller-manager/framework/template_hash.hpp"
+#include "libs/api/flags/real_flag_table.hpp"
+#include "libs/base/text.hpp"
 #include "tests/support/command.hpp"
 
 using namespace kubeloop;
@@ -235,6 +237,12 @@ TEST_CASE("--controllers enables and disables controllers") {
   CHECK(*parse_controllers("*,-podgc,-job-controller") ==
         Strings{"*", "-pod-garbage-collector-controller", "-job-controller"});
   CHECK(parse_controllers("jobs").error().message == "\"jobs\" is not in the list of known controllers");
+}
+
+TEST_CASE("no controller that exists is dropped from --controllers as a missing one") {
+  for (const auto name : split(api::real_flag_table::kMissingControllers, ' ')) {
+    CHECK_FALSE_MESSAGE(parse_controllers(std::string(name)).has_value(), std::string(name));
+  }
 }
 
 // Each line has a pod template and the hash that Kubernetes v1.35 computes for it.

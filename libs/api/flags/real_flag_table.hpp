@@ -126,7 +126,7 @@ inline constexpr std::string_view kMissingPlugins =
     "AlwaysDeny ExtendedResourceToleration LimitPodHardAntiAffinityTopology NamespaceAutoProvision "
     "PodTolerationRestriction";
 inline constexpr std::string_view kMissingControllers =
-    "cloud-node-lifecycle-controller cloud-node-lifecycle device-taint-eviction-controller "
+    "cloud-node-lifecycle-controller cloud-node-lifecycle "
     "kube-apiserver-serving-clustertrustbundle-publisher-controller legacy-serviceaccount-token-cleaner-controller "
     "legacy-service-account-token-cleaner node-route-controller route podcertificaterequest-cleaner-controller "
     "selinux-warning-controller "
