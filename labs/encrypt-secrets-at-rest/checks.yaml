@@ -22,7 +22,7 @@ checks:
 - name: Later Secrets are encrypted too
   say: >-
     The API server's configuration would not encrypt a new Secret, uses a phrase or a published example as a key,
-    or was changed after the API server started.
+    was changed after the API server started, or would be lost in a reboot.
   onNode:
     node: controlplane
     # To try it, each run of the check would have to write a Secret to etcd. So this reads the configuration.
@@ -53,6 +53,7 @@ checks:
         # Nor does it count up, like the example for secretbox, or repeat a character.
         ! echo "$key" | base64 -d | tr -c 'A-Za-z0-9' '#' | grep -qiE 'abcdefgh|12345678|a{8}|x{8}|0{8}|1{8}' || exit 1
       done
+      grep -E '^[^#]*path"?: *.?/(run|var/run|dev/shm)\b' /etc/kubernetes/manifests/* && exit 1    # a reboot clears these
       kubeloop-next-start kube-apiserver
 - name: Only root has the key
   say: The API server mounts no file with a key, or other users of the node can read or replace it, or read a copy.
