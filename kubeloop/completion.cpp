@@ -98,7 +98,7 @@ TypedLine read_typed_line(const CommandHelp& program, std::span<const std::strin
 }
 
 bool takes_files(const OptionHelp& option) {
-  constexpr std::string_view kPaths[] = {"FILE", "FOLDER", "DIR", "PATH", "SCENARIO...", "DUMP"};
+  constexpr std::string_view kPaths[] = {"FILE", "DIR", "PATH", "SCENARIO...", "DUMP"};
   return std::ranges::any_of(kPaths, [&](std::string_view path) { return option.value.starts_with(path); });
 }
 

@@ -249,9 +249,9 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
     outcome.tasks.push_back(std::move(*result));
   }
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
-  call.terminal.line(
-      "Practice a task with `kubeloop lab start ID`, or get a suggestion from `kubeloop lab next`.\nRun `unset "
-      "KUBECONFIG` to use your own clusters again, and `cd` to leave the deleted directory.");
+  call.terminal.line("Practice a task with `kubeloop lab start ID`, or get a suggestion from `kubeloop lab next`.");
+  if (lab::attempt_in_environment().starts_with(lab::kExamPrefix))
+    call.terminal.line("Run `unset KUBECONFIG` to use your own clusters again. The task's directory is deleted.");
   // The exam ends before its clusters do. Otherwise an interruption would leave one whose solved tasks are gone.
   std::fflush(stdout);
   std::filesystem::remove(exam_file());

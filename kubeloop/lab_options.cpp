@@ -50,12 +50,12 @@ constexpr VerbRow kLabVerbs[] = {
     {"lab", "solution", "[ID]", "show the solution; this attempt will not count toward your best score",
      on_attempt<lab_solution>},
     {"lab", "stop", "[ID] --all", "end the lab, and delete its cluster and working directory", lab_stop},
-    {"lab", "new", "FOLDER", "create a lab from a template", lab_new, "my-lab"},
-    {"lab", "lint", "FOLDER --seed --static --only --labs --kubernetes-version --output",
+    {"lab", "new", "DIR", "create a lab from a template", lab_new, "my-lab"},
+    {"lab", "lint", "DIR --seed --static --only --labs --kubernetes-version --output",
      "validate labs, and run their solutions on this machine", lab_lint, "my-lab"},
-    {"lab", "pack", "FOLDER ARCHIVE", "package a lab or a directory of labs as an archive for --labs", lab_pack,
+    {"lab", "pack", "DIR ARCHIVE", "package a lab or a directory of labs as an archive for --labs", lab_pack,
      "my-labs week-1.zip"},
-    {"lab", "results", "FOLDER --table --labs", "summarize the JSON results in a directory", lab_results,
+    {"lab", "results", "DIR --table --labs", "summarize the JSON results in a directory", lab_results,
      "handed-in -o csv"},
     {"exam", "start", "[IDS] --track! --full --minutes --seed --labs --kubernetes-version",
      "pick random tasks, and start the timer", exam_start, "--track ckad --full"},
@@ -79,7 +79,7 @@ std::string check_is_number(const std::string& text) {
 void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
   if (name == "ID") verb.add("ID", to.id, "a lab ID from `kubeloop lab list`, or a lab directory").required();
   if (name == "[ID]") verb.add("ID", to.id, "lab ID (default: the lab in $KUBECONFIG, or the only running lab)");
-  if (name == "FOLDER") verb.add("FOLDER", to.folder, "path of the directory").required();
+  if (name == "DIR") verb.add("DIR", to.folder, "path of the directory").required();
   if (name == "ARCHIVE")
     verb.add("ARCHIVE", to.archive, "the file to write: NAME.zip or NAME.tar.gz").named("FILE").required();
   if (name == "[IDS]") verb.add("ID", to.ids, "use these labs in this order, instead of random tasks").named("ID...");
@@ -91,11 +91,12 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
   if (name == "--track!") verb.add("--track", to.track, "cka, ckad, cks or kcna").named("EXAM").required();
   if (name == "--domain")
     verb.add("--domain", to.domain, "only labs of this domain, such as troubleshooting").named("NAME");
-  if (name == "--labs") verb.add("--labs", to.labs, "extra directory or archive of labs").named("FOLDER").repeatable();
+  if (name == "--labs") verb.add("--labs", to.labs, "extra directory or archive of labs").named("DIR").repeatable();
   if (name == "--seed")
     verb.add("--seed", to.seed, "random seed; the same seed gives the same tasks, names and numbers").named("SEED");
   if (name == "--kubernetes-version") add_version_option(verb, to.release, "version for labs that do not specify one");
-  if (name == "--shell") verb.add("--shell", to.opens_shell, "open a shell in the work directory, with KUBECONFIG set");
+  if (name == "--shell")
+    verb.add("--shell", to.opens_shell, "open a shell in the working directory, with KUBECONFIG set");
   if (name == "--watch") verb.add("--watch", to.is_watching, "regrade on every change until all checks pass");
   if (name == "--all") verb.add("--all", to.is_for_all, "delete all running labs");
   if (name == "--coverage")

@@ -202,7 +202,7 @@ std::string path_breach(const Lab& lab, const std::string& path, bool is_built) 
     return "the directory for Kustomize may have only lower-case letters, digits and ._-/";
   for (const auto& [name, file] : lab.files) {
     if (may_lead_kustomize_outside(name, file.bytes))
-      return fmt::format("files/{} could lead Kustomize to a server, or out of the work directory", name);
+      return fmt::format("files/{} could lead Kustomize to a server, or out of the working directory", name);
   }
   return "";
 }

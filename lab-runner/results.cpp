@@ -133,7 +133,7 @@ std::string verdict_line(const Outcome& outcome) {
   if (outcome.pass_percent == 0) return line;
   if (outcome.seconds_late > 0)
     return fmt::format("{}: not passed, handed in {} min late", line, outcome.seconds_late / 60);
-  return fmt::format("{}: {}passed ({} % are needed)", line, outcome.is_passed() ? "" : "not ", outcome.pass_percent);
+  return fmt::format("{}: {}passed (pass mark: {} %)", line, outcome.is_passed() ? "" : "not ", outcome.pass_percent);
 }
 
 // A task without max_points could not be graded, and does not count.
