@@ -72,7 +72,7 @@ Finding port_cause(Evidence& evidence, const Part& port, const Part& pod) {
     return RootCause{fmt::format("nothing listens on port {} on the node of the pod {}", number, pod.name()),
                      "set targetPort to a port on which the container listens",
                      {target}};
-  if (why.contains("listens on port")) {
+  if (why.contains("is listening on port") || why.contains("listens on port")) {
     RootCause cause{why, "set targetPort to a port on which the container listens", {target}};
     if (why.contains("only at 127.0.0.1")) cause.remedy = "let the program listen on 0.0.0.0";
     if (!is_known) cause.text += "; an unknown image is assumed to listen only on the ports that it declares";
