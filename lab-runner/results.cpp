@@ -121,7 +121,7 @@ std::string quoted_block(const std::string& text) {
 std::string points_line(const TaskResult& task) {
   std::string line = fmt::format("{:g} of {} points", task.points, task.max_points);
   if (task.checks.empty()) return line + ": the task was not opened";
-  if (task.is_void()) return line + ": a violated constraint sets the score to zero";
+  if (task.is_void()) return line + ": a broken constraint sets the score to zero";
   if (task.hints > 0)
     line += fmt::format(" ({} deducted for {})", task.hint_cost, task.hints == 1 ? "a hint" : "hints");
   return line + (task.saw_solution ? "; the solution was shown" : "");

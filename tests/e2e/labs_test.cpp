@@ -33,7 +33,7 @@ TEST_CASE("three labs run side by side, and the user's kubeconfig stays as it is
                      "kubectl create configmap done; wait $!; echo code $?; cat seen",
                  "code 0\n ✗ There is no ConfigMap done.[^]* ✓ It exists[^]*9 of 10 points .1 deducted for a hint");
   learner.expect(in_b + "kubectl delete cm paint; kubectl create cm paint; kubeloop lab check",
-                 "0 of 10 points: a violated constraint");
+                 "0 of 10 points: a broken constraint");
   learner.expect(in_b + "kubeloop lab reset; kubectl get cm done; kubeloop lab check", "NotFound[^]*✓ Constraint");
   learner.expect(
       "kubeloop lab stop a; kubeloop lab check c; kubeloop lab list --labs mine | grep 'A past'; cat .kube/config",
@@ -70,7 +70,8 @@ TEST_CASE("an exam shows the titles, the ids and the debriefs of its labs only i
   CHECK_MESSAGE(!contains(during.all(), "[Oo]n.nodes"), during.all());
   learner.expect(
       "kubeloop exam finish",
-      "Task 1: On nodes .on-nodes.\n\n    Paint the node[^]*10 of 10 points\n\n    It was red[^]*: passed .67");
+      "Task 1: On nodes .on-nodes.\n\n    Paint the node[^]*10 of 10 points\n\n    It was red[^]*"
+      ": passed .pass mark: 67");
   learner.expect("kubeloop lab start needy --labs few", "needs no-such-program, which is not in your PATH");
   learner.expect("kubeloop lab lint few/needy; echo code $?", "^few/needy: skipped: needs no-such-program\ncode 0");
 }
