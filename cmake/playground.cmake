@@ -1,5 +1,5 @@
 # The engine of the playground: bin/engine.wasm, and bin/engine.mjs, which loads it in a Worker or in Node.js.
-# docs/decisions/0017-the-playground.md explains the options.
+# docs/decisions/0020-the-playground.md explains the options.
 kubeloop_library(kubeloop_playground playground kubeloop_lab_runner)
 kubeloop_embed(kubeloop_playground built_in "the labs and scenarios" labs/* scenarios/*)
 

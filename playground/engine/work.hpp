@@ -1,6 +1,6 @@
 // One cluster with the learner's machine: the free cluster, a lab, or a task of an exam. Its clock moves only when
 // run() is called. All that the page does to it is an event with a time, so the same events give the same work again,
-// however the calls divide them. That is how work is saved (docs/decisions/0017-the-playground.md).
+// however the calls divide them. That is how work is saved (docs/decisions/0020-the-playground.md).
 #pragma once
 #include <memory>
 #include <nlohmann/json.hpp>
