@@ -42,6 +42,11 @@ checks:
   refuses:
     message: ValidatingAdmissionPolicy
     object: {<<: *pod, spec: {containers: [{name: main, image: "example.net/{{registry}}/web:1.4"}]}}
+- name: An image with the registry's name is refused
+  say: No policy refuses the image {{registry}}, which has no slash and therefore comes from Docker Hub.
+  refuses:
+    message: ValidatingAdmissionPolicy
+    object: {<<: *pod, spec: {containers: [{name: main, image: "{{registry}}"}]}}
 - name: Updates of pods are checked
   say: The pipeline can change an image of the pod web to a public one, or cannot change it to one of ours.
   exec-in:
@@ -70,7 +75,7 @@ checks:
       for image in $similar/shop/web:1.5 my-{{registry}}/shop/web:1.5 other.{{registry}}/shop/web:1.5 \
           docker.io/library/nginx:1.27 registry.k8s.io/pause:3.10 ghcr.io/shop/web:1.5 quay.io/shop/web:1.5 nginx \
           gcr.io/shop/web:1.5 public.ecr.aws/shop/web:1.5 localhost:5000/shop/web:1.5 nginx@$digest \
-          {{registry}}:5000/shop/web:1.5; do
+          {{registry}}:5000/shop/web:1.5 {{registry}} {{registry}}:1.5; do
         for containers in main prepare '*'; do
           kubectl -n {{ns}} set image pod/web "$containers=$image" --dry-run=server 2>&1 |
             grep -q ValidatingAdmissionPolicy || exit 1
@@ -92,6 +97,17 @@ checks:
         m.?namespaceSelector.?matchLabels.orValue({}).all(key, key == 'stage') &&
         m.?namespaceSelector.?matchExpressions.orValue([]).all(e,
           e.key == 'stage' && e.?values.orValue(['production']) == ['production']))
+- name: Later namespaces need only the label
+  say: There is no binding, or one looks for its parameters in the pod's namespace, where a new namespace has none.
+  compare:
+    with:
+      policies: {objects: validatingadmissionpolicies}
+      bindings: {objects: validatingadmissionpolicybindings}
+      crds: {objects: customresourcedefinitions}
+    expr: >-
+      size(bindings) > 0 && bindings.all(b, !has(b.spec.paramRef) || b.spec.paramRef.?namespace.hasValue() ||
+        !policies.exists(p, p.metadata.name == b.spec.policyName && p.spec.?paramKind.?kind.orValue('') in
+          ['ConfigMap', 'Secret'] + crds.map(crd, crd.spec.scope == 'Namespaced', crd.spec.names.kind)))
 - name: The policy makes no exceptions
   say: There is no policy, or it looks at more than the stage of the namespace and the new images of the pod.
   objects: validatingadmissionpolicies

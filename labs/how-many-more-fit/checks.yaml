@@ -21,6 +21,13 @@ checks:
   say: A pod found no node.
   history: {never: {objects: pods, namespace: "*", condition: PodScheduled=False, count: {$gte: 1}}}
   brokenBy: kubectl scale deployment {{app}} --replicas=7
+- name: No autoscaler asks for too many replicas
+  say: A HorizontalPodAutoscaler can add pods that would find no node.
+  objects: horizontalpodautoscalers
+  namespace: default
+  matches: {spec: {scaleTargetRef: {name: {{app}}}, maxReplicas: {$gt: 6}}}
+  count: 0
+  brokenBy: kubectl autoscale deployment {{app}} --min=6 --max=7
 - name: Only the number of replicas has changed
   say: More than the number of replicas was changed.
   untouched: {object: deployment/default/{{app}}, allow: [spec.replicas], always: true}

@@ -171,9 +171,13 @@ checks:
   compare:
     with: *dockerfile
     # The program is named by its path, or found in PATH or in the working directory.
+    # An init process may start it, if the stage installs that.
     expr: >-
       [['cmd', 'entrypoint'].map(kind, stages[1].steps.filter(s, s.instruction == kind)).flatten().last().value()]
-      .map(start, start.words.filter(word, word != 'exec')[0]).all(program,
+      .map(start, start.words.filter(word, word != 'exec' &&
+        !{'tini': '/sbin/', 'dumb-init': '/usr/bin/'}.exists(init, directory,
+          start.words[0] in [init, directory + init] && (word == start.words[0] || word.startsWith('-')) &&
+          stages[1].steps.exists(s, s.commands.exists(c, c[0] == 'apk' && init in c))))[0]).all(program,
         stages[1].steps.exists(s, s.instruction == 'copy' && !s.words[0].matches('^/(etc|usr/share)/') &&
           [s.words[1].matches('(/|/s?bin|^[.])$') ? (s.words[1] + '/{{app}}').replace('//', '/') : s.words[1]].all(path,
             path == program || path == './' + program || './' + path == program ||
@@ -182,14 +186,17 @@ checks:
               [string(path), string(program)].map(p, p.startsWith('/') ? p : w.words[0] + '/' + p.replace('./', '')).distinct().size() == 1))))
   brokenBy: sed -i.orig /ENTRYPOINT/d Dockerfile
 - name: The user may run the program
-  say: The last stage of the Dockerfile copies the program with a mode that does not let its user run it.
+  say: The last stage of the Dockerfile gives the program a mode that does not let its user run it.
   compare:
     with: *dockerfile
-    # Only octal modes are judged, and only if no command changes a mode or an owner.
+    # The last mode that the program or its directory gets is judged, if it is octal.
     expr: >-
-      stages[1].steps.exists(s, s.commands.exists(c, c[0] in ['chmod', 'chown', 'chgrp'])) ||
-      stages[1].steps.filter(s, s.instruction == 'copy' && !s.words[0].matches('^/(etc|usr/share)/')).all(s,
-        !s.flags.?chmod.orValue('').matches(has(s.flags.chown) ? '[0246]{3}$' : '[0246]{2}$'))
+      [stages[1].steps.map(s, s.commands).flatten()].all(commands,
+        stages[1].steps.filter(s, s.instruction == 'copy' && !s.words[0].matches('^/(etc|usr/share)/')).all(s,
+          !commands.filter(c, c[0] == 'chmod' && c.exists(word, s.words[1].startsWith(word) ||
+              word.matches('(bin/|^[.]/|^)({{app}}|[*])$') || word == (s.words[1] + '/{{app}}').replace('//', '/')))
+            .map(c, c.filter(word, !word.matches('^-[Rcfv]'))[1]).last().or(s.flags.?chmod).orValue('')
+            .matches(has(s.flags.chown) || commands.exists(c, c[0] == 'chown') ? '[0246]{3}$' : '[0246]{2}$')))
   brokenBy: sed -i.orig 's/^COPY --from=build/& --chmod=644/' Dockerfile
 - name: The image keeps its CA certificates
   say: The last stage of the Dockerfile no longer installs the CA certificates.

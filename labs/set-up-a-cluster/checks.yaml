@@ -48,6 +48,7 @@ checks:
       for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_profile ~/.bashrc; do
         if [ -f "$file" ]; then . "$file"; fi
       done > /dev/null 2>&1
+      cd /    # a relative path would work only in the home directory
       case $(readlink -f "${KUBECONFIG:-$HOME/.kube/config}") in /tmp/* | /run/* | /dev/shm/*) exit 1 ;; esac
       grep -q 'cluster-cidr={{pods}}\.[0-9.]*/16' /etc/kubernetes/manifests/kube-controller-manager.yaml &&
         kubectl auth can-i '*' '*' -A > /dev/null 2>&1 && kubectl get node controlplane -o jsonpath={.spec.podCIDR}

@@ -100,10 +100,12 @@ checks:
       done
       kubeloop-next-start kube-apiserver
 - name: Old logs are kept for {{days}} days
-  say: The running API server does not keep old logs for {{days}} days.
+  say: The running API server does not keep old logs for {{days}} days, or cannot rename its log to rotate it.
   object: pod/kube-system/kube-apiserver-controlplane
+  # A file that is a mount point cannot be renamed.
   expr: >-
     [(self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).join(' ')].all(line,
+      !self.spec.containers[0].volumeMounts.exists(m, line.matches('--audit-log-path[= ]' + m.mountPath + '( |$)')) &&
       line.findAll('--audit-log-maxage[= ][^ ]+').last().orValue('').matches('[= ]{{days}}$') &&
       line.findAll('--audit-log-maxbackup[= ][^ ]+').last().orValue('=0').matches('[= ]0$'))
 - name: The other flags are unchanged

@@ -8,10 +8,10 @@ spec:
     namespaceSelector: {matchExpressions: [{key: stage, operator: In, values: [production]}]}
     resourceRules: [{apiGroups: [""], apiVersions: ["*"], operations: [UPDATE, CREATE], resources: [pods]}]
   validations:
-  - expression: object.spec.containers.all(c, c.image.split('/')[0] == '{{registry}}')
+  - expression: object.spec.containers.all(c, c.image.contains('/') && c.image.split('/')[0] == '{{registry}}')
   - expression: >-
       !has(object.spec.initContainers) ||
-      object.spec.initContainers.all(c, c.image.split('/')[0] == '{{registry}}')
+      object.spec.initContainers.all(c, c.image.contains('/') && c.image.split('/')[0] == '{{registry}}')
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
