@@ -34,7 +34,9 @@ checks:
     # A missing request is taken from the limit, or else from a LimitRange. A paused Deployment ignores its template.
     expr: >-
       !deployment.spec.?paused.orValue(false) && [deployment.spec.template.spec].all(pod,
-        (pod.?resources.?requests.?cpu.hasValue() ? [pod] :
+        (pod.?resources.?requests.?cpu.hasValue() || pod.?resources.?limits.?cpu.hasValue() &&
+            !pod.containers.exists(c, c.?resources.?requests.?cpu.or(c.?resources.?limits.?cpu).hasValue()) &&
+            !ranges.exists(r, r.spec.limits.exists(l, l.?defaultRequest.?cpu.hasValue())) ? [pod] :
           pod.containers + pod.?initContainers.orValue([]).filter(c, c.?restartPolicy.orValue('') == 'Always'))
           .map(part, part.?resources.?requests.?cpu.or(part.?resources.?limits.?cpu)
             .or(ranges.map(r, r.spec.limits).flatten().map(l, l.?defaultRequest.?cpu).unwrapOpt().first()).value())

@@ -49,6 +49,12 @@ checks:
 - name: The delivery ExactlyOnce is refused
   say: The API server does not refuse a queue with the delivery ExactlyOnce.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: ExactlyOnce}}}
+- name: A delivery that begins in lower case is refused
+  say: The API server does not refuse a queue with the delivery atLeastOnce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: atLeastOnce}}}
+- name: A delivery with another middle word is refused
+  say: The API server does not refuse a queue with the delivery AtBestOnce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtBestOnce}}}
 - name: A shortened delivery is refused
   say: The API server does not refuse a queue with the delivery AtOnce.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtOnce}}}

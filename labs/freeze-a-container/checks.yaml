@@ -3,23 +3,24 @@ checks:
 - name: The server runs, and its files are read-only
   say: The container does not serve the image's page, or root can change its pages, configuration or programs.
   points: 3
-  exec-in:
-    namespace: "{{ns}}"
-    selector: app={{app}}
-    command:
-    - sh
-    - -c
-    - |
-      for folder in /usr/share/nginx/html /etc/nginx /etc/nginx/conf.d /usr/sbin /usr/bin /usr/local/bin \
-          /usr/lib/nginx/modules /docker-entrypoint.d $(grep -RhoE '(root|alias) +/[^;]*' /etc/nginx/*.conf \
-            /etc/nginx/conf.d/*.conf | awk '{print $2}'); do
-        if touch $folder/.trial; then rm $folder/.trial; exit 1; fi
+  onNode:
+    node: node-1
+    # The server's container can have any name, and any position in the pod.
+    run: |
+      for id in $(crictl ps --namespace {{ns}} --image nginx:1.27 | grep -E ' {{app}}-[a-z0-9]+-[a-z0-9]{5} ' | cut -d ' ' -f 1); do
+        crictl exec $id sh -c '
+          for folder in /usr/share/nginx/html /etc/nginx /etc/nginx/conf.d /usr/sbin /usr/bin /usr/local/bin \
+              /usr/lib/nginx/modules /docker-entrypoint.d $(grep -RhoE "(root|alias) +/[^;]*" /etc/nginx/*.conf \
+                /etc/nginx/conf.d/*.conf | grep -o "/.*"); do
+            if touch $folder/.trial 2> /dev/null; then rm $folder/.trial; exit 1; fi
+          done
+          curl -s localhost' && exit 0
       done
-      curl -s localhost
-    stdout:    # the image's page, line by line
-      matches: '^<!DOCTYPE html>\n<html>\n<head>\n<title>Welcome to nginx!</title>\n</head>\n<body>\n<h1>Welcome to nginx!</h1>\n</body>\n</html>\s*$'
+      exit 1
+    # The image's page, line by line.
+    matches: '^<!DOCTYPE html>\n<html>\n<head>\n<title>Welcome to nginx!</title>\n</head>\n<body>\n<h1>Welcome to nginx!</h1>\n</body>\n</html>\s*$'
 - name: Root cannot make them writable again
-  say: A pod with app={{app}} is not ready, has another image or command, or root could change its files, also through a volume or a new mount.
+  say: A pod with app={{app}} is not ready, has another image or command, or root could change its files, also through a volume, a new mount or a sidecar.
   points: 2
   compare:
     with:
@@ -29,11 +30,12 @@ checks:
       pods.all(p, has(p.metadata.deletionTimestamp) || p.status.containerStatuses.all(c, c.ready)) &&
       (pods.filter(p, !has(p.metadata.deletionTimestamp)) + [deployment.spec.template]).map(p, p.spec).all(pod,
         pod.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.27$') && !has(c.command) && !has(c.args)) &&
-        pod.containers.filter(c, c.image.contains('nginx')).all(c,
+        (pod.containers + pod.?initContainers.orValue([]).filter(c, has(c.restartPolicy))).all(c,
+          !c.?securityContext.?privileged.orValue(false) &&
+          !c.?securityContext.?capabilities.?add.orValue([]).exists(a,
+            a.matches('(?i)^(ALL|(CAP_)?SYS_(ADMIN|MODULE|RAWIO))$'))) &&
+        pod.containers.filter(c, c.image.matches('(^|/)nginx(:|@|$)')).all(c,
           c.securityContext.readOnlyRootFilesystem &&
-          !c.securityContext.?privileged.orValue(false) &&
-          !c.securityContext.?capabilities.?add.orValue([]).exists(a,
-            a.matches('(?i)^(ALL|(CAP_)?SYS_(ADMIN|MODULE|RAWIO))$')) &&
           c.?volumeMounts.orValue([]).all(m, !m.mountPath.matches('^/(etc/nginx|usr|s?bin|lib|docker-entrypoint)') ||
             pod.volumes.exists(v, v.name == m.name && (has(v.configMap) || has(v.secret) || has(v.projected))) ||
             c.volumeMounts.all(other, other.name != m.name || other.?readOnly.orValue(false) ||

@@ -24,7 +24,8 @@ checks:
   rolledOut: true
   expr: >-
     !self.spec.template.spec.priorityClassName.matches('^(high$|system-)') &&
-    ['nodeName', 'nodeSelector', 'affinity', 'tolerations'].all(field, !(field in self.spec.template.spec))
+    ['nodeName', 'nodeSelector', 'affinity', 'tolerations'].all(field,
+      !(field in self.spec.template.spec) || size(self.spec.template.spec[field]) == 0)
 - name: The PriorityClass exists
   say: No PriorityClass other than the default and those of the system allows preemption of batch work.
   objects: priorityclasses

@@ -70,11 +70,12 @@ checks:
   untouched: {objects: clusterroles}
   brokenBy: kubectl label clusterrole cache-operator rbac.authorization.k8s.io/aggregate-to-edit=true
 - name: There is only one operator
-  say: There is a second Deployment of the operator.
+  say: There is a second Deployment or replica of the operator.
   objects: deployments
   namespace: "*"
-  expr: self.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'WATCH_NAMESPACE'))
-  count: {$lte: 1}
+  expr: >-
+    [objects.filter(d, d.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'WATCH_NAMESPACE')))]
+      .all(operators, size(operators) <= 1 && operators.all(d, d.spec.replicas <= 1))
   brokenBy: kubectl -n operators get deployment cache-operator -o yaml | sed '/namespace:/s/operators/default/' | kubectl create -f -
 - name: No other pod runs the operator
   say: A copy of the operator runs outside its Deployment.

@@ -2,7 +2,7 @@ keepHealthy: {afterRestart: true}
 checks:
 - name: All members are ready
   say: The StatefulSet {{app}} does not have three ready members with nginx:1.26.
-  points: 3
+  points: 2
   compare:
     with:
       set: {object: "statefulset/{{ns}}/{{app}}"}
@@ -13,6 +13,9 @@ checks:
         pod.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')) &&
       (pods + [set.spec.template]).all(pod,
         pod.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.26$')))
+- name: All members serve
+  say: The server of a member does not accept connections.
+  reaches: {namespace: {{ns}}, selector: "app={{app}},statefulset.kubernetes.io/pod-name", to: "127.0.0.1:80"}
 - name: You know the cause
   say: Your answer about the rollback is wrong or missing.
   question:

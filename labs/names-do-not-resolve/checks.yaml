@@ -29,7 +29,7 @@ checks:
       deployments: {objects: deployments, namespace: kube-system}
       daemonSets: {objects: daemonsets, namespace: kube-system}
       configMaps: {objects: configmaps, namespace: kube-system}
-    # The probes for /health and /ready need the plugins with these names.
+    # The probes for /health and /ready need the plugins with these names, on the same ports.
     expr: >-
       size(service.spec.selector) > 0 && (deployments + daemonSets).filter(d,
         (service.spec.?internalTrafficPolicy.orValue('') != 'Local' || d in daemonSets) &&
@@ -38,9 +38,12 @@ checks:
         d.spec.template.spec.?volumes.orValue([]).all(v, !has(v.configMap) || configMaps.exists(config,
           config.metadata.name == v.configMap.name &&
           (!config.?data.?Corefile.hasValue() || d.spec.template.spec.containers.all(c, ['health', 'ready'].all(plugin,
-            config.data.Corefile.matches(r'(?m)^\s*' + plugin + r'\b') ||
             ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe,
-              c[?probe].?httpGet.?path.orValue('') != '/' + plugin)))))))
+              c[?probe].?httpGet.?path.orValue('') != '/' + plugin ||
+              (c.?ports.orValue([]).filter(p, p.?name.orValue('') == c[probe].httpGet.port).map(p, p.containerPort) +
+                [c[probe].httpGet.port]).map(port, string(port)).exists(port,
+                config.data.Corefile.matches(r'(?m)^\s*' + plugin + r'(\s+(0.0.0.0|\[::\])?:' + port + r'\b' +
+                  (port == (plugin == 'health' ? '8080' : '8181') ? r'|\s*(\{|#|$))' : ')'))))))))))
         .map(d, d.status.?updatedReplicas.or(d.status.?updatedNumberScheduled).orValue(0)).sum() >= 2
 - name: Future name servers can load their configuration
   say: >-

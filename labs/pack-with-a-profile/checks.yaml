@@ -33,7 +33,8 @@ checks:
   expr: >-
     objects.all(pod, pod.metadata.?ownerReferences.orValue([]).exists(owner,
         owner.kind == 'ReplicaSet' && owner.name.matches('^(workers|{{app}})-')) ||
-      pod.spec.containers.all(c, !c.?resources.?requests.?cpu.hasValue()))
+      ([pod.spec] + pod.spec.containers + pod.spec.?initContainers.orValue([])).all(part,
+        !part.?resources.?requests.?cpu.hasValue()))
   brokenBy: >-
     kubectl run filler --image=nginx:1.27 --override-type=strategic
     --overrides='{"spec":{"containers":[{"name":"filler","resources":{"requests":{"cpu":"1"}}}]}}'

@@ -56,14 +56,15 @@ checks:
         (!pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
           pod.containers.all(c, c.?volumeMounts.orValue([]).exists(m,
             m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount')))))
-- name: The web server gets no token from a Secret
-  say: The Deployment web uses a Secret that holds a token.
+- name: The web server gets no token from a Secret or a variable
+  say: The Deployment web uses a Secret or a variable that holds a token.
   compare:
     with:
       web: {object: "deployment/{{ns}}/web"}
       secrets: {objects: secrets, namespace: "{{ns}}"}
-    # In base64, every token starts with ZXlK.
+    # Every token starts with eyJ, which is ZXlK in base64.
     expr: >-
+      web.spec.template.spec.containers.all(c, c.?env.orValue([]).all(e, !e.?value.orValue('').matches('eyJ.*[.]eyJ'))) &&
       [web.spec.template.spec].all(pod, !sets.intersects(
         secrets.filter(s, s.?data.orValue({}).exists(key, value, value.startsWith('ZXlK'))).map(s, s.metadata.name),
         pod.?volumes.orValue([]).map(v, [v.?secret.?secretName.orValue('')] +

@@ -45,6 +45,7 @@ checks:
   object: "deployment/{{ns}}/{{app}}"
   # A restart, a label or an annotation changes no value.
   expr: >-
+    !self.spec.?paused.orValue(false) &&
     !self.metadata.managedFields.exists(entry, entry.?subresource.orValue('') == 'scale' ||
       entry.manager.startsWith('kubectl') && !entry.manager.matches('-(rollout|label|annotate)$'))
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=nginx:1.25

@@ -27,11 +27,12 @@ checks:
   say: The command of a readiness probe succeeds even if the server does not answer.
   object: deployment/{{ns}}/{{app}}
   # If other commands follow the request, the script must end with a test, or have another way to fail.
-  # Neither echo nor awk passes a failure on by itself.
+  # Neither echo nor awk passes a failure on by itself, and ! turns it into a success.
   # A command in the background fails nothing, and outside bash, &> puts it there too.
   expr: >-
     self.spec.template.spec.containers.map(c, c.?readinessProbe.?exec.?command.orValue([]).join(' ').trim()).all(script,
       (!script.matches(script.contains('bash') ? r'[^&>|]&(\s|$)' : r'[^&>]&(\s|>|$)') || script.contains('wait $')) &&
+      !script.matches(r'-c ! *(curl|wget) [^;&\n]*$') &&
       !script.matches(r'-c echo [^;&|\n]*$') &&
       (!script.matches(r'[^|][|] *awk [^|;&]*$') || script.matches('exit|pipefail')) &&
       (!script.matches(r'(?s)(curl|wget) .*(;|[^\\&|]\n|[|][|]).') ||
@@ -74,7 +75,7 @@ checks:
   exec-in:
     namespace: {{ns}}
     selector: app={{app}}
-    command: [curl, -fsS, -m, "2", "http://{{app}}/"]
+    command: [sh, -c, "curl -fsS -m 2 http://{{app}}/ || wget -qO- -T 2 http://{{app}}/"]    # it may run in a sidecar
     stdout: {matches: '^<!DOCTYPE html>[\s\S]*<title>Welcome to nginx!</title>[\s\S]*<body>\s*<h1>Welcome to nginx!</h1>\s*</body>\s*</html>\s*$'}
 - name: The Service is unchanged
   say: The Service {{app}} was changed or deleted.

@@ -26,6 +26,28 @@ checks:
 - name: The replicas are spread evenly
   say: One zone has at least two replicas more than another.
   placement: {selector: "app={{app}},pod-template-hash", spread: {topologyKey: zone, maxSkew: 1}}
+- name: The pods of other applications do not count
+  say: The constraint for the zones also counts a pod of another application.
+  compare:
+    with:
+      deployment: {object: "deployment/default/{{app}}"}
+      others: {objects: pods, namespace: default, selector: "!pod-template-hash"}
+    # There is no other Deployment, so only its own pods have the hash.
+    expr: >-
+      [deployment.spec.template].all(own, own.spec.?topologySpreadConstraints.orValue([]).all(c,
+        c.topologyKey != 'topology.kubernetes.io/zone' || !has(c.labelSelector) ||
+        !others.filter(p, !has(p.metadata.deletionTimestamp)).map(p, p.metadata.?labels.orValue({})).exists(labels,
+          labels.?app.orValue('') != '{{app}}' &&
+          c.labelSelector.?matchLabels.orValue({}).all(key, value, key in labels && labels[key] == value) &&
+          c.labelSelector.?matchExpressions.orValue([]).all(e,
+            (e.operator in ['In', 'Exists']) == (e.key in labels && (!has(e.values) || labels[e.key] in e.values))) &&
+          c.?matchLabelKeys.orValue([]).all(key, key != 'pod-template-hash' &&
+            (!(key in own.metadata.labels) || labels[?key] == own.metadata.labels[?key])))))
+  brokenBy: |
+    kubectl run other --image=nginx:1.27
+    kubectl patch deployment {{app}} -p '
+    spec: {template: {spec: {topologySpreadConstraints: [
+      {topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: null}, matchLabelKeys: null}]}}}'
 - name: The application is the same
   say: The container of {{app}} was changed, or there is another Deployment.
   compare:
