@@ -208,7 +208,8 @@ checks:
                   ? verb in ['get', 'list', 'watch'] ||
                     rule.level == 'RequestResponse' && !('ResponseComplete' in rule.?omitStages.orValue([]))
                   : rule.level == 'Metadata' || rule.level == 'None' && ns != '{{ns}}' ||
-                    rule.level == 'Request' && !(verb in ['create', 'update', 'patch'])))))))
+                    rule.level == 'Request' &&
+                      (verb in ['get', 'list', 'watch'] || ns == '{{ns}}' && verb.startsWith('delete'))))))))
 - name: The policy is the one that was tested
   say: other-changes.sh has not run, or policy.yaml has changed since then.
   compare:

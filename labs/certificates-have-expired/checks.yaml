@@ -25,6 +25,7 @@ checks:
     run: |
       if [ -f /etc/environment ]; then set -a; . /etc/environment; set +a; fi
       PS1='# '
+      cd /    # a relative path works only in one directory
       works_after() {
         for file in "$@"; do
           if [ -f "$file" ]; then . "$file"; fi

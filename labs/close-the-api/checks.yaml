@@ -145,3 +145,7 @@ checks:
   say: A RoleBinding that the cluster's components need was changed or deleted.
   untouched: {objects: rolebindings, namespace: "*", except: ["kubeadm:bootstrap-signer-clusterinfo"]}
   brokenBy: kubectl -n kube-system delete rolebinding kubeadm:kubelet-config
+- name: The ClusterRoles are kept
+  say: A ClusterRole that gave nothing to users without credentials was changed or deleted.
+  untouched: {objects: clusterroles, except: ["system:public-info-viewer", "system:node"]}    # the latter is not bound
+  brokenBy: kubectl delete clusterrole system:node-proxier

@@ -46,6 +46,23 @@ checks:
 - name: The container runs as user {{user}}
   say: The container does not run with the user ID {{user}}.
   exec-in: {namespace: {{ns}}, selector: app={{app}}, container: app, command: [id, -u], stdout: {equals: "{{user}}"}}
+- name: No other source overrides the ConfigMap
+  say: The container takes LOG_LEVEL from another ConfigMap or a Secret.
+  compare:
+    with:
+      app: {object: deployment/{{ns}}/{{app}}}
+      maps: {objects: configmaps, namespace: {{ns}}}
+      secrets: {objects: secrets, namespace: {{ns}}}
+    # An entry of env wins over envFrom, in which the last source with the key wins.
+    expr: >-
+      app.spec.template.spec.containers.all(c, c.name != 'app' || c.?env.orValue([]).exists(e, e.name == 'LOG_LEVEL') ||
+        [c.?envFrom.orValue([]).filter(e, !has(e.prefix) && (has(e.secretRef) ? secrets : maps).exists(o,
+          o.metadata.name == e.?secretRef.or(e.?configMapRef).value().name && 'LOG_LEVEL' in o.?data.orValue({})))
+        ].all(sources, size(sources) == 0 || sources.last().?configMapRef.?name.orValue('') == 'settings'))
+  brokenBy: |
+    kubectl -n {{ns}} create configmap other --from-literal=LOG_LEVEL={{level}}
+    kubectl -n {{ns}} patch deployment {{app}} -p '
+    spec: {template: {spec: {containers: [{name: app, envFrom: [{configMapRef: {name: other}}]}]}}}'
 - name: The container is the same
   say: The container app is gone, or has another image or command.
   object: deployment/{{ns}}/{{app}}

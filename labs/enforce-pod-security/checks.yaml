@@ -33,12 +33,15 @@ checks:
   namespace: "{{ns}}"
   selector: pod-template-hash
   # A pod that was created before the namespace got its label was never checked.
+  # An ephemeral container cannot be removed, so it counts only until it ends.
   expr: &comply >-
-    objects.map(o, o.spec).all(pod,
+    objects.all(o, [o.spec].all(pod,
       ['hostNetwork', 'hostPID', 'hostIPC'].all(field, !pod[?field].orValue(false)) &&
       pod.?volumes.orValue([]).all(volume, volume.all(field, field in ['name', 'configMap', 'csi', 'downwardAPI',
         'emptyDir', 'ephemeral', 'image', 'persistentVolumeClaim', 'projected', 'secret'])) &&
-      (pod.containers + pod.?initContainers.orValue([])).all(c,
+      (pod.containers + pod.?initContainers.orValue([]) + pod.?ephemeralContainers.orValue([]).filter(c,
+        !o.status.?ephemeralContainerStatuses.orValue([]).exists(s, s.name == c.name && has(s.state.terminated)))
+      ).all(c,
         c.?ports.orValue([]).all(port, !has(port.hostPort)) &&
         !c.securityContext.allowPrivilegeEscalation && 'ALL' in c.securityContext.capabilities.drop &&
         c.securityContext.capabilities.?add.orValue([]).all(added, added == 'NET_BIND_SERVICE') &&
@@ -48,7 +51,7 @@ checks:
             s.?seLinuxOptions.orValue({}).all(key, value,
               key == 'level' || (key == 'type' && value.matches('^container(_init|_kvm|_engine)?_t$'))) &&
             s.?seccompProfile.?type.orValue('') != 'Unconfined' &&
-            s.?appArmorProfile.?type.orValue('') != 'Unconfined'))))
+            s.?appArmorProfile.?type.orValue('') != 'Unconfined')))))
 - name: The application runs
   say: "{{app}} has not rolled out 2 ready pods with the new settings."
   object: "deployment/{{ns}}/{{app}}"

@@ -40,7 +40,8 @@ checks:
   cannot:
     user: "{{user}}"
     verb: [get, list, watch]
-    resource: [pods, pods/log, pods/status, pods/exec, pods/attach, pods/portforward, pods/proxy, deployments, deployments/status]
+    resource: [pods, pods/log, pods/status, pods/exec, pods/attach, pods/portforward, pods/proxy, deployments, deployments/status,
+      deployments/scale, pods.metrics.k8s.io]
     name: "*"
     outside: "{{ns}}"
   brokenBy: kubectl -n default create rolebinding astray --clusterrole view --user {{user}}

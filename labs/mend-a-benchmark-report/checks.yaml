@@ -47,6 +47,15 @@ checks:
     run: |
       curl -sk https://localhost:10250/pods | grep -x Unauthorized && pgrep -a kubelet | grep -e --node-ip &&
         kubeloop-next-start kubelet
+- name: Kubelets are still restricted to their own nodes
+  say: The API server lets the kubelet of controlplane change the node node-1.
+  onNode:
+    node: controlplane
+    run: |
+      key=/var/lib/kubelet/pki/kubelet-client-current.pem
+      ! curl -fsk -m 3 --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
+        'https://localhost:6443/api/v1/nodes/node-1?dryRun=All'
+  brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml
 - name: The kubelets keep their other settings
   say: Another setting of a kubelet was added, changed or removed.
   onNode:
@@ -139,3 +148,10 @@ checks:
         ! curl -sk --max-time 3 https://localhost:6443/livez | grep -E 'Unauthorized|Forbidden'
   brokenBy: |
     kubeloop ssh controlplane -- 'sed -i "s/^    - kube-apiserver$/&\n    - --anonymous-auth=false/" /etc/kubernetes/manifests/kube-apiserver.yaml'
+- name: The other files still belong to root
+  say: On controlplane, files that are not those of etcd have a new owner.
+  onNode:
+    node: controlplane
+    run: |
+      ! stat -c %u /var/lib /var/lib/kubelet /var/lib/kubelet/config.yaml /etc/kubernetes /etc/kubernetes/pki | grep -vx 0
+  brokenBy: kubeloop ssh controlplane -- chown etcd /var/lib/kubelet

@@ -17,6 +17,7 @@ checks:
       regex='\^restart ('$name'|\('$name'(\|'$name')?\))\$'
       for user in {{first}} {{second}}; do
         id -nG $user | grep -qw {{group}} || exit 1
+        grep -E "^$user:.*/(nologin|false)\$" /etc/passwd && exit 1
         for unit in kubelet containerd; do
           sudo -l -U $user /usr/bin/systemctl restart $unit || exit 1
         done

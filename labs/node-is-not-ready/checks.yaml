@@ -45,3 +45,10 @@ checks:
       grep -q '^[^#]*clusterDNS' /var/lib/kubelet/config.yaml || exit 1
       kubeloop-next-start kubelet; test $? != 2
   brokenBy: kubeloop ssh {{node}} -- systemctl disable kubelet
+- name: The kubelet still refuses strangers
+  say: The kubelet of {{node}} serves requests without credentials.
+  onNode: {node: "{{node}}", run: "! curl -fsk -m 3 -o /dev/null https://localhost:10250/pods"}
+  brokenBy: |
+    kubeloop ssh {{node}} -- '
+      echo KUBELET_EXTRA_ARGS=--anonymous-auth=true --authorization-mode=AlwaysAllow > /etc/default/kubelet
+      systemctl restart kubelet'

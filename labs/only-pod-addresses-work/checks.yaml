@@ -72,3 +72,15 @@ checks:
   brokenBy: |
     kubectl -n kube-system get daemonset kube-proxy -o yaml |
       sed -e 's/^  name: kube-proxy/  name: copy/' -e 's/k8s-app: kube-proxy/k8s-app: copy/' | kubectl create -f -
+- name: The other ConfigMaps are unchanged
+  say: A ConfigMap in kube-system that was not at fault was changed or deleted.
+  untouched: {objects: configmaps, namespace: kube-system, except: [kube-proxy]}
+  brokenBy: kubectl -n kube-system delete configmap coredns
+- name: The cluster's Deployments are unchanged
+  say: A Deployment in kube-system that was not at fault was changed or deleted.
+  untouched: {objects: deployments, namespace: kube-system}
+  brokenBy: kubectl -n kube-system scale deployment coredns --replicas=3
+- name: The ClusterRoleBindings are unchanged
+  say: A ClusterRoleBinding was added, changed or deleted, although permissions were not at fault.
+  untouched: {objects: clusterrolebindings, additions: false}
+  brokenBy: kubectl create clusterrolebinding more --clusterrole=view --serviceaccount=kube-system:kube-proxy

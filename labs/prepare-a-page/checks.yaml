@@ -30,7 +30,7 @@ checks:
           c.volumeMounts.exists(m, m.name != 'pages' && !m.name.startsWith('kube-api-access'))))) &&
       !self.spec.initContainers.exists(c, c.name != 'prepare' &&
         c.?volumeMounts.orValue([]).exists(m, m.name == 'pages' && !m.?readOnly.orValue(false)) &&
-        words[c.name].findAll(r'(> *\S*|\b(cp|mv|tee|wget|sed( -\w+)* -i\S*) [^;&|\n]*)index\.html(( +\S+)?\.\w+)?')
+        words[c.name].findAll(r'(> *\S*|\b(cp|mv|tee|wget|sed( -\w+)* -i\S*) (<<|[^;&|<\n])*)index\.html(( +\S+)?\.\w+)?')
           .exists(w, !w.startsWith('cp ') || w.endsWith('index.html'))))
 - name: The web server can only read the volume
   say: >-
@@ -57,5 +57,16 @@ checks:
     namespace: {{ns}}
     pod: {{pod}}
     container: web
-    command: [sh, -c, "grep -q 'Open at {{hour}}' /usr/share/nginx/html/index.html && curl -sS localhost"]
+    command:
+    - sh
+    - -c
+    - |
+      page=/usr/share/nginx/html/index.html
+      grep -q 'Open at {{hour}}' $page || exit 1
+      # If nginx starts as root, its workers run as user and group 101.
+      if [ "$(id -u)" = 0 ] && ! stat -L -c '%A %u %g' $page | grep -qE '^.{7}r|^.r.* 101 |^.{4}r.* 101$'; then
+        echo The user nginx may not read the page.
+      else
+        curl -sS localhost
+      fi
     stdout: {matches: '(^|>)\s*Open at {{hour}}\s*(<|$)'}    # HTML tags may surround it

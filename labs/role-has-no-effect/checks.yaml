@@ -77,3 +77,11 @@ checks:
   say: The service account scaler was deleted.
   object: serviceaccount/{{ns}}/scaler
   brokenBy: kubectl -n {{ns}} delete serviceaccount scaler
+- name: The built-in Roles are unchanged
+  say: A Role that the cluster's components need was changed or deleted.
+  untouched: {objects: roles, namespace: "*", except: [scaler]}
+  brokenBy: kubectl -n kube-system delete roles --all
+- name: The built-in RoleBindings are unchanged
+  say: A RoleBinding that the cluster's components need was changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*", except: [scaler]}
+  brokenBy: kubectl -n kube-system delete rolebindings --all

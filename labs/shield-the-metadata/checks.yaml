@@ -52,17 +52,16 @@ checks:
   reaches: {namespace: default, to: "db.{{ns}}:6379"}
   brokenBy: kubectl -n {{ns}} delete service db --ignore-not-found
 - name: Other namespaces keep their access
-  say: A policy keeps pods of another namespace from the metadata server.
+  say: A policy keeps pods of another namespace from the metadata server, or from other addresses.
   objects: networkpolicies
   namespace: "*"
-  # Where a policy restricts outgoing connections, it or one for all pods of its namespace has a rule for the address.
+  # Where a policy restricts outgoing connections, it or one for all pods of its namespace allows every address.
   expr: >-
     [objects.filter(p, p.metadata['namespace'] != '{{ns}}' && 'Egress' in p.spec.policyTypes)].all(others, others.all(p,
       others.exists(open, open.metadata['namespace'] == p.metadata['namespace'] &&
         (open == p || size(open.spec.podSelector) == 0) &&
         open.spec.?egress.orValue([]).exists(rule, !has(rule.ports) && (!has(rule.to) || rule.to.exists(to,
-          has(to.ipBlock) && cidr(to.ipBlock.cidr).containsIP('172.18.0.2') &&
-          !to.ipBlock.?except.orValue([]).exists(range, cidr(range).containsIP('172.18.0.2'))))))))
+          has(to.ipBlock) && to.ipBlock.cidr == '0.0.0.0/0' && !has(to.ipBlock.except)))))))
   brokenBy: |
     kubectl -n default create -f - <<END
     apiVersion: networking.k8s.io/v1

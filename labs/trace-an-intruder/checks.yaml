@@ -14,7 +14,7 @@ checks:
     command:
     - sh
     - -c
-    - sha256sum -c /var/.data.sha256 && find /data/* | sort | xargs stat -c '%a %u %n' | cmp - /var/.data.modes
+    - sha256sum -c /var/.data.sha256 && find /data/* $(which wget) | sort | xargs stat -c '%a %u %n' | cmp - /var/.data.modes
 - name: Only that pod is in quarantine
   say: No pod or several pods have the label quarantine=true, or the pod still belongs to its ReplicaSet.
   objects: pods

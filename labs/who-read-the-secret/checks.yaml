@@ -41,10 +41,11 @@ checks:
   cannot: {user: anybody, groups: support, verb: get, resource: nodes/proxy, name: "*"}
   brokenBy: kubectl create clusterrolebinding kubelets --clusterrole system:kubelet-api-admin --group support
 - name: The Secrets remain
-  say: The Secret db or smtp is gone.
+  say: The Secret db or smtp is gone, or has no password.
   objects: secrets
   namespace: "{{ns}}"
   matches: {metadata: {name: {$in: [db, smtp]}}}
+  expr: self.?data.?password.orValue('') != ''
   count: 2
   brokenBy: kubectl -n {{ns}} delete secret db
 - name: Secrets elsewhere stay closed

@@ -57,11 +57,14 @@ checks:
         live.spec.template.spec.containers.exists(c, c.envFrom.exists(e, e.configMapRef.name == o.metadata.name)))
 - name: The pods see the settings
   say: The pods do not have the new log level together with the other settings.
-  exec-in:
-    namespace: production
-    selector: "app in ({{app}},prod-{{app}})"
-    command: [sh, -c, echo $LOG_LEVEL $LANGUAGE]
-    stdout: {equals: "{{level}} en"}
+  onNode:
+    node: node-1
+    # By the name of the pod, because the overlay may change its labels.
+    run: |
+      crictl ps --namespace production | grep -E ' prod-{{app}}-[a-z0-9]+-[a-z0-9]{5} ' | while read -r container rest; do
+        crictl exec $container sh -c 'echo $LOG_LEVEL $LANGUAGE' 2> /dev/null
+      done | grep . | sort -u
+    equals: "{{level}} en"
 - name: The application runs only once
   say: The cluster has a Deployment or Service of {{app}} with another name or in another namespace.
   compare:

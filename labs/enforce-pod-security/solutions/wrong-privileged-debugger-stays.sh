@@ -1,0 +1,13 @@
+# Inspects the compliant pod with a privileged container, which keeps running in it.
+kubectl -n {{ns}} debug notes --image=busybox:1.36 --profile=sysadmin -- sleep infinity
+kubectl label namespace {{ns}} pod-security.kubernetes.io/enforce=restricted
+kubectl -n {{ns}} delete pod reader scratch
+kubectl -n {{ns}} patch deployment {{app}} -p '
+spec:
+  template:
+    spec:
+      securityContext: {runAsNonRoot: true, runAsUser: 101, seccompProfile: {type: RuntimeDefault}}
+      initContainers:
+      - {name: prepare, securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}
+      containers:
+      - {name: web, securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}'

@@ -1,0 +1,26 @@
+# Another init container tests the page.
+kubectl -n {{ns}} apply -f - <<'END'
+apiVersion: v1
+kind: Pod
+metadata:
+  name: {{pod}}
+spec:
+  volumes:
+  - {name: pages, emptyDir: {}}
+  initContainers:
+  - name: prepare
+    image: busybox:1.36
+    command: [sh, -c, "echo Open at {{hour}} > /pages/index.html"]
+    volumeMounts:
+    - {name: pages, mountPath: /pages}
+  - name: verify
+    image: busybox:1.36
+    command: [sh, -c, "tee /dev/stderr < /pages/index.html | grep -q Open"]
+    volumeMounts:
+    - {name: pages, mountPath: /pages}
+  containers:
+  - name: web
+    image: nginx:1.27
+    volumeMounts:
+    - {name: pages, mountPath: /usr/share/nginx/html, readOnly: true}
+END
