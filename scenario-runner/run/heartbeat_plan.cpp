@@ -57,6 +57,11 @@ bool reads_heartbeats(const Check& check) {
 
 bool is_blind_step(const Step& step) {
   if (const Check* check = check_of_step(step)) return !reads_heartbeats(*check);
+  // A write to a Node may stop its kubelet, whose last heartbeats then stay visible.
+  for (const ObjectPath& path : written_objects(step)) {
+    const api::KindInfo* kind = find_served_kind(path.kind);
+    if (kind && kind->plural == "nodes") return false;
+  }
   return is_step_of_type<SleepStep, ApplyStep, CreateStep, LoadStep, PatchStep, DeleteStep, ScaleStep, UndoStep,
                          BarrierStep>(step);
 }

@@ -10,11 +10,11 @@
 namespace kubeloop::simulator {
 namespace {
 
-Scenario heartbeat_scenario(const std::string& steps) {
+Scenario heartbeat_scenario(const std::string& steps, const std::string& components = "{}") {
   auto scenario = parse_scenario("heartbeats.yaml",
                                  "apiVersion: kubeloop.dev/v1\nkind: Scenario\nmetadata: {name: heartbeats}\n"
-                                 "spec:\n  restless: true\n  horizon: 3h\n  cluster: {nodes: 3}\n  steps:\n" +
-                                     steps);
+                                 "spec:\n  restless: true\n  horizon: 3h\n  cluster: {nodes: 3, components: " +
+                                     components + "}\n  steps:\n" + steps);
   REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
   return *scenario;
 }
@@ -65,16 +65,35 @@ TEST_CASE("a kubelet that stops while heartbeats are left out is noticed at the 
   - sleep: 20m3s
   - patch: {object: node/own, with: {metadata: {annotations: {kubeloop.dev/kubelet: none}}}}
   - sleep: 20m)";
-  const auto ready = [&](bool plays_all) {
-    const HeartbeatRun run = run_heartbeats(steps, plays_all);
-    for (const auto& condition : run.seen.at("nodes").at("own")) {
-      if (condition.at("type") == "Ready") return condition;
-    }
-    return nlohmann::json();
-  };
-  const auto skipping = ready(false), playing = ready(true);
-  CHECK(skipping.at("status") == "Unknown");
-  CHECK(skipping.at("lastTransitionTime") == playing.at("lastTransitionTime"));
+  const auto skipping = run_heartbeats(steps, false), playing = run_heartbeats(steps, true);
+  CHECK(skipping.seen.at("nodes").at("own").back().at("status") == "Unknown");
+  CHECK(skipping.seen == playing.seen);
+}
+
+TEST_CASE("status reports that are left out keep a node Ready, like those that are sent") {
+  const Scenario scenario = heartbeat_scenario(R"(
+  - sleep: 40m
+  - assert: {events: {reason: NodeNotReady, count: 0}})",
+                                               R"({kubelet-sim: {flags: {node-lease-renew-interval: 10m}},
+    controller-manager: {flags: {node-monitor-grace-period: 6m}}})");
+  VirtualRunOptions options;
+  options.detail = Detail::kSteps;
+  const RunReport report = run_in_virtual_time(scenario, options);
+  CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
+}
+
+TEST_CASE("a node reports its shutdown at once, so that replacements go to other nodes") {
+  const std::string steps = R"(
+  - apply: {inline: {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3,
+      selector: {matchLabels: {a: b}},
+      template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: nginx}]}}}}}
+  - sleep: 20m
+  - patch: {object: node/node-2, with: {metadata: {annotations: {kubeloop.dev/shutdown: 30s}}}}
+  - wait: {object: node/node-2, condition: Ready=False, within: 100ms}
+  - sleep: 1m
+  - assert: {objects: pods, condition: Ready, count: 3}
+  - assert: {objects: pods, count: 4})";
+  CHECK(run_heartbeats(steps, false).seen == run_heartbeats(steps, true).seen);
 }
 
 TEST_CASE("after its Node is deleted, a kubelet sends its heartbeats, which may fail") {

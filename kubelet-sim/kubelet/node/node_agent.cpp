@@ -47,7 +47,11 @@ void NodeAgent::on_node(NodePtr node) {
   node_ = std::move(node);
   pods_.set_node(node_);
   static_pods_.set_node(node_);
+  const bool was_shutting_down = evictions_.health().is_shutting_down;
   if (node_) evictions_.on_node(*node_);
+  // Until the scheduler knows, it would bind one replacement after the other to this node, which rejects them.
+  if (was_ready_ && !was_shutting_down && evictions_.health().is_shutting_down)
+    context_.tasks.spawn("status at shutdown", sync_status());
 }
 
 // Updates the node from the response to one of our writes.
@@ -164,6 +168,8 @@ bool NodeAgent::needs_status_sync() {
   if (now - reported_at_ < context_.timings.node_status_report) return false;
   if (!may_skip_heartbeat(context_.timings.node_status_report)) return true;
   reported_at_ = now + Duration(1);  // after the response, as if there had been one
+  WallTime& last = skipped_->last_renewal_of(context_.profile.name);  // a report counts as a heartbeat too
+  last = std::max(last, context_.env.clock.wall());
   return false;
 }
 
