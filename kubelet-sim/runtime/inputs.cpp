@@ -170,6 +170,7 @@ std::uint64_t capabilities_of(const api::Capabilities& given) {
   for (const bool is_for_all : {true, false}) {
     for (const auto* names : {&given.add, &given.drop}) {
       for (const auto& name : *names) {
+        if (to_lower(name).starts_with("cap_")) continue;  // containerd adds the prefix again, and runc ignores that
         const std::uint64_t named = capabilities_named(name).value_or(0);
         if ((named == kAllCapabilities) == is_for_all) set = names == &given.add ? set | named : set & ~named;
       }
