@@ -27,6 +27,7 @@ struct ObjectDiagnosis {
   std::vector<RootCause> causes{};
   std::vector<std::string> guesses{};  // what the simulation has assumed
   bool is_runaway = false;             // its controller makes new pods as fast as the kubelets refuse them
+  std::string progress{};              // of a workload: the state without a pod's restarts
 
   [[nodiscard]] bool is_ready() const;
 };

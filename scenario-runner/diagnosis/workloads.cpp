@@ -42,8 +42,11 @@ bool was_ended_by_kubelet(const Part& pod) {
   return pod["status"]["phase"].text() == "Failed" && pod["status"]["reason"];
 }
 
-// The state of a pod with its restarts: "keeps crashing (2 restarts, CrashLoopBackOff)".
-std::string state_with_restarts(const Part& pod) {
+struct RestartingState {
+  std::string state, with_restarts;  // "keeps crashing", "keeps crashing (2 restarts, CrashLoopBackOff)"
+};
+
+RestartingState restarting_state(const Part& pod) {
   std::int64_t restarts = 0;
   bool is_crashing = false, is_backing_off = false;
   for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
@@ -56,11 +59,11 @@ std::string state_with_restarts(const Part& pod) {
   }
   const std::string& phase = pod["status"]["phase"].text();
   const bool is_over = pod["metadata"]["deletionTimestamp"] || phase == "Failed" || phase == "Succeeded";
-  std::string state =
+  const std::string state =
       (is_crashing || is_backing_off) && !is_over ? "keeps crashing" : workload_state("pods", *pod).text;
-  if (restarts == 0) return state;
-  return fmt::format("{} ({} restart{}{})", state, restarts, restarts == 1 ? "" : "s",
-                     is_backing_off ? ", CrashLoopBackOff" : "");
+  if (restarts == 0) return {state, state};
+  return {state, fmt::format("{} ({} restart{}{})", state, restarts, restarts == 1 ? "" : "s",
+                             is_backing_off ? ", CrashLoopBackOff" : "")};
 }
 
 void add_annotation_warnings(const Part& workload, ObjectDiagnosis& out) {
@@ -121,7 +124,7 @@ Finding worst_pod_cause(Evidence& evidence, const Part& spec, const std::vector<
           pod.name();
     worst = spec.kind() == "Pod"
                 ? *cause
-                : reached_by(fmt::format("the pod {} {}", pod.name(), state_with_restarts(pod)), *cause);
+                : reached_by(fmt::format("the pod {} {}", pod.name(), restarting_state(pod).with_restarts), *cause);
     if (!worst->fields.empty()) break;
   }
   return worst;
@@ -178,7 +181,9 @@ void diagnose_workload(Evidence& evidence, const Part& workload, ObjectDiagnosis
     const WorkloadState job = workload_state("jobs", *maker);
     state = {state.text + "; its last Job " + job.text, job.is_complete};
   }
-  out.state = is_pod ? state_with_restarts(workload) : state.text;
+  const RestartingState shown = is_pod ? restarting_state(workload) : RestartingState{state.text, state.text};
+  out.state = shown.with_restarts;
+  out.progress = shown.state;
   std::vector<Part> pods;
   if (maker) pods = is_pod ? std::vector{workload} : evidence.owned_by(maker, "pods");
   Finding cause =

@@ -200,8 +200,7 @@ awaitable<Result<Diagnosis>> Installation::settle(const DiagnoseStep& step) {
     if (!found) co_return found;
     keep_causes_of_jobs(last, *found);
     for (const auto& one : found->objects) {
-      // A pod's state may end with its restarts in parentheses, and one more restart is no progress.
-      const std::string state = one.kind == "Pod" ? one.state.substr(0, one.state.rfind(" (")) : one.state;
+      const std::string& state = one.progress.empty() ? one.state : one.progress;
       if (!states.insert(one.kind + one.namespace_ + "/" + one.name + state).second) continue;
       deadline = std::max(deadline, now + patience);
     }
