@@ -79,33 +79,6 @@ constexpr std::pair<const char*, const char*> kOtherKubeletFields[] = {
 constexpr const char* kKubeletPathFields[] = {"/staticPodPath", "/authentication/x509/clientCAFile", "/tlsCertFile",
                                               "/tlsPrivateKeyFile"};
 
-std::expected<KubeletFlags, std::string> given_kubelet_flags(const Words& command, Words& notes) {
-  KubeletFlags flags;
-  for (std::size_t i = 1; i < command.size(); ++i) {
-    if (!command[i].starts_with("--")) continue;
-    const std::string flag = command[i].substr(2), name = flag.substr(0, flag.find('='));
-    const bool is_switch = kKubeletFlags.contains(" " + name + "! ");
-    if (!is_switch && !kKubeletFlags.contains(" " + name + " "))
-      return std::unexpected("failed to parse kubelet flag: unknown flag: --" + name);
-    std::string& value = flags[name];
-    if (flag != name) {
-      value = flag.substr(name.size() + 1);
-    } else if (is_switch) {
-      value = "true";
-    } else {
-      value = i + 1 < command.size() ? command[i + 1] : "";
-    }
-    if (is_switch && std::ranges::count(split("true false t f 1 0", ' '), to_lower(value)) == 0) {
-      return std::unexpected(
-          fmt::format("failed to parse kubelet flag: invalid argument {:?} for \"--{}\" flag", value, name));
-    }
-    if (!kUsualKubeletFlags.contains(" " + name + " ") &&
-        std::ranges::none_of(kKubeletSettings, [&](const auto& one) { return one.first == name; }))
-      notes.push_back(fmt::format("kubeloop: the effect of --{} is not simulated", name));
-  }
-  return flags;
-}
-
 // Without the fields at its top that the kubelet does not know.
 std::expected<json, std::string> read_kubelet_file(FileSystem& files, const std::string& path,
                                                    KubernetesRelease release, Words& notes) {
@@ -266,6 +239,33 @@ void add_file_settings(const json& config, KubeletFlags& flags, Words& notes) {
 }
 
 }  // namespace
+
+std::expected<KubeletFlags, std::string> given_kubelet_flags(const Words& command, Words& notes) {
+  KubeletFlags flags;
+  for (std::size_t i = 1; i < command.size(); ++i) {
+    if (!command[i].starts_with("--")) continue;
+    const std::string flag = command[i].substr(2), name = flag.substr(0, flag.find('='));
+    const bool is_switch = kKubeletFlags.contains(" " + name + "! ");
+    if (!is_switch && !kKubeletFlags.contains(" " + name + " "))
+      return std::unexpected("failed to parse kubelet flag: unknown flag: --" + name);
+    std::string& value = flags[name];
+    if (flag != name) {
+      value = flag.substr(name.size() + 1);
+    } else if (is_switch) {
+      value = "true";
+    } else {
+      value = i + 1 < command.size() ? command[i + 1] : "";
+    }
+    if (is_switch && std::ranges::count(split("true false t f 1 0", ' '), to_lower(value)) == 0) {
+      return std::unexpected(
+          fmt::format("failed to parse kubelet flag: invalid argument {:?} for \"--{}\" flag", value, name));
+    }
+    if (!kUsualKubeletFlags.contains(" " + name + " ") &&
+        std::ranges::none_of(kKubeletSettings, [&](const auto& one) { return one.first == name; }))
+      notes.push_back(fmt::format("kubeloop: the effect of --{} is not simulated", name));
+  }
+  return flags;
+}
 
 std::expected<KubeletFlags, std::string> read_kubelet_flags(FileSystem& files, const Words& command,
                                                             KubernetesRelease release, KubeletSetup& setup) {

@@ -4,6 +4,8 @@
 
 namespace kubeloop::kubelet_sim {
 
+// Only those of the command line.
+std::expected<KubeletFlags, std::string> given_kubelet_flags(const Words& command, Words& notes);
 // The flags, and what the files say about the flags that are not given. Sets `configuration`, and adds notes about
 // settings without effect.
 std::expected<KubeletFlags, std::string> read_kubelet_flags(FileSystem& files, const Words& command,

@@ -22,6 +22,15 @@ struct Prediction {
   std::string text;
 };
 
+std::optional<Prediction> predict_loss(FileSystem& files, const std::string& path) {
+  const auto entry = files.look_up(path);
+  for (const char* cleared : {"/tmp", "/run", "/var/run", "/dev/shm"}) {
+    if (is_within(path, cleared) || (entry && is_within(entry->path, cleared)))
+      return Prediction{NextStart::kFails, fmt::format("would lose {} in a reboot, which clears {}", path, cleared)};
+  }
+  return std::nullopt;
+}
+
 // A field with its zero value means the same as a missing one. The Booleans whose default is true are always present.
 nlohmann::json effective_kubelet_settings(const KubeletSetup& setup) {
   nlohmann::json settings = nlohmann::json::parse(server_configuration(setup)).flatten();
@@ -41,10 +50,16 @@ std::optional<Prediction> predict_kubelet(Machine& machine) {
   if (!next) return Prediction{NextStart::kFails, "would not start: " + next.error()};
   if (!next->cut_off_by.empty() && machine.setup().cut_off_by.empty())
     return Prediction{NextStart::kFails, "would not reach the API server: " + next->cut_off_by};
+  Words notes;
+  KubeletFlags running = given_kubelet_flags(machine.kubelet().command, notes).value_or(KubeletFlags());
+  KubeletFlags written = given_kubelet_flags(command, notes).value_or(KubeletFlags());
+  for (const char* flag : {"config", "config-dir", "kubeconfig"}) {
+    if (auto loss = predict_loss(files, absolute_path("/", written[flag]))) return loss;
+  }
   // These flags have no field in the configuration.
-  for (const std::string flag : {"--hostname-override", "--kubeconfig", "--node-ip", "--node-labels"}) {
-    if (option_value(command, {flag}) != option_value(machine.kubelet().command, {flag}))
-      return Prediction{NextStart::kDiffers, "would start with another value of " + flag};
+  for (const std::string flag : {"hostname-override", "kubeconfig", "node-ip", "node-labels"}) {
+    if (written[flag] != running[flag])
+      return Prediction{NextStart::kDiffers, "would start with another value of --" + flag};
   }
   const auto now = effective_kubelet_settings(machine.setup()), then = effective_kubelet_settings(*next);
   if (now == then) return Prediction();
@@ -86,6 +101,7 @@ Prediction compare_loaded_files(Machine& machine, const NodeContainer& container
     if (on_node.empty()) continue;
     const auto now = read_node_config(*machine.system->files, on_node);
     if (!now) return {NextStart::kFails, "would not start: " + now.error()};
+    if (const auto loss = predict_loss(*machine.system->files, on_node)) return *loss;
     if (has_same_meaning(text, *now)) continue;
     if (now->empty() || (api::parse_yaml(text, "") && !api::parse_yaml(*now, "")))
       return {NextStart::kFails, fmt::format("would not start: {} is empty or malformed", on_node)};
