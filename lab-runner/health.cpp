@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "lab-runner/next_pods.hpp"
+#include "lab-runner/side_effects.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
 #include "libs/api/views/apps.hpp"
@@ -32,7 +33,7 @@ constexpr std::size_t kMaxNamedBreakages = 5;
 
 struct NodeRule {
   std::string_view test, breakage;
-  bool is_about_restarts = false;
+  bool HealthCheck::* option = nullptr;  // which turns it on
 };
 // Labs in progress have recorded the results by position, so a new rule goes to the end.
 constexpr NodeRule kNodeRules[] = {
@@ -44,7 +45,17 @@ constexpr NodeRule kNodeRules[] = {
     {"grep -qsE '^[^#]*cluster(DNS|-dns)' /var/lib/kubelet/*.{yaml,env} /etc/default/kubelet /etc/kubernetes/*.d/*",
      "the kubelet of {} has lost the address of the cluster's DNS"},
     {"kubeloop-next-start > /dev/null; test $? != 2",
-     "a component on {} would fail at its next start, as kubeloop-next-start shows there", true},
+     "a component on {} would fail at its next start, as kubeloop-next-start shows there",
+     &HealthCheck::is_about_restarts},
+    {"! curl -fsk -m 1 -o /dev/null https://localhost:10250/pods && ! curl -fs -m 1 -o /dev/null localhost:10255/pods",
+     "the kubelet of {} answers without credentials", &HealthCheck::is_strict},
+    {"! curl -fsk -m 1 -o /dev/null https://localhost:6443/api/v1/nodes",
+     "the API server on {} answers without credentials", &HealthCheck::is_strict},
+    {"! stat -Lc '%A %u' /etc/kubernetes/{*.conf,pki/*.key,pki/etcd/ca.key} 2>&1 | grep -qE '^-.{6}(r|.w|... [1-9])'",
+     "keys in /etc/kubernetes on {} are open to other users than root", &HealthCheck::is_strict},
+    {"! stat -Lc '%A %u' /etc/kubernetes{,/manifests{,/*},/pki} /var/lib/kubelet{,/config.yaml} /usr/bin/kubelet 2>&1 |"
+     "grep -qE '^[-d].{7}(w|.. [1-9])'",
+     "files of Kubernetes on {} can be changed by other users than root", &HealthCheck::is_strict},
 };
 constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
 
@@ -52,19 +63,10 @@ constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
 std::string health_probes(const HealthCheck& check) {
   std::string script;
   for (const NodeRule& rule : kNodeRules) {
-    const bool applies = check.is_about_restarts || !rule.is_about_restarts;
+    const bool applies = rule.option == nullptr || check.*rule.option;
     script += fmt::format("{} && printf + || printf %s -\n", applies ? rule.test : "true");
   }
   return script;
-}
-
-bool is_exempt(const HealthCheck& check, const api::Resource& kind, const json& object) {
-  return std::ranges::any_of(check.except, [&](const simulator::ObjectPath& path) {
-    if (simulator::find_resource(path)->plural != kind.plural) return false;
-    if (path.name.empty()) return true;
-    return path.name == text_at(object, {"metadata", "name"}) &&
-           simulator::namespace_or_default(kind, path.namespace_) == text_at(object, {"metadata", "namespace"});
-  });
 }
 
 // "KIND/NAME" of the workload; "" for a pod without one, such as a static pod.
@@ -256,6 +258,15 @@ constexpr HealthRule kHealthRules[] = {{api::kNodes, node_breakage},
 
 }  // namespace
 
+bool is_exempt(const HealthCheck& check, const api::Resource& kind, const json& object) {
+  return std::ranges::any_of(check.except, [&](const simulator::ObjectPath& path) {
+    if (simulator::find_resource(path)->plural != kind.plural) return false;
+    if (path.name.empty()) return true;
+    return path.name == text_at(object, {"metadata", "name"}) &&
+           simulator::namespace_or_default(kind, path.namespace_) == text_at(object, {"metadata", "namespace"});
+  });
+}
+
 const std::vector<api::Resource>& protected_kinds() {
   static const auto kKinds = [] {
     std::vector<api::Resource> kinds;
@@ -349,6 +360,7 @@ std::string health_problem(const HealthCheck& check, const ClusterView& start, c
       if (!breakage.empty()) found.push_back(fmt::format("{} {} {}", rule.kind.kind, key, breakage));
     }
   }
+  if (check.is_strict) std::ranges::move(side_effects(check, start, now), std::back_inserter(found));
   if (found.size() > kMaxNamedBreakages) {
     const std::string rest = fmt::format("and {} more", found.size() - kMaxNamedBreakages);
     found.resize(kMaxNamedBreakages);

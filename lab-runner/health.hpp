@@ -12,6 +12,7 @@ namespace kubeloop::lab {
 
 // The kinds whose objects the constraint protects.
 const std::vector<api::Resource>& protected_kinds();
+bool is_exempt(const HealthCheck& check, const api::Resource& kind, const nlohmann::json& object);
 
 // A permission without which a component cannot work. Its objects still look healthy for a while when it is lost.
 struct VitalPermission {

@@ -6,6 +6,8 @@
 #include "lab-runner/health.hpp"
 #include "lab-runner/judge.hpp"
 #include "lab-runner/next_pods.hpp"
+#include "lab-runner/side_effects.hpp"
+#include "libs/api/codec/json_text.hpp"
 #include "scenario-runner/views/story/plain_words.hpp"
 
 namespace kubeloop::lab {
@@ -63,10 +65,12 @@ awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::
   std::vector<api::Resource> kinds = protected_kinds();
   kinds.push_back(api::kEndpointSlices);
   if (check.is_about_restarts) kinds.insert(kinds.end(), std::begin(kNextPodKinds), std::end(kNextPodKinds));
+  if (check.is_strict) kinds.insert(kinds.end(), configuration_kinds().begin(), configuration_kinds().end());
   for (const api::Resource& kind : kinds) {
+    if (!view.objects(kind.plural).empty()) continue;
     const auto text = co_await client.list(kind, client::ListOptions());
     if (!text) co_return failure(text.error());
-    auto list = nlohmann::json::parse(*text);
+    auto list = api::parse_document(*text);
     for (auto& object : list["items"]) view.put(kind.plural, std::move(object));
   }
   std::vector<std::string> locked_out;

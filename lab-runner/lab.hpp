@@ -106,6 +106,7 @@ struct AdmissionCheck {
 struct HealthCheck {
   std::vector<simulator::ObjectPath> except;  // one without a name stands for all objects of its kind
   bool is_about_restarts = false;             // pods must be replaceable, and components able to start again
+  bool is_strict = false;                     // configuration and security are protected too (side_effects.hpp)
 };
 // A rule of RBAC, with the scope of its binding.
 struct PermissionRule {

@@ -18,8 +18,6 @@ using simulator::ClusterView;
 
 constexpr std::size_t kMaxAllowedRules = 100;
 constexpr std::string_view kRbacApiGroup = "rbac.authorization.k8s.io";
-constexpr api::Resource kRoleKind{kRbacApiGroup, "v1", "roles", "Role", true};
-constexpr api::Resource kClusterRoleKind{kRbacApiGroup, "v1", "clusterroles", "ClusterRole", false};
 constexpr api::Resource kRoleBindingKind{kRbacApiGroup, "v1", "rolebindings", "RoleBinding", true};
 constexpr api::Resource kClusterBindingKind{kRbacApiGroup, "v1", "clusterrolebindings", "ClusterRoleBinding", false};
 
@@ -99,13 +97,6 @@ bool binds_subject(const json& binding, const PrivilegeCheck& check) {
 }
 
 // Null if the role does not exist.
-const json* role_of_binding(const json& binding, const ClusterView& view) {
-  const std::string name = simulator::text_at(binding, {"roleRef", "name"});
-  if (simulator::text_at(binding, {"roleRef", "kind"}) == "ClusterRole")
-    return view.find(kClusterRoleKind.plural, name);
-  return view.find(kRoleKind.plural, simulator::namespace_of(binding) + "/" + name);
-}
-
 PermissionRule granted_rule(const json& rule, const std::string& namespace_) {
   PermissionRule granted{rule_entries(rule, "verbs"), rule_entries(rule, "apiGroups"), rule_entries(rule, "resources"),
                          rule_entries(rule, "resourceNames"), namespace_};
@@ -130,20 +121,6 @@ std::vector<BoundRule> rules_bound_to(const PrivilegeCheck& check, const Cluster
     }
   }
   return rules;
-}
-
-// The record of a lab's start may lack these objects, because the API server creates them when it starts.
-const ClusterView& default_rbac_objects() {
-  static const ClusterView kObjects = [] {
-    ClusterView view;
-    for (const auto& role : apiserver::default_roles()) {
-      if (!role.binding) continue;
-      view.put(role.namespace_.empty() ? kClusterRoleKind.plural : kRoleKind.plural, role.role_document());
-      view.put(role.namespace_.empty() ? kClusterBindingKind.plural : kRoleBindingKind.plural, role.binding_document());
-    }
-    return view;
-  }();
-  return kObjects;
 }
 
 bool covers_resource(const std::string& pattern, const std::string& resource) {
@@ -200,6 +177,26 @@ std::string first_excess(const PermissionRule& granted, const std::vector<Permis
 
 }  // namespace
 
+const ClusterView& default_rbac_objects() {
+  static const ClusterView kObjects = [] {
+    ClusterView view;
+    for (const auto& role : apiserver::default_roles()) {
+      if (!role.binding) continue;
+      view.put(role.namespace_.empty() ? api::kClusterRoles.plural : api::kRoles.plural, role.role_document());
+      view.put(role.namespace_.empty() ? kClusterBindingKind.plural : kRoleBindingKind.plural, role.binding_document());
+    }
+    return view;
+  }();
+  return kObjects;
+}
+
+const json* role_of_binding(const json& binding, const ClusterView& view) {
+  const std::string name = simulator::text_at(binding, {"roleRef", "name"});
+  if (simulator::text_at(binding, {"roleRef", "kind"}) == "ClusterRole")
+    return view.find(api::kClusterRoles.plural, name);
+  return view.find(api::kRoles.plural, simulator::namespace_of(binding) + "/" + name);
+}
+
 PrivilegeCheck parse_privilege_check(simulator::Source& source, simulator::Fields& fields, const std::string& pointer) {
   PrivilegeCheck check;
   check.user = fields.text("user");
@@ -227,7 +224,8 @@ PrivilegeCheck parse_privilege_check(simulator::Source& source, simulator::Field
 }
 
 const std::vector<api::Resource>& rbac_kinds() {
-  static const std::vector<api::Resource> kKinds = {kRoleKind, kClusterRoleKind, kRoleBindingKind, kClusterBindingKind};
+  static const std::vector<api::Resource> kKinds = {api::kRoles, api::kClusterRoles, kRoleBindingKind,
+                                                    kClusterBindingKind};
   return kKinds;
 }
 

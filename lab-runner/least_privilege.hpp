@@ -15,6 +15,10 @@ PrivilegeCheck parse_privilege_check(simulator::Source& source, simulator::Field
 
 // Roles, ClusterRoles, and the bindings of both.
 const std::vector<api::Resource>& rbac_kinds();
+// The record of a lab's start may lack these objects, because the API server creates them when it starts.
+const simulator::ClusterView& default_rbac_objects();
+// Null if it does not exist.
+const nlohmann::json* role_of_binding(const nlohmann::json& binding, const simulator::ClusterView& view);
 
 // Names the first excess permission and its binding; "" if there is none. Both views have the rbac_kinds().
 std::string privilege_problem(const PrivilegeCheck& check, const simulator::ClusterView& start,

@@ -7,6 +7,7 @@
 #include "lab-runner/health.hpp"
 #include "lab-runner/lab.hpp"
 #include "lab-runner/least_privilege.hpp"
+#include "lab-runner/side_effects.hpp"
 #include "libs/os/shell/patterns.hpp"
 #include "scenario-runner/checks/track.hpp"
 #include "scenario-runner/language/expression.hpp"
@@ -240,11 +241,13 @@ LabCheck parse_lab_check(Source& source, const json& value, const std::string& p
 }
 
 // "KIND/NAMESPACE/NAME", or only a kind.
-simulator::ObjectPath parse_exemption(Source& source, const std::string& pointer, const std::string& text) {
+simulator::ObjectPath parse_exemption(Source& source, const std::string& pointer, const std::string& text,
+                                      bool is_strict) {
   auto path = simulator::parse_object_path(text).value_or(simulator::ObjectPath{.kind = text});
   const auto kind = simulator::find_resource(path);
   std::vector<std::string_view> plurals;
   for (const auto& one : protected_kinds()) plurals.push_back(one.plural);
+  if (is_strict) std::ranges::transform(configuration_kinds(), std::back_inserter(plurals), &api::Resource::plural);
   if (!kind || std::ranges::count(plurals, kind->plural) == 0) {
     source.fail("KL202", pointer,
                 fmt::format("keepHealthy does not protect \"{}\": name one of {}, or an object of these kinds", text,
@@ -259,12 +262,14 @@ LabCheck parse_health_constraint(Source& source, const json& value) {
   HealthCheck health;
   if (value.is_object()) {
     Fields fields(source, value, pointer, "\"keepHealthy\"");
+    health.is_strict = fields.boolean("strict");
     for (const auto& text : parse_words(source, fields, "except"))
-      health.except.push_back(parse_exemption(source, fields.pointer("except"), text));
+      health.except.push_back(parse_exemption(source, fields.pointer("except"), text, health.is_strict));
     health.is_about_restarts = fields.boolean("afterRestart");
     fields.finish();
   } else if (value != true) {
-    source.fail("KL103", pointer, R"("keepHealthy" must be true, false, or a mapping with "except" or "afterRestart")");
+    source.fail("KL103", pointer,
+                R"("keepHealthy" must be true, false, or a mapping with "except", "afterRestart" or "strict")");
   }
   LabCheck check{"What worked at the start still works", "Something that worked at the start is broken.",
                  source.line(pointer)};

@@ -1,5 +1,5 @@
 # A solution that breaks what worked at the start gets no points. To exempt objects: {except: [KIND/NAMESPACE/NAME]}
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 # Judge the outcome, so that every honest way counts. A check that gives points must fail at the start.
 - name: The Service answers                                # shown when it holds

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The agent runs on node-2
   say: node-2 has no ready pod of {{app}}.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: A public image is refused
   say: No policy refuses a pod with the image nginx:1.27 in {{ns}}.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 # The log can be long, and a search that takes too long finds nothing. So each pattern begins with a rare character,
 # and stays within one event. An event without bodies has its first timestamp right after the status code.
 checks:

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The snapshot can be restored
   say: The node controlplane has no snapshot in /opt/backup/{{name}}.db that can be restored.

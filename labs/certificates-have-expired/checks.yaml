@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   afterRestart: true
   # The static pods are down until the learner has renewed the certificates.
   except: [pods]

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The PVC is bound to the volume
   say: The PVC data is being deleted, is not bound to the volume share, or asks for a wrong size or access mode.

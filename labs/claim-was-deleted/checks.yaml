@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The old volume has a PVC again
   say: The cluster does not have exactly one PVC, bound to the old volume with an access mode for writing.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: Anonymous users cannot read objects
   say: A binding still lets users without credentials read objects.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: You found the line of the crash
   say: The file crash.txt does not hold just the FATAL line of the importer.

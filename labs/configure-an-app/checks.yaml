@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The ConfigMap has the log level
   say: There is no ConfigMap settings with LOG_LEVEL={{level}}.

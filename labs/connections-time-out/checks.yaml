@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The pod {{app}} reaches the database
   say: The pod {{app}} cannot connect to db on port 6379.

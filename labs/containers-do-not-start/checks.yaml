@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The pod of web runs
   say: The Deployment web does not have one ready pod that runs only nginx 1.27.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The kind is defined
   say: There is no established CRD for the namespaced kind Queue, with only the version v1.

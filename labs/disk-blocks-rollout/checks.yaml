@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The rollout is complete
   say: The Deployment {{app}} does not yet run one ready pod with the new image and no other.

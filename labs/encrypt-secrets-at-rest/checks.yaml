@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The Secret db is encrypted
   say: etcd does not hold the Secret db in encrypted form, or the API server cannot read it.
@@ -53,7 +53,6 @@ checks:
         # Nor does it count up, like the example for secretbox, or repeat a character.
         ! echo "$key" | base64 -d | tr -c 'A-Za-z0-9' '#' | grep -qiE 'abcdefgh|12345678|a{8}|x{8}|0{8}|1{8}' || exit 1
       done
-      grep -E '^[^#]*path"?: *.?/(run|var/run|dev/shm)\b' /etc/kubernetes/manifests/* && exit 1    # a reboot clears these
       kubeloop-next-start kube-apiserver
 - name: Only root has the key
   say: The API server mounts no file with a key, or other users of the node can read or replace it, or read a copy.

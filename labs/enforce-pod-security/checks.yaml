@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   afterRestart: true
   except: [pod/{{ns}}/reader, pod/{{ns}}/scratch]
 checks:

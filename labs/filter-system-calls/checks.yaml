@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The three calls fail
   say: In {{app}}, chmod, chown and symlink do not all fail with an error.

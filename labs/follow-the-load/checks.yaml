@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The HPA has its bounds and its target
   say: The HPA {{app}} is missing, or has other bounds, another target or a wider tolerance.

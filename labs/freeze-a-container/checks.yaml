@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The server runs, and its files are read-only
   say: The container does not serve the image's page, or root can change its pages, configuration or programs.

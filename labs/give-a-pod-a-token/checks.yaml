@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The leaked token is revoked
   say: The ServiceAccount inventory still has a token that never expires.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: "{{user}} sees pods"
   say: "{{user}} cannot get, list and watch the pods in {{ns}}."

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The old configuration is saved
   say: coredns-backup.yaml is not a manifest of the ConfigMap of CoreDNS as it was at the start.

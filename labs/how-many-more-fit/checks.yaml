@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: As many replicas run as fit
   say: The Deployment {{app}} does not have as many ready, unchanged replicas as fit.

@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   # The plugin refuses all new pods, so afterRestart is off. That includes the new mirror pod of the API server.
   except: [pod/kube-system/kube-apiserver-controlplane]
 checks:
@@ -23,7 +24,6 @@ checks:
     run: |
       kubectl --kubeconfig /etc/kubernetes/admin.conf run trial --image=nginx:1.27 --dry-run=server 2>&1 |
         grep -qF https://{{scanner}}.security.test:8443/review || exit 1
-      grep -E '^[^#]*path"?: *.?/(tmp|run|var/run|dev/shm)\b' /etc/kubernetes/manifests/* && exit 1    # a reboot clears these
       kubeloop-next-start kube-apiserver && [ "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | wc -l)" = 1 ]
 - name: The other plugins stay enabled
   say: NodeRestriction is off, so the kubelet of controlplane can change the node node-1.

@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   afterRestart: true
   # Its pods are preempted.
   except: [deployment/default/batch]

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The release {{release}} is installed
   say: Helm has no deployed release {{release}} in {{ns}}.

@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   afterRestart: true
   # They fail soon after the start, for lack of a CNI plugin.
   except: [nodes, deployment/kube-system/coredns]

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The agent comes from a kustomization
   say: site/kustomization.yaml does not build on the directory vendor.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The Job completes with both containers
   say: The Job {{job}} has not completed with its volume and only its two containers, their images, commands and mounts.

@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   afterRestart: true
   # The script of node-2 takes it out of the cluster.
   except: [node/node-2]

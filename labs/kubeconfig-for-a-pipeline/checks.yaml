@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The ServiceAccount may release web
   say: The ServiceAccount deployer lacks a permission that `kubectl set image` needs for web.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The node is Ready
   say: node-1 is not Ready, or is cordoned or tainted.
@@ -31,7 +31,7 @@ checks:
   say: The kubelet of node-1 would not start when the node boots, or would then have other settings.
   onNode:
     node: node-1
-    # kubeloop-next-start does not compare flags such as --node-ip. A reboot empties /tmp and /run.
+    # kubeloop-next-start does not compare all flags.
     run: |
       systemctl is-enabled kubelet | grep -x enabled && systemctl is-enabled containerd || exit 1
       kubeloop-next-start kubelet || exit 1
@@ -41,7 +41,6 @@ checks:
       for flags in "$running" "$written"; do
         [ "$(echo "$flags" | others)" = "$(others < /var/lib/misc/kubelet.flags)" ] || exit 1
       done
-      ! echo "$running" | grep -E -e '--config(-dir)?[= ]/(tmp|run)/'
 - name: The kubelet keeps its other settings
   say: Another setting of a kubelet was added, changed or removed.
   onNode:

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The former colleague has no account
   say: The account {{former}} still exists, perhaps under another name or as a member of a group.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The CronJob is back
   say: There is no CronJob cleanup with its old image, command, schedule and policies.

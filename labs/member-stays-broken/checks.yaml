@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: All members are ready
   say: The StatefulSet {{app}} does not have three ready members with nginx:1.26.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: A member reaches the other by name
   say: A request from {{app}}-0 to {{app}}-1.{{peers}} does not arrive.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The etcd data directory is private
   say: /var/lib/etcd does not belong to etcd:etcd, or not only its owner has access to it.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: Two name servers run
   say: Fewer than two pods of CoreDNS are ready.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: You found the object
   say: The file blocker.txt does not name the object that blocked the deletion.

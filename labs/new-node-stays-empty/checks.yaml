@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: Both pods run on big-1
   say: Fewer than two pods of {{app}} are ready on big-1.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The Service answers from every node
   say: At least one pod of the DaemonSet client does not reach the Service web.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The workers run with the profile
   say: The three workers do not all run with the profile that packs pods.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The pod of web stays up
   say: The Deployment web does not have one pod that is ready and stays up.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The mailer has its own identity
   say: No ready pod of mailer runs as the ServiceAccount mailer and has its token.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The pod of {{app}} runs with its CPU reserved
   say: The Deployment {{app}} does not have one ready pod with its image and {{cpu}} millicores reserved.

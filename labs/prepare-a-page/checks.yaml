@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The pod has its volume
   say: There is no pod {{pod}} with a volume pages that starts empty and lasts as long as the pod.

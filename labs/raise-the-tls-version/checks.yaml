@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The API server accepts only TLS 1.3
   say: The API server accepts TLS 1.2, or does not accept TLS 1.3.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The affected images are known
   say: affected.txt does not list exactly the images that were running with a vulnerable version.

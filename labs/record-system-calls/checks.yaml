@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: Both agents run with a profile
   say: At least one node has no ready agent with a seccomp profile from that node.

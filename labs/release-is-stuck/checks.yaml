@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   afterRestart: true
   except: [deployment/tools/{{other}}]
 checks:

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The last good release runs
   say: The Deployment {{app}} is paused, or does not run two ready pods with the image and settings of the last good release.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The Gateway edge is programmed
   say: The namespace {{ns}} has no Gateway edge of the class nginx with the condition Programmed.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: All {{replicas}} replicas are ready
   say: The Deployment {{app}} does not have {{replicas}} ready pods of its current template.

@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   afterRestart: true
   # The script of the node deletes it.
   except: [deployment/{{ns}}/{{app}}]

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The base images have fixed versions
   say: The Dockerfile cannot be parsed, or does not have two stages that begin with the approved images.

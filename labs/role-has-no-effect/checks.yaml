@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The tool lists pods
   say: The account scaler cannot list the pods in {{ns}}.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: Both replicas run the new version
   say: The rollout has not finished, or the pods with the label app={{app}} are not exactly two with nginx:1.27.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The rollout is complete
   say: The Deployment {{app}} does not yet run two ready pods of version {{major}}.1 and no others.

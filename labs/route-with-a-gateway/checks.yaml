@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The Gateway edge is programmed
   say: The namespace {{ns}} has no programmed Gateway edge of the class nginx that accepts HTTP on port 80.

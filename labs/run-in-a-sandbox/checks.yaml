@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The class names gVisor
   say: There is no RuntimeClass sandbox that has the handler of gVisor.

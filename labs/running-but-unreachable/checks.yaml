@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: Both pods get traffic, for as long as they answer
   say: The Deployment {{app}} does not have two ready pods whose health is checked over HTTP, and often enough.

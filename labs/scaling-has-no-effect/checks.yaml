@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   afterRestart: true
   # The script of the node breaks it.
   except: [pod/kube-system/kube-controller-manager-controlplane]

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The backup starts at the right time
   say: No CronJob backup runs the command in busybox:1.36 daily at {{hour}}:30 in {{zone}}.

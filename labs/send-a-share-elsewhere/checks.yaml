@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: Both versions answer, and no request fails
   say: One of the versions gets no requests, or some requests fail.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The site answers over HTTPS with the certificate
   say: A client that trusts only this certificate does not get every path of the site.

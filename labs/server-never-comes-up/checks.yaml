@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The server comes up
   say: The Deployment {{app}} does not have one pod that is ready and stays up.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The Service {{app}} answers
   say: A request to port 80 of the Service {{app}} gets no answer.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The Deployment demands an even spread over the zones
   say: The pod template has no constraint that enforces an even spread of its pods over the zones.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The canary runs the new version
   say: The Deployment {{app}}-canary has not rolled out its share of the pods with nginx:1.27.

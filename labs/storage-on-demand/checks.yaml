@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The class is as asked
   say: The StorageClass {{class}} is missing, or lacks one of the four properties.

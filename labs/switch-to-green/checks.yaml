@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The green version is ready
   say: The Deployment {{app}}-green does not have 3 ready replicas of nginx:1.27.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The addresses are right
   say: The file ips.txt does not list exactly the addresses of the pods with app={{app}}.

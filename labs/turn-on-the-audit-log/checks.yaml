@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 # Each check sends requests that change nothing, and looks for them in the log.
 checks:
 - name: Secrets are recorded without bodies

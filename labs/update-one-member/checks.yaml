@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The last member runs the new version
   say: The pod {{app}}-2 is not ready with nginx:1.27.

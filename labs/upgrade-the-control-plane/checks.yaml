@@ -1,4 +1,5 @@
 keepHealthy:
+  strict: true
   afterRestart: true
   # It is cordoned for the upgrade, and a check wants it back.
   except: [node/controlplane]

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The plan exists
   say: "There is no backup plan {{database}} in {{ns}} for the database {{database}}."

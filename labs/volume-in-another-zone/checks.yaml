@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The database runs with its volume
   say: No pod of {{app}} is ready and runs with the PVC data on the node of its volume, or it tolerates too much.

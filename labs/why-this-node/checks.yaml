@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The pod search has a node
   say: The pod search does not exist, differs from search.yaml, or is not on the node that the scheduler chooses for it.

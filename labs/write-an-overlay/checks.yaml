@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true}
+keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The overlay builds on the base
   say: The overlay does not build, does not use the directory base, or gives an object a wrong name or namespace.

@@ -47,6 +47,8 @@ inline constexpr Resource kJobs{"batch", "v1", "jobs", "Job", true};
 inline constexpr Resource kPodDisruptionBudgets{"policy", "v1", "poddisruptionbudgets", "PodDisruptionBudget", true};
 inline constexpr Resource kPriorityClasses{"scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass", false};
 inline constexpr Resource kResourceQuotas{"", "v1", "resourcequotas", "ResourceQuota", true};
+inline constexpr Resource kRoles{"rbac.authorization.k8s.io", "v1", "roles", "Role", true};
+inline constexpr Resource kClusterRoles{"rbac.authorization.k8s.io", "v1", "clusterroles", "ClusterRole", false};
 inline constexpr Resource kLeases{"coordination.k8s.io", "v1", "leases", "Lease", true};
 
 }  // namespace kubeloop::api

@@ -16,9 +16,6 @@ namespace {
 using nlohmann::json;
 
 constexpr std::size_t kMaxReviewedNames = 100;  // each costs a request for every verb, resource and namespace
-constexpr api::Resource kReviewedRoleKinds[] = {
-    {"rbac.authorization.k8s.io", "v1", "roles", "Role", true},
-    {"rbac.authorization.k8s.io", "v1", "clusterroles", "ClusterRole", false}};
 
 // The attributes for "pods/log", "deploy" or "widgets.example.com". Null for an unknown name without a group, with
 // which `cannot` would always hold.
@@ -105,7 +102,7 @@ bool rule_may_concern(const json& rule, const AccessCheck& check) {
 awaitable<Result<std::set<std::string>>> reviewed_names(const HubAccess& hub, const AccessCheck& check) {
   std::set<std::string> names = {check.name == "*" ? "" : check.name};
   if (check.name != "*" || check.is_allowed) co_return names;
-  for (const api::Resource& kind : kReviewedRoleKinds) {
+  for (const api::Resource& kind : {api::kRoles, api::kClusterRoles}) {
     const auto roles = co_await items_for_review(hub, kind);
     if (!roles) co_return failure(roles.error());
     for (const auto& role : *roles) {

@@ -165,6 +165,40 @@ try "kubeloop ssh node-1 -- 'echo maxPods: many >> /var/lib/kubelet/config.yaml'
         "would be refused\nwould fail at\n");
 }
 
+TEST_CASE("with strict, keepHealthy notices lost settings and weakened security, but allows additions") {
+  const SloppyLab lab;
+  lab.write("lab.yaml",
+            "title: T\nlevel: beginner\nminutes: 1\npoints: 10\nkubeadm: true\n"
+            "tracks: [{exam: cka, domain: troubleshooting, objective: services}]\n");
+  lab.write("checks.yaml",
+            "keepHealthy: {strict: true, except: [clusterroles, clusterrolebindings, cm/kube-system/kubeadm-config]}\n"
+            "checks:\n- {name: a, say: b, object: configmap/default/sizes}\n");
+  const std::pair<std::string, std::string> cases[] = {
+      {"kubectl -n kube-system patch cm coredns -p 'data: {more: a}'; kubectl label ns default a=b", ""},
+      {"kubectl -n kube-system delete cm kubeadm-config", ""},
+      {"kubectl create clusterrolebinding a --clusterrole=view --user=ann", ""},
+      {"kubectl -n kube-system patch cm kubelet-config -p 'data: {kubelet: a}'", "has changed in its data"},
+      {"kubectl delete clusterrole system:node-proxier", "system:node-proxier was deleted"},
+      {"kubectl create clusterrolebinding a --clusterrole=cluster-admin --user=ann", "gives all permissions to ann"},
+      {"kubectl create rolebinding a --clusterrole=view --group=system:authenticated", "gives the role view to"},
+      {"kubectl -n kube-system rollout pause deployment coredns", "is paused now"},
+      {"kubectl -n kube-system patch deploy coredns -p 'spec: {template: {spec: {hostPID: true}}}'", "has hostPID"},
+      {"on chmod 644 /etc/kubernetes/admin.conf", "keys in /etc/kubernetes"},
+      {"on chmod 777 /etc/kubernetes/manifests", "can be changed by other users"},
+      {"on 'echo readOnlyPort: 10255 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'",
+       "kubelet of controlplane answers without"},
+      {"kubectl create clusterrolebinding a --clusterrole=system:node --user=system:anonymous",
+       "API server on controlplane answers without"}};
+  const LabStart start = lab.start();
+  for (const auto& [command, problem] : cases) {
+    const std::string script = "on() { kubeloop ssh controlplane -- \"$@\"; }; kubectl create cm sizes; " + command +
+                               "; sleep 5; kubeloop lab check && echo all points";
+    std::string output;
+    REQUIRE(run_virtual_lab(start, [&](VirtualLab& one) { return collect_output(one, script, output); }));
+    CHECK_MESSAGE(output.contains(problem.empty() ? "all points" : problem), output);
+  }
+}
+
 TEST_CASE("kubeloop-next-start tells whether components run with their present files") {
   const SloppyLab lab;
   lab.write("lab.yaml",
@@ -179,7 +213,9 @@ try 'mv /tmp/scheduler.conf .; rm pki/apiserver-etcd-client.key' kube-apiserver
 try true etcd
 try ': > scheduler.conf' kube-scheduler | tail -1
 try 'echo KUBELET_EXTRA_ARGS=--node-labels=a=b > /etc/default/kubelet' kubelet
-try true nginx 2>&1 | tail -1)x";
+try true nginx 2>&1 | tail -1
+try 'mv controller-manager.conf /run; ln -s /run/controller-manager.conf .' kube-controller-manager
+try 'cp kubelet.conf /tmp; echo KUBELET_EXTRA_ARGS=--kubeconfig=/tmp/kubelet.conf > /etc/default/kubelet' kubelet)x";
   std::string output;
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
   CHECK(output ==
@@ -187,7 +223,23 @@ try true nginx 2>&1 | tail -1)x";
         "kube-scheduler runs with an older version of /etc/kubernetes/scheduler.conf\n1\n"
         "kube-apiserver would not start: "
         "open /etc/kubernetes/pki/apiserver-etcd-client.key: no such file or directory\n"
-        "2\n0\n2\nkubelet would start with another value of --node-labels\n1\n3\n");
+        "2\n0\n2\nkubelet would start with another value of --node-labels\n1\n3\n"
+        "kube-controller-manager would lose /etc/kubernetes/controller-manager.conf in a reboot, which clears /run\n2\n"
+        "kubelet would lose /tmp/kubelet.conf in a reboot, which clears /tmp\n2\n");
+}
+
+TEST_CASE("a check of all names fails with the cause when roles list too many") {
+  const SloppyLab lab;
+  lab.write("checks.yaml",
+            "checks:\n- {name: a, say: b, explain: true, cannot: {user: ann, verb: get, resource: pods, name: '*'}}\n");
+  const std::string script = R"x(
+kubectl create role many --verb=get --resource=pods $(seq 100 | sed s/^/--resource-name=p/) > /dev/null
+kubeloop lab check > /dev/null; echo $?
+kubectl create role more --verb=get --resource=pods --resource-name=last > /dev/null
+kubeloop lab check 2>&1 | grep -o 'more than 100 resourceNames')x";
+  std::string output;
+  REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
+  CHECK(output == "0\nmore than 100 resourceNames\n");
 }
 
 TEST_CASE("the CA that a running lab publishes does not count as a changed ConfigMap") {

@@ -21,7 +21,6 @@ BOOST_DESCRIBE_STRUCT(ClusterRole, (), (metadata, rules, aggregationRule))
 
 namespace {
 
-constexpr api::Resource kClusterRoles{"rbac.authorization.k8s.io", "v1", "clusterroles", "ClusterRole", false};
 
 Effects plan_aggregation(const ClusterRole& role,
                          const std::map<std::string, std::shared_ptr<const ClusterRole>>& all) {
@@ -39,7 +38,7 @@ Effects plan_aggregation(const ClusterRole& role,
     }
   }
   // The order alone is no reason to write, or roles that select each other could reorder their rules for ever.
-  return wanted == present ? Effects() : Effects().patch(kClusterRoles, role.metadata, {{"rules", rules}});
+  return wanted == present ? Effects() : Effects().patch(api::kClusterRoles, role.metadata, {{"rules", rules}});
 }
 
 class RoleAggregation final : public PlanController {
@@ -57,7 +56,7 @@ class RoleAggregation final : public PlanController {
     return aggregates_.contains(name) ? plan_aggregation(*roles_.find(name), roles_.objects()) : Effects();
   }
 
-  Informer<ClusterRole>& roles_ = read(informers_.of<ClusterRole>(kClusterRoles));
+  Informer<ClusterRole>& roles_ = read(informers_.of<ClusterRole>(api::kClusterRoles));
   std::set<std::string> aggregates_;  // the roles that have an aggregationRule
 };
 

@@ -1,0 +1,159 @@
+// Three rules: objects keep their settings, no binding hands out the cluster, and workloads keep their safeguards.
+#include "lab-runner/side_effects.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "lab-runner/health.hpp"
+#include "lab-runner/least_privilege.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/views/apps.hpp"
+#include "scenario-runner/language/object_state.hpp"
+
+namespace kubeloop::lab {
+namespace {
+
+using api::member_of;
+using nlohmann::json;
+using simulator::ClusterView;
+using simulator::text_at;
+
+constexpr std::string_view kSelfUpdatingObjects[] = {"kube-root-ca.crt", "extension-apiserver-authentication",
+                                                     "kube-apiserver-legacy-service-account-token-tracking",
+                                                     "cluster-info", "bootstrap-token-"};  // prefixes of names
+constexpr std::string_view kSubjectsOfEverybody[] = {"system:anonymous", "system:unauthenticated",
+                                                     "system:authenticated", "system:serviceaccounts"};
+
+bool is_part_of_cluster(const json& object) {
+  const std::string name = text_at(object, {"metadata", "name"});
+  return simulator::namespace_of(object).starts_with("kube-") || name.starts_with("system:") ||
+         name.starts_with("kubeadm:") || simulator::at(object, {"metadata", "labels", "kubernetes.io/bootstrapping"});
+}
+
+// Members and items may have been added. The depth is that of a built-in kind.
+bool keeps_settings(const json& before, const json& after) {
+  if (before.is_primitive()) return before.is_null() || before == after;
+  for (const auto& entry : before.items()) {
+    bool is_kept = before.is_object() && keeps_settings(entry.value(), member_of(after, entry.key()));
+    for (std::size_t i = 0; !is_kept && after.is_array() && i < after.size(); ++i)
+      is_kept = keeps_settings(entry.value(), after[i]);
+    if (!is_kept) return false;
+  }
+  return true;
+}
+
+std::string lost_setting(const json& before, const json* after) {
+  const std::string name = text_at(before, {"metadata", "name"});
+  if (std::ranges::any_of(kSelfUpdatingObjects, [&](auto prefix) { return name.starts_with(prefix); })) return "";
+  if (!after || simulator::is_terminating(*after)) return "was deleted";
+  const std::string_view computed = before.contains("aggregationRule")                                   ? "rules"
+                                    : text_at(before, {"type"}) == "kubernetes.io/service-account-token" ? "data"
+                                                                                                         : "status";
+  for (const auto& field : before.items()) {
+    const std::string& key = field.key();
+    if (key == "apiVersion" || key == "kind" || key == computed) continue;
+    const bool is_metadata = key == "metadata";
+    const json& old = is_metadata ? member_of(field.value(), "labels") : field.value();
+    const json& present = is_metadata ? member_of(member_of(*after, key), "labels") : member_of(*after, key);
+    if (old != present && !keeps_settings(old, present)) return "has changed in its " + (is_metadata ? "labels" : key);
+  }
+  return "";
+}
+
+bool grants_everything(const json* role) {
+  const auto is_unlimited = [](const json& rule) {
+    static const json kEverything = {{"apiGroups", {"*"}}, {"resources", {"*"}}, {"verbs", {"*"}}};
+    return keeps_settings(kEverything, rule);
+  };
+  return role && std::ranges::any_of(member_of(*role, "rules"), is_unlimited);
+}
+
+std::set<std::string> sweeping_grants(const json* binding, const ClusterView& view) {
+  std::set<std::string> grants;
+  if (!binding || !binding->contains("roleRef")) return grants;
+  const json* role = role_of_binding(*binding, view);
+  const bool is_unlimited = grants_everything(role ? role : role_of_binding(*binding, default_rbac_objects()));
+  for (const json& subject : member_of(*binding, "subjects")) {
+    const std::string name = text_at(subject, {"name"}), space = text_at(subject, {"namespace"});
+    if (!is_unlimited && std::ranges::count(kSubjectsOfEverybody, name) == 0) continue;
+    grants.insert(fmt::format("gives {} to {}{}",
+                              is_unlimited ? "all permissions" : "the role " + text_at(*binding, {"roleRef", "name"}),
+                              space.empty() ? "" : space + "/", name));
+  }
+  return grants;
+}
+
+// They are about the whole pod, so that containers may be added or renamed.
+std::set<std::string> weaknesses(const json& workload) {
+  std::set<std::string> found = {"has no readinessProbe", "has no livenessProbe"};
+  const json& spec = member_of(workload, "spec");
+  const json& pod = member_of(member_of(spec, "template"), "spec");
+  if (member_of(spec, "paused") == true) found.insert("is paused");
+  for (const std::string field : {"hostNetwork", "hostPID", "hostIPC"}) {
+    if (member_of(pod, field) == true) found.insert("has " + field);
+  }
+  for (const char* list : {"containers", "initContainers"}) {
+    for (const json& container : member_of(pod, list)) {
+      if (member_of(member_of(container, "securityContext"), "privileged") == true) found.insert("is privileged");
+      for (const auto& field : container.items()) found.erase("has no " + field.key());
+    }
+  }
+  return found;
+}
+
+}  // namespace
+
+const std::vector<api::Resource>& configuration_kinds() {
+  static const auto kKinds = [] {
+    std::vector<api::Resource> kinds = rbac_kinds();
+    for (const char* name : {"namespaces", "configmaps", "secrets", "serviceaccounts", "networkpolicies", "ingresses",
+                             "poddisruptionbudgets", "resourcequotas", "limitranges", "horizontalpodautoscalers",
+                             "cronjobs", "storageclasses", "priorityclasses"})
+      kinds.push_back(simulator::find_resource(simulator::ObjectPath{.kind = name}).value_or(api::Resource()));
+    return kinds;
+  }();
+  return kKinds;
+}
+
+std::vector<std::string> side_effects(const HealthCheck& check, const ClusterView& start, const ClusterView& now) {
+  HealthCheck by_name = check;
+  std::erase_if(by_name.except, [](const simulator::ObjectPath& path) { return path.name.empty(); });
+  std::vector<std::string> found;
+  const auto add = [&found](const HealthCheck& exempting, const api::Resource& kind, const json& object,
+                            const std::string& what) {
+    if (!what.empty() && !simulator::is_terminating(object) && !is_exempt(exempting, kind, object))
+      found.push_back(fmt::format("{} {} {}", kind.kind, simulator::key_of(object), what));
+  };
+  const ClusterView& defaults = default_rbac_objects();
+  for (const api::Resource& kind : configuration_kinds()) {
+    // Their rules depend on the release, so only a deletion counts.
+    for (const auto& [key, usual] : defaults.objects(kind.plural)) {
+      if (!start.find(kind.plural, key) && !now.find(kind.plural, key)) add(by_name, kind, usual, "was deleted");
+    }
+    for (const auto& [key, before] : start.objects(kind.plural))
+      add(is_part_of_cluster(before) ? by_name : check, kind, before, lost_setting(before, now.find(kind.plural, key)));
+    for (const auto& [key, after] : now.objects(kind.plural)) {
+      for (const std::string& grant : sweeping_grants(&after, now)) {
+        const auto has_it = [&](const ClusterView& view) {
+          return sweeping_grants(view.find(kind.plural, key), view).contains(grant);
+        };
+        if (!has_it(start) && !has_it(defaults)) add(by_name, kind, after, grant);
+      }
+    }
+  }
+  for (const api::Resource& kind : {api::kDeployments, api::kStatefulSets, api::kDaemonSets}) {
+    for (const auto& [key, before] : start.objects(kind.plural)) {
+      const json* after = now.find(kind.plural, key);
+      if (!after) continue;
+      const auto known = weaknesses(before);
+      for (const std::string& weakness : weaknesses(*after)) {
+        if (!known.contains(weakness)) add(check, kind, *after, weakness + " now");
+      }
+    }
+  }
+  return found;
+}
+
+}  // namespace kubeloop::lab
