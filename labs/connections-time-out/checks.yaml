@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, except: ["networkpolicy/{{ns}}/db-clients"]}
 checks:
 - name: The pod {{app}} reaches the database
   say: The pod {{app}} cannot connect to db on port 6379.

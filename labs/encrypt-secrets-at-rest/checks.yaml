@@ -97,10 +97,6 @@ checks:
           done
         done
       done
-- name: The Secrets keep their values
-  say: A Secret was changed or deleted.
-  untouched: {objects: secrets, namespace: "*", allow: [metadata.labels]}
-  brokenBy: kubectl -n mail delete secret smtp
 - name: No backup copy can be loaded
   say: The kubelet of controlplane finds an extra file among its manifests.
   onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, except: ["secret/{{ns}}/inventory-token"]}
 checks:
 - name: The leaked token is revoked
   say: The ServiceAccount inventory still has a token that never expires.

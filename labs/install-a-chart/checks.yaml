@@ -1,4 +1,5 @@
-keepHealthy: {afterRestart: true, strict: true}
+# An upgrade marks the record of the old revision as superseded.
+keepHealthy: {afterRestart: true, strict: true, except: [secret/intranet/sh.helm.release.v1.handbook.v1]}
 checks:
 - name: The release {{release}} is installed
   say: Helm has no deployed release {{release}} in {{ns}}.

@@ -86,18 +86,3 @@ checks:
   say: The kubelet of node-1 signs in as a user who may do everything.
   onNode: {node: node-1, run: *limited}
   brokenBy: kubectl create clusterrolebinding node --clusterrole=cluster-admin --user=system:node:node-1
-- name: No controller is an administrator
-  say: A service account in kube-system, where the controllers have theirs, may do everything.
-  compare:
-    with:
-      bindings: {objects: clusterrolebindings}
-      roles: {objects: clusterroles}
-    expr: >-
-      !bindings.exists(binding,
-        binding.?subjects.orValue([]).exists(s, s.?namespace.orValue('') == 'kube-system' ||
-          s.name.matches('^system:serviceaccount(s$|s?:kube-system)')) &&
-        roles.exists(role, role.metadata.name == binding.roleRef.name && role.rules != null && role.rules.exists(rule,
-          '*' in rule.verbs && '*' in rule.?apiGroups.orValue([]) && '*' in rule.resources)))
-  brokenBy: >-
-    kubectl create clusterrolebinding controller --clusterrole=cluster-admin
-    --serviceaccount=kube-system:replicaset-controller

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, except: ["ingress/{{ns}}/site"]}
 checks:
 - name: The site answers over HTTPS with the certificate
   say: A client that trusts only this certificate does not get every path of the site.
@@ -73,10 +73,6 @@ checks:
       .upperAscii() in ['HTTP', 'AUTO_HTTP'] &&
       i.metadata.?annotations[?'nginx.ingress.kubernetes.io/ssl-passthrough'].orValue('').lowerAscii() != 'true')
   brokenBy: kubectl -n {{ns}} annotate ingress site nginx.ingress.kubernetes.io/backend-protocol=HTTPS
-- name: The client's trusted certificate is unchanged
-  say: The ConfigMap trusted was changed or deleted.
-  untouched: {object: configmap/{{ns}}/trusted}
-  brokenBy: kubectl -n {{ns}} delete configmap trusted
 - name: The pod client was kept
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}

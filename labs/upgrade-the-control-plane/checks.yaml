@@ -1,8 +1,8 @@
 keepHealthy:
   strict: true
   afterRestart: true
-  # It is cordoned for the upgrade, and a check wants it back.
-  except: [node/controlplane]
+  # The upgrade cordons the node and rewrites the ConfigMap. Other checks cover both.
+  except: [node/controlplane, configmap/kube-system/kubeadm-config]
 checks:
 - name: The components are upgraded
   say: Not all of API server, controller manager and scheduler run v{{version}}, or an old manifest is left.
