@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, except: ["hpa/{{ns}}/{{app}}"]}
 checks:
 - name: The HPA finds its target
   say: The HPA cannot read the scale of its target.

@@ -156,14 +156,6 @@ checks:
       (global + local).all(b, b.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name == '{{ns}}-team') ||
         (oldGlobal + oldLocal).exists(old, old.metadata.uid == b.metadata.uid && old.?subjects == b.?subjects))
   brokenBy: kubectl -n {{ns}} create rolebinding other --clusterrole=view --user=other
-- name: Kubernetes' own bindings are unchanged
-  say: One of the default ClusterRoleBindings was changed or deleted.
-  untouched: {objects: clusterrolebindings, selector: kubernetes.io/bootstrapping=rbac-defaults}
-  brokenBy: kubectl set subject clusterrolebinding cluster-admin --user=other
-- name: Kubernetes' own RoleBindings are unchanged
-  say: One of the default RoleBindings was changed or deleted.
-  untouched: {objects: rolebindings, namespace: "*", selector: kubernetes.io/bootstrapping=rbac-defaults}
-  brokenBy: kubectl -n kube-system set subject rolebinding system::extension-apiserver-authentication-reader --user=other
 - name: The roles of others are unchanged
   say: A ClusterRole that is bound to somebody else was changed or deleted.
   # A ClusterRole of the learner may be aggregated into these, and nobody is bound to them.

@@ -1,4 +1,8 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy:
+  strict: true
+  afterRestart: true
+  # The setting may also be stored there, so that an upgrade keeps it.
+  except: [configmap/kube-system/kubelet-config]
 checks:
 - name: The three calls fail
   say: In {{app}}, chmod, chown and symlink do not all fail with an error.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, except: [configmap/kube-system/coredns]}
 checks:
 - name: Two name servers run
   say: Fewer than two pods of CoreDNS are ready.
@@ -54,10 +54,6 @@ checks:
     expr: >-
       blocks.exists(b, b.port == 53 && '.' in b.zones && b.forwards) &&
       blocks.exists(b, b.port == 53 && b.kubernetes.exists(zone, zone in ['.', 'cluster.local.']))
-- name: The name servers may read Services
-  say: CoreDNS may no longer watch Services and their endpoints.
-  can: {serviceAccount: kube-system/coredns, verb: [list, watch], resource: [services, endpointslices]}
-  brokenBy: kubectl delete clusterrolebinding system:coredns
 - name: The pod client was kept
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, except: ["rolebinding/{{ns}}/quick-fix"]}
 checks:
 - name: The mailer has its own identity
   say: No ready pod of mailer runs as the ServiceAccount mailer and has its token.
@@ -82,10 +82,6 @@ checks:
     rules:
     - {verb: [get, list, watch], resource: secrets, name: smtp, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding look --clusterrole view --serviceaccount {{ns}}:mailer
-- name: The Secrets are unchanged
-  say: A Secret in {{ns}} was changed or deleted.
-  untouched: {objects: secrets, namespace: "{{ns}}"}
-  brokenBy: kubectl -n {{ns}} delete secret db
 - name: The built-in ClusterRoles are unchanged
   say: A built-in ClusterRole was changed or deleted.
   untouched: {objects: clusterroles}
@@ -99,10 +95,6 @@ checks:
     self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27$') && !has(c.command) && !has(c.args))
   count: 2
   brokenBy: kubectl -n {{ns}} set image deployment/web main=httpd:2.4
-- name: The built-in ClusterRoleBindings are unchanged
-  say: A built-in ClusterRoleBinding was changed or deleted.
-  untouched: {objects: clusterrolebindings}
-  brokenBy: kubectl delete clusterrolebinding system:basic-user
 - name: Nobody else gets new permissions
   say: A binding gives new permissions to somebody other than the ServiceAccount mailer of {{ns}}.
   compare:

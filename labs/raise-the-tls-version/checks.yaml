@@ -1,4 +1,8 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy:
+  strict: true
+  afterRestart: true
+  # The flags may also be stored there, so that an upgrade keeps them.
+  except: [configmap/kube-system/kubeadm-config]
 checks:
 - name: The API server accepts only TLS 1.3
   say: The API server accepts TLS 1.2, or does not accept TLS 1.3.

@@ -1,7 +1,13 @@
 keepHealthy:
   strict: true
   afterRestart: true
-  except: [deployment/tools/{{other}}]
+  except:
+  - deployment/tools/{{other}}
+  - secret/tools/sh.helm.release.v1.{{other}}.v1
+  - secret/{{ns}}/sh.helm.release.v1.{{app}}.v1
+  - secret/{{ns}}/sh.helm.release.v1.{{app}}.v2
+  - secret/{{ns}}/sh.helm.release.v1.{{app}}.v3
+  - secret/{{ns}}/sh.helm.release.v1.{{app}}.v4
 checks:
 - name: The unfinished release is gone
   say: Helm still knows a release that was never installed completely.
@@ -54,10 +60,6 @@ checks:
   say: The Deployment {{app}} was deleted.
   history: {kept: "deployment/{{ns}}/{{app}}"}
   brokenBy: kubectl -n {{ns}} delete deployment {{app}}
-- name: The healthy release is unchanged
-  say: The release wiki was changed or removed.
-  untouched: {objects: secrets, namespace: tools, selector: name=wiki}
-  brokenBy: kubectl -n tools delete secrets -l name=wiki
 - name: The healthy release's Deployment is unchanged
   say: The Deployment wiki was changed or deleted.
   untouched: {object: deployment/tools/wiki}

@@ -1,8 +1,8 @@
 keepHealthy:
   strict: true
   afterRestart: true
-  # The script of the node deletes it.
-  except: [deployment/{{ns}}/{{app}}]
+  # The script of the node deletes them.
+  except: [deployment/{{ns}}/{{app}}, secret/{{ns}}/licence]
 checks:
 - name: The Secret is back
   say: The Secret licence is missing, or does not have its old content.
@@ -27,21 +27,15 @@ checks:
   object: configmap/{{ns}}/left-by-the-script
   absent: true
 - name: The snapshot's other objects are kept
-  say: A binding, ConfigMap, Service or ServiceAccount of the snapshot is gone.
+  say: A ConfigMap or Service of the snapshot is gone.
   compare:
     with:
-      wide: {objects: clusterrolebindings}
-      wideBefore: {objects: clusterrolebindings, atStart: true}
-      local: {objects: rolebindings, namespace: "*"}
-      localBefore: {objects: rolebindings, namespace: "*", atStart: true}
       maps: {objects: configmaps, namespace: "*"}
       mapsBefore: {objects: configmaps, namespace: "*", atStart: true}
       services: {objects: services, namespace: "*"}
       servicesBefore: {objects: services, namespace: "*", atStart: true}
-      accounts: {objects: serviceaccounts, namespace: "*"}
-      accountsBefore: {objects: serviceaccounts, namespace: "*", atStart: true}
     expr: >-
-      [[wide, wideBefore], [local, localBefore], [maps, mapsBefore], [services, servicesBefore], [accounts, accountsBefore]]
+      [[maps, mapsBefore], [services, servicesBefore]]
         .map(pair, pair.map(list, list.map(o, o.metadata[?'namespace'].orValue('') + '/' + o.metadata.name)))
         .all(names, sets.contains(names[0], names[1]))
   brokenBy: kubectl -n kube-system delete configmap kubeadm-config
