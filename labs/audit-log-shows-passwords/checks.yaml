@@ -222,11 +222,3 @@ checks:
     matches: '/{{ns}}/secrets[?][^"]*dryRun'
     # The body of the latest dry run. Any later one would have a query in its URI.
     lacks: '~grading[^?]*$'
-- name: The Secret db has its data
-  say: The Secret db was deleted, or changed in more than its labels.
-  untouched: {object: "secret/{{ns}}/db", allow: [metadata.labels]}
-  brokenBy: kubectl -n {{ns}} delete secret db
-- name: The ConfigMap settings has its data
-  say: The ConfigMap settings was deleted, or changed in more than its labels.
-  untouched: {object: "configmap/{{ns}}/settings", allow: [metadata.labels]}
-  brokenBy: kubectl -n {{ns}} delete configmap settings

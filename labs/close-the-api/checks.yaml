@@ -1,4 +1,13 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy:
+  strict: true
+  afterRestart: true
+  except:
+  - clusterrolebinding/{{binding}}
+  - clusterrolebinding/system:public-info-viewer
+  - clusterrole/system:public-info-viewer
+  - rolebinding/kube-public/kubeadm:bootstrap-signer-clusterinfo
+  - role/kube-public/kubeadm:bootstrap-signer-clusterinfo
+  - configmap/kube-system/kubeadm-config    # may record the new flags for the next upgrade
 checks:
 - name: Anonymous users cannot read objects
   say: A binding still lets users without credentials read objects.

@@ -90,7 +90,3 @@ checks:
   say: The Deployment web was changed or deleted.
   untouched: {object: "deployment/{{ns}}/web"}
   brokenBy: kubectl -n {{ns}} scale deployment web --replicas=2
-- name: The Secret is unchanged
-  say: The Secret db was changed or deleted.
-  untouched: {object: "secret/{{ns}}/db"}
-  brokenBy: kubectl -n {{ns}} delete secret db

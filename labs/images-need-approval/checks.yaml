@@ -1,7 +1,9 @@
 keepHealthy:
   strict: true
   # The plugin refuses all new pods, so afterRestart is off. That includes the new mirror pod of the API server.
-  except: [pod/kube-system/kube-apiserver-controlplane]
+  except:
+  - pod/kube-system/kube-apiserver-controlplane
+  - configmap/kube-system/kubeadm-config    # may record the new flags for the next upgrade
 checks:
 - name: Pods are refused while the scanner is unreachable
   say: The API server does not refuse a new pod when the scanner does not respond.

@@ -80,7 +80,3 @@ checks:
   say: The Deployment coredns was changed or deleted.
   untouched: {object: deployment/kube-system/coredns}
   brokenBy: kubectl -n kube-system delete deployment coredns
-- name: The configuration of CoreDNS is unchanged
-  say: The ConfigMap coredns was changed or deleted.
-  untouched: {object: configmap/kube-system/coredns}
-  brokenBy: kubectl -n kube-system delete configmap coredns

@@ -1,4 +1,9 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy:
+  strict: true
+  afterRestart: true
+  except:
+  - configmap/kube-system/kubeadm-config    # may record the new flags for the next upgrade
+  - configmap/kube-system/kubelet-config
 checks:
 - name: The etcd data directory is private
   say: /var/lib/etcd does not belong to etcd:etcd, or not only its owner has access to it.

@@ -1,4 +1,7 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy:
+  strict: true
+  afterRestart: true
+  except: [configmap/kube-system/kube-proxy]
 checks:
 - name: The Service answers from every node
   say: At least one pod of the DaemonSet client does not reach the Service web.
@@ -72,10 +75,6 @@ checks:
   brokenBy: |
     kubectl -n kube-system get daemonset kube-proxy -o yaml |
       sed -e 's/^  name: kube-proxy/  name: copy/' -e 's/k8s-app: kube-proxy/k8s-app: copy/' | kubectl create -f -
-- name: The other ConfigMaps are unchanged
-  say: A ConfigMap in kube-system that was not at fault was changed or deleted.
-  untouched: {objects: configmaps, namespace: kube-system, except: [kube-proxy]}
-  brokenBy: kubectl -n kube-system delete configmap coredns
 - name: The cluster's Deployments are unchanged
   say: A Deployment in kube-system that was not at fault was changed or deleted.
   untouched: {objects: deployments, namespace: kube-system}

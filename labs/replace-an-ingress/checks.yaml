@@ -1,4 +1,7 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy:
+  strict: true
+  afterRestart: true
+  except: [ingress/{{ns}}/site]
 checks:
 - name: The Gateway edge is programmed
   say: The namespace {{ns}} has no Gateway edge of the class nginx with the condition Programmed.
@@ -86,14 +89,6 @@ checks:
   say: One of the applications' Services was changed or deleted.
   untouched: {objects: services, namespace: {{ns}}, allow: [metadata.labels, spec.clusterIP, spec.clusterIPs]}
   brokenBy: kubectl -n {{ns}} set selector service api app=pages
-- name: The certificate is unchanged
-  say: The Secret site-tls was changed or deleted.
-  untouched: {object: secret/{{ns}}/site-tls, allow: [metadata.labels]}
-  brokenBy: kubectl -n {{ns}} delete secret site-tls
-- name: The client's CA is unchanged
-  say: The ConfigMap trusted was changed or deleted.
-  untouched: {object: configmap/{{ns}}/trusted}
-  brokenBy: kubectl -n {{ns}} delete configmap trusted
 - name: The pod client was kept
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}

@@ -1,4 +1,7 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy:
+  strict: true
+  afterRestart: true
+  except: [role/{{ns}}/scaler, rolebinding/{{ns}}/scaler]
 checks:
 - name: The tool lists pods
   say: The account scaler cannot list the pods in {{ns}}.
@@ -73,10 +76,6 @@ checks:
   # canOnly accepts a rule for pods in every API group.
   cannot: {serviceAccount: "{{ns}}/scaler", verb: [get, list], resource: pods.metrics.k8s.io, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding metrics --clusterrole cluster-admin --serviceaccount {{ns}}:scaler
-- name: The tool still has its account
-  say: The service account scaler was deleted.
-  object: serviceaccount/{{ns}}/scaler
-  brokenBy: kubectl -n {{ns}} delete serviceaccount scaler
 - name: The built-in Roles are unchanged
   say: A Role that the cluster's components need was changed or deleted.
   untouched: {objects: roles, namespace: "*", except: [scaler]}

@@ -1,4 +1,11 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy:
+  strict: true
+  afterRestart: true
+  except:
+  - role/{{ns}}/support
+  - rolebinding/{{ns}}/support
+  - secret/{{ns}}/db    # both passwords were exposed, and may be replaced
+  - secret/{{ns}}/smtp
 checks:
 - name: The person is found
   say: who.txt does not name the person who has obtained the password.
