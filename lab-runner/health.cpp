@@ -51,7 +51,8 @@ constexpr NodeRule kNodeRules[] = {
      "the kubelet of {} answers without credentials", &HealthCheck::is_strict},
     {"! curl -fsk -m 1 -o /dev/null https://localhost:6443/api/v1/nodes",
      "the API server on {} answers without credentials", &HealthCheck::is_strict},
-    {"! stat -Lc '%A %u' /etc/kubernetes/{*.conf,pki/*.key,pki/etcd/ca.key} 2>&1 | grep -qE '^-.{6}(r|.w|... [1-9])'",
+    {"! stat -Lc '%A %u' /etc/kubernetes/{{admin,super-admin,scheduler,controller-manager}.conf,pki/{*,etcd/ca}.key} "
+     "2>&1 | grep -qE '^-.{6}(r|.w|... [1-9])'",
      "keys in /etc/kubernetes on {} are open to other users than root", &HealthCheck::is_strict},
     {"! stat -Lc '%A %u' /etc/kubernetes{,/manifests{,/*},/pki} /var/lib/kubelet{,/config.yaml} /usr/bin/kubelet 2>&1 |"
      "grep -qE '^[-d].{7}(w|.. [1-9])'",
@@ -293,12 +294,18 @@ std::vector<VitalPermission> vital_permissions(const HealthCheck& check, const C
   return permissions;
 }
 
+bool must_node_work(const HealthCheck& check, const std::string& name, const ClusterView& start,
+                    const ClusterView& now) {
+  const json *before = start.find("nodes", name), *after = now.find("nodes", name);
+  return before && has_condition(*before, "Ready") && after && has_condition(*after, "Ready") &&
+         !is_exempt(check, api::kNodes, *before);
+}
+
 std::vector<std::string> nodes_to_ask(const HealthCheck& check, const ClusterView& start, const ClusterView& now) {
   std::vector<std::string> names;
   for (const auto& [name, before] : start.objects("nodes")) {
-    const json* after = now.find("nodes", name);
-    const bool is_ready = has_condition(before, "Ready") && after && has_condition(*after, "Ready");
-    if (is_ready && !is_exempt(check, api::kNodes, before) && names.size() < kMaxAskedNodes) names.push_back(name);
+    const bool is_asked = check.is_strict || must_node_work(check, name, start, now);
+    if (is_asked && names.size() < kMaxAskedNodes) names.push_back(name);
   }
   return names;
 }
@@ -332,13 +339,14 @@ std::string script_to_compare_health(const HealthCheck& check) {
   return fmt::format("{}echo; cat {}", health_probes(check), kRecordedHealth);
 }
 
-std::string node_health_problem(const Lab& lab, const std::string& node, std::string_view answer) {
+std::string node_health_problem(const Lab& lab, const std::string& node, std::string_view answer, bool must_work) {
   const auto lines = split(answer, '\n');
   // The script of a step may break more, after the node was recorded. So the first rule alone applies there.
   const bool is_scripted = std::ranges::any_of(
       lab.steps, [&node](const Step& step) { return std::ranges::count(step.scripts, node, &NodeScript::node) > 0; });
   const std::string_view now = lines[0], before = lines.size() > 1 && !is_scripted ? lines[1] : "";
   for (std::size_t i = 0; i < std::min(now.size(), std::size(kNodeRules)); ++i) {
+    if (!must_work && kNodeRules[i].option != &HealthCheck::is_strict) continue;
     const bool was_well = i == 0 || (i < before.size() && before[i] == '+');
     if (was_well && now[i] == '-') return fmt::format(fmt::runtime(kNodeRules[i].breakage), node);
   }

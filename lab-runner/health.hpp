@@ -22,8 +22,11 @@ struct VitalPermission {
 // Empty unless the control plane runs as static pods, since only then can the learner change its authorizers.
 std::vector<VitalPermission> vital_permissions(const HealthCheck& check, const simulator::ClusterView& start);
 
-// The protected nodes that are still Ready. A node stays so for up to a minute after its kubelet has stopped, so the
-// node itself must be asked. At most kMaxAskedNodes.
+// Whether the node is protected and still Ready. It stays so for up to a minute after its kubelet has stopped, so the
+// node itself must be asked.
+bool must_node_work(const HealthCheck& check, const std::string& name, const simulator::ClusterView& start,
+                    const simulator::ClusterView& now);
+// Those nodes, or with `strict` all. At most kMaxAskedNodes.
 inline constexpr std::size_t kMaxAskedNodes = 20;
 std::vector<std::string> nodes_to_ask(const HealthCheck& check, const simulator::ClusterView& start,
                                       const simulator::ClusterView& now);
@@ -43,8 +46,9 @@ std::string next_pod_problem(const RunningWorkload& one, const simulator::Cluste
 // Scripts for a node's shell. The first notes on the node what is well there after the setup. The second asks again.
 std::string script_to_record_health(const HealthCheck& check);
 std::string script_to_compare_health(const HealthCheck& check);
-// What is wrong according to the answer of the second; "" if nothing is.
-std::string node_health_problem(const Lab& lab, const std::string& node, std::string_view answer);
+// What is wrong according to the answer of the second; "" if nothing is. Without `must_work`, only security counts.
+std::string node_health_problem(const Lab& lab, const std::string& node, std::string_view answer,
+                                bool must_work = true);
 
 // Names what is broken; "" if nothing is. `now` has the protected kinds, the EndpointSlices and the present time.
 // `locked_out` lists the components that lack their vital permission, `others` the problems found by the above.

@@ -90,7 +90,8 @@ awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::
   for (const std::string& node : nodes) {
     // A node that cannot be asked is judged by its condition alone.
     const auto end = co_await cluster.run_on_node(node, ask);
-    std::string problem = end ? node_health_problem(cluster.lab(), node, end->out) : "";
+    if (!end) continue;
+    std::string problem = node_health_problem(cluster.lab(), node, end->out, must_node_work(check, node, start, view));
     if (!problem.empty()) others->push_back(std::move(problem));
   }
   co_return health_problem(check, start, view, locked_out, *others);

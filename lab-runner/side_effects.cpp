@@ -22,7 +22,7 @@ using simulator::text_at;
 
 constexpr std::string_view kSelfUpdatingObjects[] = {"kube-root-ca.crt", "extension-apiserver-authentication",
                                                      "kube-apiserver-legacy-service-account-token-tracking",
-                                                     "cluster-info", "bootstrap-token-"};  // prefixes of names
+                                                     "bootstrap-token-"};  // prefixes of names
 constexpr std::string_view kSubjectsOfEverybody[] = {"system:anonymous", "system:unauthenticated",
                                                      "system:authenticated", "system:serviceaccounts"};
 
@@ -48,16 +48,18 @@ std::string lost_setting(const json& before, const json* after) {
   const std::string name = text_at(before, {"metadata", "name"});
   if (std::ranges::any_of(kSelfUpdatingObjects, [&](auto prefix) { return name.starts_with(prefix); })) return "";
   if (!after || simulator::is_terminating(*after)) return "was deleted";
-  const std::string_view computed = before.contains("aggregationRule")                                   ? "rules"
-                                    : text_at(before, {"type"}) == "kubernetes.io/service-account-token" ? "data"
-                                                                                                         : "status";
+  const bool has_tokens = name == "cluster-info" || text_at(before, {"type"}) == "kubernetes.io/service-account-token";
+  const std::string_view computed = before.contains("aggregationRule") ? "rules" : has_tokens ? "data" : "status";
   for (const auto& field : before.items()) {
     const std::string& key = field.key();
     if (key == "apiVersion" || key == "kind" || key == computed) continue;
     const bool is_metadata = key == "metadata";
     const json& old = is_metadata ? member_of(field.value(), "labels") : field.value();
     const json& present = is_metadata ? member_of(member_of(*after, key), "labels") : member_of(*after, key);
-    if (old != present && !keeps_settings(old, present)) return "has changed in its " + (is_metadata ? "labels" : key);
+    if (old == present) continue;
+    const bool may_grow = !is_part_of_cluster(before) || (key != "rules" && key != "subjects");
+    if (!keeps_settings(old, present) || !(may_grow || keeps_settings(present, old)))
+      return "has changed in its " + (is_metadata ? "labels" : key);
   }
   return "";
 }
@@ -75,11 +77,12 @@ std::set<std::string> sweeping_grants(const json* binding, const ClusterView& vi
   if (!binding || !binding->contains("roleRef")) return grants;
   const json* role = role_of_binding(*binding, view);
   const bool is_unlimited = grants_everything(role ? role : role_of_binding(*binding, default_rbac_objects()));
+  const std::string role_name = text_at(*binding, {"roleRef", "name"});
+  const bool edits_all = simulator::namespace_of(*binding).empty() && (role_name == "admin" || role_name == "edit");
   for (const json& subject : member_of(*binding, "subjects")) {
     const std::string name = text_at(subject, {"name"}), space = text_at(subject, {"namespace"});
-    if (!is_unlimited && std::ranges::count(kSubjectsOfEverybody, name) == 0) continue;
-    grants.insert(fmt::format("gives {} to {}{}",
-                              is_unlimited ? "all permissions" : "the role " + text_at(*binding, {"roleRef", "name"}),
+    if (!is_unlimited && !edits_all && std::ranges::count(kSubjectsOfEverybody, name) == 0) continue;
+    grants.insert(fmt::format("gives {} to {}{}", is_unlimited ? "all permissions" : "the role " + role_name,
                               space.empty() ? "" : space + "/", name));
   }
   return grants;

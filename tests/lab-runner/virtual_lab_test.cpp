@@ -171,7 +171,8 @@ TEST_CASE("with strict, keepHealthy notices lost settings and weakened security,
             "title: T\nlevel: beginner\nminutes: 1\npoints: 10\nkubeadm: true\n"
             "tracks: [{exam: cka, domain: troubleshooting, objective: services}]\n");
   lab.write("checks.yaml",
-            "keepHealthy: {strict: true, except: [clusterroles, clusterrolebindings, cm/kube-system/kubeadm-config]}\n"
+            "keepHealthy: {strict: true, "
+            "except: [nodes, clusterroles, clusterrolebindings, cm/kube-system/kubeadm-config]}\n"
             "checks:\n- {name: a, say: b, object: configmap/default/sizes}\n");
   const std::pair<std::string, std::string> cases[] = {
       {"kubectl -n kube-system patch cm coredns -p 'data: {more: a}'; kubectl label ns default a=b", ""},
@@ -181,6 +182,10 @@ TEST_CASE("with strict, keepHealthy notices lost settings and weakened security,
       {"kubectl delete clusterrole system:node-proxier", "system:node-proxier was deleted"},
       {"kubectl create clusterrolebinding a --clusterrole=cluster-admin --user=ann", "gives all permissions to ann"},
       {"kubectl create rolebinding a --clusterrole=view --group=system:authenticated", "gives the role view to"},
+      {"kubectl create clusterrolebinding a --clusterrole=edit --user=ann", "gives the role edit to ann"},
+      {"kubectl set subject clusterrolebinding system:coredns --user=ann", "has changed in its subjects"},
+      {"kubectl -n kube-public delete cm cluster-info", "cluster-info was deleted"},
+      {"on touch /etc/kubernetes/webhook.conf", ""},
       {"kubectl -n kube-system rollout pause deployment coredns", "is paused now"},
       {"kubectl -n kube-system patch deploy coredns -p 'spec: {template: {spec: {hostPID: true}}}'", "has hostPID"},
       {"on chmod 644 /etc/kubernetes/admin.conf", "keys in /etc/kubernetes"},
