@@ -227,3 +227,7 @@ checks:
         c.?env.orValue([]).exists(e, e.?value.orValue('') == '{{password}}')))
   count: 0
   brokenBy: kubectl run trial --image=registry.example.com/{{app}}:3.2.0 --env=DB_PASSWORD={{password}}
+- name: The Secret is unchanged
+  say: The Secret db was changed or deleted.
+  untouched: {object: secret/default/db}
+  brokenBy: kubectl delete secret db

@@ -73,6 +73,10 @@ checks:
       .upperAscii() in ['HTTP', 'AUTO_HTTP'] &&
       i.metadata.?annotations[?'nginx.ingress.kubernetes.io/ssl-passthrough'].orValue('').lowerAscii() != 'true')
   brokenBy: kubectl -n {{ns}} annotate ingress site nginx.ingress.kubernetes.io/backend-protocol=HTTPS
+- name: The client's trusted certificate is unchanged
+  say: The ConfigMap trusted was changed or deleted.
+  untouched: {object: configmap/{{ns}}/trusted}
+  brokenBy: kubectl -n {{ns}} delete configmap trusted
 - name: The pod client was kept
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
