@@ -190,13 +190,17 @@ checks:
   compare:
     with: *dockerfile
     # The last mode that the program or its directory gets is judged, if it is octal.
+    # The group's bits count only if the user can be in that group. A user without an account is in the group root.
     expr: >-
       [stages[1].steps.map(s, s.commands).flatten()].all(commands,
         stages[1].steps.filter(s, s.instruction == 'copy' && !s.words[0].matches('^/(etc|usr/share)/')).all(s,
           !commands.filter(c, c[0] == 'chmod' && c.exists(word, s.words[1].startsWith(word) ||
               word.matches('(bin/|^[.]/|^)({{app}}|[*])$') || word == (s.words[1] + '/{{app}}').replace('//', '/')))
             .map(c, c.filter(word, !word.matches('^-[Rcfv]'))[1]).last().or(s.flags.?chmod).orValue('')
-            .matches(has(s.flags.chown) || commands.exists(c, c[0] == 'chown') ? '[0246]{3}$' : '[0246]{2}$')))
+            .matches(has(s.flags.chown) || commands.exists(c, c[0] == 'chown') ? '[0246]{3}$' :
+              stages[1].user.matches(':(0|root)$') || !commands.exists(c, c[0] in ['adduser', 'useradd']) ||
+              commands.exists(c, c[0] == 'chgrp' || c[0].matches('^(adduser|addgroup|useradd)$') && ('root' in c || '0' in c))
+                ? '[0246]{2}$' : '[0246]$')))
   brokenBy: sed -i.orig 's/^COPY --from=build/& --chmod=644/' Dockerfile
 - name: The image keeps its CA certificates
   say: The last stage of the Dockerfile no longer installs the CA certificates.

@@ -20,14 +20,14 @@ checks:
           t.?key.orValue(taint.key) == taint.key && t.?effect.orValue(taint.effect) == taint.effect &&
           (t.?operator.orValue('') == 'Exists' || t.?value.orValue('') == taint.?value.orValue(''))))
 - name: Both replicas run in the sandbox
-  say: runner does not have 2 ready pods that were started with the present class sandbox, or has others.
+  say: runner does not have 2 ready pods that were started with the present class sandbox, or a pod with its label runs outside the sandbox.
   points: 2
   compare:
     with:
       sandbox: {object: runtimeclass/sandbox}
       runner: {object: "deployment/{{ns}}/runner"}
       pods: {objects: pods, namespace: "{{ns}}", selector: "app=runner,pod-template-hash"}
-      labeled: {objects: pods, namespace: "{{ns}}", selector: app=runner}
+      labeled: {objects: pods, namespace: "*", selector: app=runner}
     # A pod keeps its handler when the class is replaced, also if its containers restart. The times have whole seconds.
     expr: >-
       runner.spec.template.spec.runtimeClassName == 'sandbox' &&

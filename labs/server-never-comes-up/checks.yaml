@@ -45,7 +45,7 @@ checks:
       [c.?livenessProbe, c.?readinessProbe, c.?startupProbe].all(p,
         p.?initialDelaySeconds.orValue(0) <= 300 && p.?periodSeconds.orValue(0) <= 300 &&
         p.?timeoutSeconds.orValue(0) <= 300 &&
-        p.?periodSeconds.orValue(0) * (p.?failureThreshold.orValue(1) - 1) <= 300) &&
+        [p.?periodSeconds.orValue(0), p.?timeoutSeconds.orValue(0)].max() * (p.?failureThreshold.orValue(1) - 1) <= 300) &&
       ![c.?lifecycle.?postStart, c.?startupProbe].exists(action, action.?exec.?command.orValue([]).join(' ')
         .matches('sleep +(30[1-9]|3[1-9][0-9]|[4-9][0-9]{2}|[0-9]{4}|([6-9]|[1-9][0-9])m)')))
   brokenBy: |
