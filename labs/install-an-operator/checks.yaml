@@ -6,7 +6,7 @@ checks:
   condition: Established
 - name: The operator serves {{ns}}
   say: No operator in the namespace operators says that it serves {{ns}}.
-  logs: {namespace: operators, selector: app=cache-operator, contains: "serving the namespace {{ns}}"}
+  logs: {namespace: operators, selector: app=cache-operator, contains: "serving the namespace {{ns}}\n"}
 - name: The operator is installed
   say: No Deployment in the namespace operators runs the operator with its ServiceAccount.
   objects: deployments

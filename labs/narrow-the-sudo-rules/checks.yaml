@@ -66,6 +66,8 @@ checks:
       for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do sudo -l -U backup -u $other $script && exit 1; done
       sudo -l -U backup | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
       sudo -l -U backup | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
+      # With NOEXEC, the script cannot start tar.
+      sudo -l -U backup | grep -F $script | tail -n 1 | grep -w NOEXEC && exit 1
       # The script must not read code from a place where users can write.
       grep -E '^[^#]*(/home/|/tmp/)' $script && exit 1
       granted backup | grep -vE "^$script( .*)?\$" && exit 1

@@ -44,6 +44,7 @@ checks:
           field in ['command', 'volumeMounts'] || pod.containers[0][field] == old)) &&
       [proxy.spec.template.spec.containers[0]].all(c,
         [(c.?command.orValue([]) + c.?args.orValue([]) + ['']).join(' ').replace('=', ' ')].all(line,
+          size(line.findAll('--hostname-override [^ ]*').distinct()) == 1 &&
           before.spec.template.spec.containers[0].command.all(flag, !flag.startsWith('--') ||
             line.contains(flag.startsWith('--config=') ? '--config ' : flag.replace('=', ' ') + ' '))))
   brokenBy: |

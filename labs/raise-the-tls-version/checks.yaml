@@ -49,3 +49,12 @@ checks:
   say: The kubelet of controlplane finds an extra file among its manifests.
   onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}
   brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp etcd.yaml etcd.yaml.bak'
+- name: Kubelets are still restricted to their own nodes
+  say: The API server lets the kubelet of controlplane change the node node-1.
+  onNode:
+    node: controlplane
+    run: |
+      key=/var/lib/kubelet/pki/kubelet-client-current.pem
+      ! curl -fsk -m 3 --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
+        'https://localhost:6443/api/v1/nodes/node-1?dryRun=All'
+  brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml

@@ -1,0 +1,15 @@
+# Gives the operator a list of namespaces, so that it serves none.
+kubectl create namespace operators
+sed -i.orig 's/value: default/value: {{ns}}/' cache-operator/operator.yaml
+kubectl apply -f cache-operator/definitions.yaml -f cache-operator/operator.yaml
+kubectl -n {{ns}} create rolebinding cache-operator --clusterrole=cache-operator \
+  --serviceaccount=operators:cache-operator
+kubectl wait --for=condition=Established crd/caches.store.example.com --timeout=2m
+kubectl -n {{ns}} apply -f - <<END
+apiVersion: store.example.com/v1alpha2
+kind: Cache
+metadata: {name: {{cache}}}
+spec: {cluster: {members: {{members}}}}
+END
+kubectl -n {{ns}} wait cache/{{cache}} --for=jsonpath='{.status.phase}'=Ready --timeout=2m
+kubectl -n operators set env deployment/cache-operator WATCH_NAMESPACE={{ns}},default
