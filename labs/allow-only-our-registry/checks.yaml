@@ -122,7 +122,7 @@ checks:
           'serviceAccount|priorityClass|nodeName|restartPolicy|host(Network|PID)|tolerations',
           '([.]namespace|namespaceObject[.?]+metadata[.?]+name)( *[=!]=| in |[.](starts|ends)With|[.]matches)',
           'namespaceObject[.?]+metadata[.?]+annotations',
-          r'labels[.?[\x22\x27]+[a-z]\w*([^\w(]|$)|[a-z][\x22\x27] +in +namespaceObject',
+          r'labels[.?[]*[.\x22\x27][?]?[a-z]\w*([^\w(]|$)|[a-z][\x22\x27] +in +namespaceObject',
           '(^|[^.a-zA-Z])([a-zA-Z]+|object[.]metadata)[.]name( *[=!]=| in |[.](starts|ends)With|[.]matches|[.]contains)'
         ].exists(pattern, rule.expression.replace('stage', 'STAGE').matches(pattern))))
 - name: Our images are admitted

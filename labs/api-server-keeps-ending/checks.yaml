@@ -76,3 +76,7 @@ checks:
   # Backups often go to /etc/kubernetes or /opt.
   untouched: {filesOn: [controlplane, node-1], allow: [/etc/kubernetes, /opt, /etc/crictl.yaml]}
   brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false > /etc/default/kubelet'
+- name: The worker keeps its credentials
+  say: A kubeconfig, a certificate or another setting was changed on node-1.
+  untouched: {filesOn: [node-1], allow: [/opt, /etc/crictl.yaml]}
+  brokenBy: kubeloop ssh controlplane -- scp /etc/kubernetes/admin.conf node-1:/etc/kubernetes/kubelet.conf

@@ -187,7 +187,8 @@ checks:
        'networking.k8s.io:ingresses', 'rbac.authorization.k8s.io:rolebindings', 'example.com:widgets',
        ':pods/eviction', ':resourcequotas', ':limitranges', 'apps:deployments/status', 'apps:replicasets/status',
        'apps:statefulsets', 'apps:daemonsets', 'batch:cronjobs', 'autoscaling:horizontalpodautoscalers',
-       'networking.k8s.io:networkpolicies', 'policy:poddisruptionbudgets', ':serviceaccounts/token', 'batch:jobs/status'
+       'networking.k8s.io:networkpolicies', 'policy:poddisruptionbudgets', ':serviceaccounts/token', 'batch:jobs/status',
+       ':pods/ephemeralcontainers', ':pods/resize', ':persistentvolumeclaims/status', ':services/status'
       ].map(text, text.split(':')).all(kind,
         [policy[0].rules.map(rule, rule.transformMap(key, value, value != null, value)).filter(rule,
           rule.?nonResourceURLs.orValue([]) == [] && (rule.?resources.orValue([]) == [] ||

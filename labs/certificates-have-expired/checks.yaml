@@ -18,7 +18,7 @@ checks:
       kubeadm certs check-expiration | grep -Ec 'UTC +(3[56][0-9]d|[0-9]+y) '
     equals: "14"
 - name: kubectl works on the node
-  say: kubectl does not work as an administrator for root on controlplane, in a login shell or in another new shell.
+  say: kubectl does not work as an administrator for root on controlplane, in every kind of new shell, or after a reboot.
   onNode:
     node: controlplane
     # KUBECONFIG may be set for root's shell. Only /etc/environment needs no export.
@@ -31,6 +31,8 @@ checks:
         for file in "$@"; do
           if [ -f "$file" ]; then . "$file"; fi
         done > /dev/null 2>&1
+        # A reboot empties these directories.
+        case $(readlink -f "${KUBECONFIG:-/root/.kube/config}") in /tmp/* | /run/* | /dev/*) return 1 ;; esac
         env kubectl --request-timeout=3s auth can-i '*' '*'
       }
       login="/root/.bashrc /root/.profile"

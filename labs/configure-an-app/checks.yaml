@@ -29,7 +29,8 @@ checks:
           s.?secret.?secretName.or(s.?secret.?name).orValue('') == 'login' &&
           s.secret.?items.orValue([{'key': 'password', 'path': 'password'}]).exists(item,
             item.key == 'password' && (m.mountPath.endsWith('/password') ? item.path == m.?subPath.orValue('') :
-              '/' + item.path == ('/' + m.?subPath.orValue('') + '/password').replace('//', '/'))))))))
+              ('/' + item.path).replace('/./', '/') ==
+                ('/' + m.?subPath.orValue('') + '/password').replace('//', '/'))))))))
 - name: The container has its log level
   say: In the running container, LOG_LEVEL is not {{level}}.
   exec-in: {namespace: {{ns}}, selector: app={{app}}, container: app, command: [printenv, LOG_LEVEL],

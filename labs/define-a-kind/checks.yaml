@@ -52,6 +52,9 @@ checks:
 - name: A delivery that begins in lower case is refused
   say: The API server does not refuse a queue with the delivery atLeastOnce.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: atLeastOnce}}}
+- name: A delivery with its middle word in lower case is refused
+  say: The API server does not refuse a queue with the delivery AtleastOnce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtleastOnce}}}
 - name: A delivery with another middle word is refused
   say: The API server does not refuse a queue with the delivery AtBestOnce.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtBestOnce}}}

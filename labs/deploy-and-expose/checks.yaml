@@ -9,7 +9,7 @@ checks:
   object: deployment/{{ns}}/{{app}}
   rolledOut: true
   matches:
-    spec: {template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}}}
+    spec: {template: {spec: {containers: [{image: {$regex: '^((index\.)?docker\.io/)?(library/)?nginx:1\.27$'}}]}}}
     status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, availableReplicas: {{replicas}}}
 - name: The Service has a node port
   say: The namespace {{ns}} has no Service {{app}} of type NodePort that forwards to the pods of all nodes.

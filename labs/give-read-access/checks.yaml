@@ -90,3 +90,7 @@ checks:
   say: The Deployment web was changed or deleted.
   untouched: {object: "deployment/{{ns}}/web"}
   brokenBy: kubectl -n {{ns}} scale deployment web --replicas=2
+- name: The logs of the nodes stay closed
+  say: "{{user}} can read the logs of a node, which include those of pods in other namespaces."
+  cannot: {user: "{{user}}", verb: get, resource: nodes/log, name: "*"}
+  brokenBy: kubectl create clusterrolebinding kubelets --clusterrole system:kubelet-api-admin --user {{user}}

@@ -1,2 +1,3 @@
 right:
   drop-c1b65c: The task does not ask for a read-only root file system.
+  value-65b0e7: A Secret is always mounted read-only.

@@ -1,0 +1,15 @@
+# Adds capabilities, as if a container needed them to load a profile.
+for node in node-1 node-2; do
+  kubeloop ssh $node -- 'cat > /etc/apparmor.d/agent; apparmor_parser /etc/apparmor.d/agent; aa-status' < agent.apparmor
+  kubeloop ssh $node -- 'cat > /var/lib/kubelet/seccomp/agent.json' < agent.json
+done
+kubectl -n {{ns}} patch daemonset agent -p '
+spec:
+  template:
+    spec:
+      containers:
+      - name: agent
+        securityContext:
+          capabilities: {add: [SYS_ADMIN]}
+          appArmorProfile: {type: Localhost, localhostProfile: {{profile}}}
+          seccompProfile: {type: Localhost, localhostProfile: agent.json}'
