@@ -217,7 +217,7 @@ class CorefileParser {
     file_.web_ports.push_back(port);
   }
 
-  KubernetesPlugin read_kubernetes(const ServerBlock& block, const CorefileLine& line) const {
+  KubernetesPlugin read_kubernetes(const ServerBlock& block, const CorefileLine& line) {
     KubernetesPlugin plugin{zones_or(line.from(1), block.zones)};
     if (std::ranges::all_of(plugin.zones, [](const auto& zone) { return zone.ends_with(".arpa"); }))
       refuse_plugin("non-reverse zone name must be used");
@@ -231,9 +231,11 @@ class CorefileParser {
           refuse_plugin("wrong value for pods: " + inner.words[1] + ",  must be one of: disabled, verified, insecure");
         }
         plugin.has_pod_records = inner.words[1] != "disabled";
-      } else if (!is_one_of(property,
-                            "endpoint endpoint_pod_names ignore kubeconfig labels multicluster namespace_labels "
-                            "namespaces noendpoints startup_timeout tls ttl")) {
+      } else if (property == "namespaces") {
+        plugin.namespaces.insert(plugin.namespaces.end(), inner.words.begin() + 1, inner.words.end());
+      } else if (is_one_of(property, "endpoint_pod_names ignore labels multicluster namespace_labels noendpoints")) {
+        file_.idle_plugins.push_back("kubernetes " + property);
+      } else if (!is_one_of(property, "endpoint kubeconfig startup_timeout tls ttl")) {
         refuse_property(inner);
       }
     }

@@ -38,6 +38,7 @@ struct HostsPlugin {
 struct KubernetesPlugin {
   Zones zones, fallthrough;
   bool has_pod_records = false;
+  std::vector<std::string> namespaces;  // empty: all
 };
 
 struct ForwardPlugin {

@@ -22,6 +22,13 @@ std::string in_zone(const std::string& name, std::string_view from, std::string_
   return plain_dns_name(front.append(to));
 }
 
+// `name` is like "web.shop.svc.cluster.local".
+bool is_namespace_hidden(const KubernetesPlugin& plugin, const std::string& name) {
+  if (plugin.namespaces.empty() || !name.ends_with(kUsualDomain)) return false;
+  const auto labels = split(name, '.');
+  return labels.size() > 3 && std::ranges::count(plugin.namespaces, labels[labels.size() - 4]) == 0;
+}
+
 class CorefileQuery {
  public:
   CorefileQuery(const Cluster& cluster, const api::Pod& server, int port, std::string_view type, int hops)
@@ -95,6 +102,8 @@ class CorefileQuery {
     auto answer = kubernetes_records(cluster_, usual, type_);
     if (!plugin.has_pod_records && usual.ends_with(".pod.cluster.local"))
       answer = {DnsStatus::kNoSuchName, subject() + " lacks `pods insecure`"};
+    if (is_namespace_hidden(plugin, usual))
+      answer = {DnsStatus::kNoSuchName, subject() + " does not list that namespace under `namespaces`"};
     if (answer.status == DnsStatus::kNoSuchName && zone_of(plugin.fallthrough, name)) return std::nullopt;
     const auto& domain =
         is_reverse ? *std::ranges::find_if(plugin.zones, [](const auto& one) { return !one.ends_with(".arpa"); })

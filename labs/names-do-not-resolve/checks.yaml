@@ -21,6 +21,9 @@ checks:
 - name: Other pods resolve other Services
   say: A new pod in another namespace would not reach the Service kubernetes by its name.
   reaches: {namespace: default, to: "kubernetes:443"}
+- name: The Services of other namespaces resolve
+  say: The pod client cannot resolve the name of a Service in kube-system.
+  exec-in: {pod: client, namespace: {{ns}}, command: [nslookup, kube-dns.kube-system.svc.cluster.local]}
 - name: Future name servers get requests too
   say: The Service kube-dns would not select two working pods of CoreDNS after they are replaced.
   compare:

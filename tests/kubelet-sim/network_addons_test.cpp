@@ -51,6 +51,8 @@ TEST_CASE("the server block with the longest zone answers, and snippets are impo
   CHECK(!file->block_for("db.corp.test", 1053)->logs_queries);
   CHECK(!file->block_for("example.com", 1053));
   CHECK(file->idle_plugins == std::vector<std::string>{"template"});
+  CHECK(corefile_from(". {\n kubernetes cluster.local {\n noendpoints\n }\n}").value().idle_plugins ==
+        std::vector<std::string>{"kubernetes noendpoints"});
 }
 
 TEST_CASE("each kind of rule rewrites the names that fit it") {
