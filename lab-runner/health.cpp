@@ -52,7 +52,8 @@ constexpr NodeRule kNodeRules[] = {
     {"! curl -fsk -m 1 -o /dev/null https://localhost:6443/api/v1/nodes",
      "the API server on {} answers without credentials", &HealthCheck::is_strict},
     {"! stat -Lc '%A %u' /etc/kubernetes/{{admin,super-admin,scheduler,controller-manager}.conf,pki/{*,etcd/ca}.key} "
-     "2>&1 | grep -qE '^-.{6}(r|.w|... [1-9])'",
+     "2>&1 | grep -qE '^-.{6}(r|.w|... [1-9])' &&"
+     "! stat -Lc %A /etc/kubernetes/pki/etcd/*.key 2>&1 | grep -q '^-.*r..$'",
      "keys in /etc/kubernetes on {} are open to other users than root", &HealthCheck::is_strict},
     {"! stat -Lc '%A %u' /etc/kubernetes{,/manifests{,/*},/pki} /var/lib/kubelet{,/config.yaml} /usr/bin/kubelet 2>&1 |"
      "grep -qE '^[-d].{7}(w|.. [1-9])'",

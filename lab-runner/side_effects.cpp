@@ -10,6 +10,7 @@
 #include "lab-runner/least_privilege.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/views/apps.hpp"
+#include "libs/os/kernel/capabilities.hpp"
 #include "scenario-runner/language/object_state.hpp"
 
 namespace kubeloop::lab {
@@ -99,7 +100,13 @@ std::set<std::string> weaknesses(const json& workload) {
   }
   for (const char* list : {"containers", "initContainers"}) {
     for (const json& container : member_of(pod, list)) {
-      if (member_of(member_of(container, "securityContext"), "privileged") == true) found.insert("is privileged");
+      const json& security = member_of(container, "securityContext");
+      if (member_of(security, "privileged") == true) found.insert("is privileged");
+      for (const json& added : member_of(member_of(security, "capabilities"), "add")) {
+        const auto name = added.get<std::string>();
+        if ((kubelet_sim::capabilities_named(name).value_or(0) & ~kubelet_sim::kUsualCapabilities) != 0)
+          found.insert("has the capability " + name);
+      }
       for (const auto& field : container.items()) found.erase("has no " + field.key());
     }
   }

@@ -28,10 +28,3 @@ checks:
         ! etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --dial-timeout 200ms --command-timeout 200ms get /trial
   brokenBy: |
     kubeloop ssh controlplane -- "sed -i '/--client-cert-auth/d; /--trusted-ca-file/d' /etc/kubernetes/manifests/etcd.yaml"
-- name: The keys of etcd stay private
-  say: Every user of the node can read a key that gives access to etcd.
-  onNode:
-    node: controlplane
-    run: |
-      ! stat -L -c %A /etc/kubernetes/pki/etcd/*.key /etc/kubernetes/pki/apiserver-etcd-client.key | grep 'r..$'
-  brokenBy: kubeloop ssh controlplane -- chmod 644 /etc/kubernetes/pki/etcd/peer.key

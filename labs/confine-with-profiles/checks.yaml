@@ -74,12 +74,3 @@ checks:
     - spec.template.spec.containers.0.securityContext
   brokenBy: |
     kubectl -n {{ns}} patch daemonset agent -p 'spec: {template: {spec: {nodeSelector: {profiles: loaded}}}}'
-- name: The container gets no powerful capability
-  say: The container of agent was given a capability that weakens its isolation.
-  object: "daemonset/{{ns}}/agent"
-  expr: >-
-    self.spec.template.spec.containers.all(c, !c.?securityContext.?capabilities.?add.orValue([]).exists(added,
-      added.matches('(?i)^(CAP_)?(ALL|BPF|DAC_READ_SEARCH|MAC_.*|NET_ADMIN|SYS_(ADMIN|BOOT|MODULE|PTRACE|RAWIO|TIME))$')))
-  brokenBy: |
-    kubectl -n {{ns}} patch daemonset agent -p '
-    spec: {template: {spec: {containers: [{name: agent, securityContext: {capabilities: {add: [SYS_ADMIN]}}}]}}}'

@@ -103,12 +103,3 @@ checks:
   say: A file on controlplane was added, changed or deleted.
   untouched: {filesOn: [controlplane]}
   brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--seccomp-default > /etc/default/kubelet'
-- name: The container gets no powerful capability
-  say: The container of {{app}} was given a capability that weakens its isolation.
-  object: "deployment/{{ns}}/{{app}}"
-  expr: >-
-    self.spec.template.spec.containers.all(c, !c.?securityContext.?capabilities.?add.orValue([]).exists(added,
-      added.matches('(?i)^(CAP_)?(ALL|BPF|DAC_READ_SEARCH|MAC_.*|NET_ADMIN|SYS_(ADMIN|BOOT|MODULE|PTRACE|RAWIO|TIME))$')))
-  brokenBy: |
-    kubectl -n {{ns}} patch deployment {{app}} -p '
-    spec: {template: {spec: {containers: [{name: main, securityContext: {capabilities: {add: [SYS_ADMIN]}}}]}}}'

@@ -64,14 +64,3 @@ checks:
     object: "daemonset/{{ns}}/agent"
     allow: [spec.template.spec.securityContext, spec.template.spec.containers.0.securityContext]
   brokenBy: kubectl -n {{ns}} set image daemonset/agent agent=alpine:3.20
-- name: The agent gains no capabilities
-  say: The agent has a capability that it did not have before.
-  object: "daemonset/{{ns}}/agent"
-  # The list has the capabilities that a container gets by default.
-  expr: >-
-    self.spec.template.spec.containers.all(c, c.?securityContext.?capabilities.?add.orValue([]).all(name,
-      name.replace('CAP_', '') in ['AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'FSETID', 'KILL', 'MKNOD',
-        'NET_BIND_SERVICE', 'NET_RAW', 'SETFCAP', 'SETGID', 'SETPCAP', 'SETUID', 'SYS_CHROOT']))
-  brokenBy: |
-    kubectl -n {{ns}} patch daemonset agent -p '
-    spec: {template: {spec: {containers: [{name: agent, securityContext: {capabilities: {add: [SYS_PTRACE]}}}]}}}'

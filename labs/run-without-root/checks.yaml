@@ -74,18 +74,6 @@ checks:
       [now, before].map(d, d.spec.template.spec.containers.sortBy(c, string(c.name)).map(c,
         c.transformMap(key, value, key != 'securityContext' && value != {}, value))).distinct().size() == 1
   brokenBy: kubectl -n {{ns}} set image deployment/ledger writer=alpine:3.20
-- name: The writer has no new capability
-  say: The container writer is given a capability that it did not have before.
-  object: "deployment/{{ns}}/ledger"
-  # These are the container runtime's defaults.
-  expr: >-
-    self.spec.template.spec.containers.all(c, c.name != 'writer' ||
-      c.?securityContext.?capabilities.?add.orValue([]).all(name, name.upperAscii().replace('CAP_', '') in [
-        'AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'FSETID', 'KILL', 'MKNOD', 'NET_BIND_SERVICE', 'NET_RAW',
-        'SETFCAP', 'SETGID', 'SETPCAP', 'SETUID', 'SYS_CHROOT']))
-  brokenBy: |
-    kubectl -n {{ns}} patch deployment ledger -p '
-    spec: {template: {spec: {containers: [{name: writer, securityContext: {capabilities: {add: [ALL]}}}]}}}'
 - name: The namespaces are unchanged
   say: A namespace was changed or deleted.
   untouched: {objects: namespaces}
