@@ -96,7 +96,6 @@ bool binds_subject(const json& binding, const PrivilegeCheck& check) {
   return false;
 }
 
-// Null if the role does not exist.
 PermissionRule granted_rule(const json& rule, const std::string& namespace_) {
   PermissionRule granted{rule_entries(rule, "verbs"), rule_entries(rule, "apiGroups"), rule_entries(rule, "resources"),
                          rule_entries(rule, "resourceNames"), namespace_};
