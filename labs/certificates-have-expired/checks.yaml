@@ -11,7 +11,7 @@ checks:
     node: controlplane
     # A running component does not notice that its key is lost.
     run: |
-      for name in apiserver apiserver-kubelet-client apiserver-etcd-client front-proxy-client etcd/server etcd/peer; do
+      for name in apiserver{,-kubelet-client,-etcd-client} front-proxy-client etcd/{server,peer,healthcheck-client}; do
         file=/etc/kubernetes/pki/$name
         [ "$(openssl x509 -in $file.crt -noout -pubkey)" = "$(openssl pkey -in $file.key -pubout)" ] || exit 1
       done
@@ -63,7 +63,7 @@ checks:
   untouched: {object: "deployment/default/{{app}}", allow: [spec.replicas]}
   brokenBy: kubectl set image deployment/{{app}} web=nginx:1.26
 - name: The cluster keeps its keys
-  say: The key of a CA, or the one that signs tokens, was replaced or removed.
+  say: A CA, or the key that signs tokens, was replaced or removed.
   onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/keys}
   brokenBy: kubeloop ssh controlplane -- rm /etc/kubernetes/pki/front-proxy-ca.key
 - name: The control plane keeps its command lines
@@ -74,6 +74,16 @@ checks:
     run: |
       for file in /etc/kubernetes/manifests/*; do
         old=/var/lib/misc/flags-$(yq .metadata.name $file)
-        [ ! -f $old ] || yq '.spec.containers[0].command[]' $file | sort | cmp -s - $old || exit 1
+        [ ! -f $old ] || yq '.spec.containers[0] | .command + (.args // []) | .[]' $file |
+          sort | cmp -s - $old || exit 1
       done
   brokenBy: kubeloop ssh controlplane -- sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-scheduler.yaml
+- name: No component is an administrator
+  say: The scheduler, the controller manager or the kubelet of controlplane has an administrator's certificate.
+  onNode:
+    node: controlplane
+    run: |
+      ! for file in /etc/kubernetes/{scheduler,controller-manager,kubelet}.conf; do
+        sed -n 's/.*client-certificate-data: //p' $file | base64 -d | openssl x509 -noout -subject
+      done | grep -E 'system:masters|kubeadm:cluster-admins'
+  brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/kubelet.conf

@@ -55,13 +55,13 @@ checks:
 - name: The other pods can still open connections
   say: A NetworkPolicy restricts the outgoing connections of a pod other than {{app}}.
   objects: networkpolicies
-  namespace: "*"
+  namespace: {{ns}}
   expr: >-
     objects.all(policy, !('Egress' in policy.spec.policyTypes) ||
       policy.spec.?egress.orValue([]).exists(rule, !has(rule.to) && !has(rule.ports)) ||
-      (policy.metadata.namespace == '{{ns}}' && (policy.spec.podSelector.?matchLabels.?app.orValue('') == '{{app}}' ||
-        policy.spec.podSelector.?matchExpressions.orValue([]).exists(e,
-          e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}']))))
+      policy.spec.podSelector.?matchLabels.?app.orValue('') == '{{app}}' ||
+      policy.spec.podSelector.?matchExpressions.orValue([]).exists(e,
+        e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}']))
   brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients -p '{"spec":{"policyTypes":["Ingress","Egress"]}}'
 - name: The security team's objects are unchanged
   say: The NetworkPolicy baseline was changed or deleted.
@@ -75,17 +75,21 @@ checks:
   say: The Service db was changed or deleted.
   untouched: {object: service/{{ns}}/db, always: true}
   brokenBy: kubectl -n {{ns}} delete service db
-- name: Pods of other namespaces still accept connections
-  say: A NetworkPolicy restricts the incoming connections of a pod outside {{ns}}.
+- name: Pods of other namespaces keep their connections
+  say: A NetworkPolicy restricts the connections of pods outside {{ns}}.
   compare:
     with:
       policies: {objects: networkpolicies, namespace: "*"}
       pods: {objects: pods, namespace: "*"}
+    # A policy in the wrong namespace is harmless if it selects neither a pod there nor a new pod without labels.
     expr: >-
-      policies.all(policy, policy.metadata.namespace == '{{ns}}' || !('Ingress' in policy.spec.policyTypes) ||
-        policy.spec.?ingress.orValue([]).exists(rule, !has(rule.from) && !has(rule.ports)) ||
-        !pods.exists(pod, pod.metadata.namespace == policy.metadata.namespace &&
-          policy.spec.podSelector.?matchLabels.orValue({}).all(key, value, pod.metadata.?labels[?key] == optional.of(value))))
+      policies.all(policy, policy.metadata.namespace == '{{ns}}' ||
+        policy.spec.policyTypes.all(way, policy.spec[?way.lowerAscii()].orValue([]).exists(rule, size(rule) == 0)) ||
+        !(pods.filter(p, p.metadata.namespace == policy.metadata.namespace).map(p, p.metadata.?labels.orValue({})) +
+          [{}]).exists(labels,
+          policy.spec.podSelector.?matchLabels.orValue({}).all(key, value, labels[?key] == optional.of(value)) &&
+          policy.spec.podSelector.?matchExpressions.orValue([]).all(e,
+            (e.operator in ['In', 'Exists']) == (e.key in labels && (!has(e.values) || labels[e.key] in e.values)))))
   brokenBy: |
     echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"},
       "spec": {"podSelector": {}}}' | kubectl -n sandbox create -f -

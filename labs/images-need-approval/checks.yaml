@@ -46,6 +46,7 @@ checks:
       tr '\0' '\n' < /proc/$pid/cmdline | grep -e ^--enable-admission-plugins= |
         grep -E 'Always|DenyService|EventRateLimit|ExtendedResource|LimitPod|Namespace(Auto|Exists)|OwnerRef|Pod(Node|Toler)' &&
         exit 1    # these plugins are off by default
-      others() { grep -e ^-- | grep -vE '^--(enable-admission-plugins|admission-control-config-file|runtime-config)' | sort -u; }
+      needed='enable-admission-plugins|admission-control-config-file|runtime-config(=imagepolicy[^,]*)?$'
+      others() { grep -e ^-- | grep -vE "^--($needed)" | sort -u; }
       [ "$(tr '\0' '\n' < /proc/$pid/cmdline | others)" = "$(others < /var/lib/misc/kube-apiserver.flags)" ]
   brokenBy: kubeloop ssh controlplane -- 'sed -i /--allow-privileged/d /etc/kubernetes/manifests/kube-apiserver.yaml'

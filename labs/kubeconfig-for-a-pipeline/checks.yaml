@@ -12,11 +12,14 @@ checks:
   say: ci.conf does not exist, or holds credentials other than tokens of the ServiceAccount.
   compare:
     with: {conf: {file: ci.conf}}
-    # A token's payload ends with its subject.
+    # A token's payload ends with its subject, so this decodes its last 33 bytes from base64.
     expr: >-
       [conf[0].users.map(u, u.?user.orValue({}))].all(users,
         users.all(u, u.all(key, key == 'token')) &&
-        users.filter(u, has(u.token)).map(u, u.token.split('.')[1].find('.{44}$')).distinct().size() == 1)
+        users.filter(u, has(u.token)).map(u, u.token.split('.')[1].split('').map(letter,
+          'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'.indexOf(letter))).map(digits,
+          lists.range(33).map(back, size(digits) * 3 / 4 - 1 - back).map(i,
+            (digits[i * 4 / 3] * 64 + digits[i * 4 / 3 + 1]) / [16, 4, 1][i % 3] % 256)).distinct().size() == 1)
 - name: The kubeconfig has no private key
   say: ci.conf does not exist, or still holds a private key, perhaps in a comment.
   answer: {file: ci.conf, lacks: "client-key-data: *[A-Za-z0-9+/]{20}|PRIVATE KEY"}

@@ -11,20 +11,27 @@ checks:
   compare:
     with:
       proxy: {object: daemonset/kube-system/kube-proxy}
-      before: {object: daemonset/kube-system/kube-proxy, atStart: true}
-      files: {object: configmap/kube-system/kube-proxy}
+      maps: {objects: configmaps, namespace: kube-system}
       oldFiles: {object: configmap/kube-system/kube-proxy, atStart: true}
       accounts: {objects: serviceaccounts, namespace: kube-system}
-    # The command names a file, which names another. With other volumes, they may come from somewhere else.
+    # Both files must reach the container with their old settings, from any ConfigMap and key.
     expr: >-
       proxy.status.observedGeneration == proxy.metadata.generation &&
       proxy.status.numberReady == 3 && proxy.status.updatedNumberScheduled == 3 &&
       accounts.exists(account, account.metadata.name == proxy.spec.template.spec.serviceAccountName) &&
-      (proxy.spec.template.spec.volumes != before.spec.template.spec.volumes ||
-        proxy.spec.template.spec.containers.all(c, (c.?command.orValue([]) + c.?args.orValue([])).join(' ')
-          .findAll('/var/lib/kube-proxy/[^ ]+').map(path, path.split('/')[4]).all(key, key in files.data &&
-            oldFiles.data.exists(name, old, old.split('\n').all(line, files.data[key].contains(line.trim()))) &&
-            files.data[key].findAll('/var/lib/kube-proxy/[a-zA-Z0-9._-]+').all(path, path.split('/')[4] in files.data))))
+      [proxy.spec.template.spec.containers[0]].all(c, {
+        'config.conf': (c.?command.orValue([]) + c.?args.orValue([])).join(' ')
+          .findAll('--config[= ][^ ]+').reverse()[0].substring(9),
+        'kubeconfig.conf': '/var/lib/kube-proxy/kubeconfig.conf'
+      }.all(name, path, c.volumeMounts.exists(mount, proxy.spec.template.spec.volumes.exists(v,
+        v.name == mount.name && has(v.configMap) && maps.exists(m, m.metadata.name == v.configMap.name &&
+          v.configMap.?items.orValue([]).all(item, item.key in m.data) &&
+          m.data.exists(key, text,
+            (has(v.configMap.items) ? v.configMap.items.filter(i, i.key == key).map(i, i.path) : [key]).exists(file,
+              has(mount.subPath) ? mount.subPath == file && mount.mountPath == path
+                : (mount.mountPath + '/' + file).replace('//', '/') == path) &&
+            [text, oldFiles.data[name]].map(t, t.split('\n').map(line, line.split('#')[0].trim())
+              .filter(line, line.contains(':')).sort()).distinct().size() == 1))))))
 - name: The other settings are kept
   say: A setting in kube-system that was not at fault was changed or removed.
   compare:
@@ -38,8 +45,8 @@ checks:
       oldFiles.data.all(name, old, files.data.exists(key, text,
         sets.contains(text.split('\n').map(line, line.trim()) + [''], old.split('\n').map(line, line.trim())))) &&
       before.spec.all(field, old, field == 'template' || proxy.spec[field] == old) &&
-      [proxy.spec.template.spec].all(pod, before.spec.template.spec.all(field, old,
-        field in ['containers', 'volumes'] || pod[field] == old) &&
+      [proxy.spec.template.spec].all(pod, size(pod) == size(before.spec.template.spec) &&
+        before.spec.template.spec.all(field, old, field in ['containers', 'volumes'] || pod[field] == old) &&
         before.spec.template.spec.containers[0].all(field, old,
           field in ['command', 'volumeMounts'] || pod.containers[0][field] == old)) &&
       [proxy.spec.template.spec.containers[0]].all(c,
@@ -57,9 +64,9 @@ checks:
   say: One of the DaemonSets in {{ns}} was changed or deleted.
   untouched: {objects: daemonsets, namespace: {{ns}}}
   brokenBy: kubectl -n {{ns}} set image daemonset client client=busybox:1.37
-- name: The Services in {{ns}} are unchanged
-  say: One of the Services in {{ns}} was changed or deleted.
-  untouched: {objects: services, namespace: {{ns}}}
+- name: The Services are unchanged
+  say: A Service was changed or deleted, although none was at fault.
+  untouched: {objects: services, namespace: "*"}
   brokenBy: kubectl -n {{ns}} delete service web
 - name: Nothing stands in for what is broken
   say: A substitute runs beside the component that is broken.
@@ -84,3 +91,7 @@ checks:
   say: A ClusterRoleBinding was added, changed or deleted, although permissions were not at fault.
   untouched: {objects: clusterrolebindings, additions: false}
   brokenBy: kubectl create clusterrolebinding more --clusterrole=view --serviceaccount=kube-system:kube-proxy
+- name: The nodes keep their files
+  say: A file on a node was added, changed or deleted, although none was at fault.
+  untouched: {filesOn: [controlplane, node-1, node-2]}
+  brokenBy: kubeloop ssh node-2 -- 'echo KUBELET_EXTRA_ARGS=--cluster-dns=8.8.8.8 > /etc/default/kubelet'

@@ -79,8 +79,8 @@ checks:
       done
 - name: No rule opens or hides another path
   say: >-
-    A rule lets the container exporter write a file outside /data/{{output}}, or hides one outside /data/keys, or the
-    profile is not loaded.
+    A rule lets the container exporter write a file outside /data/{{output}}, hides one outside /data/keys, or
+    blocks a program, or the profile is not loaded.
   onNode:
     node: node-1
     # This tries an example of each path in the rules, with the first and the last choice of {a,b}.
@@ -102,6 +102,10 @@ checks:
         [ -z "$new" ] || touch $root$file
         hidden=
         case $file in /data/keys/*) ;; *) [ ! -f $root$file ] || crictl exec "$id" head -c 1 $file || hidden=yes ;; esac
+        case $file in
+          */bin/* | */sbin/*)
+            [ -n "$new" ] || ! crictl exec "$id" sh -c "$file --help" 2>&1 | grep 'Permission denied' || hidden=yes ;;
+        esac
         [ -z "$new" ] || rm -rf $new
         [ $refused != 0 ] && [ -z "$hidden" ] || exit 1
       done
@@ -109,11 +113,12 @@ checks:
   say: The profile {{profile}} is not loaded, or lets a program leave it.
   onNode:
     node: node-1
-    # Transitions are not simulated, so this looks for modes such as ux and Px.
+    # Transitions are not simulated, so this looks for modes such as ux and Px, and for change_profile.
     run: |
       policy=/sys/kernel/security/apparmor/policy/profiles/{{profile}}.0/raw_data
       grep -q '^{{profile}} ' /sys/kernel/security/apparmor/profiles || exit 1
-      ! sed 's/#.*//' $policy | tr ' \t,' '\n\n\n' | grep -E '^[rwalkm]*[uUpPcC]+x[rwalkm]*$'
+      ! sed 's/#.*//; s/deny  *change_profile//' $policy | tr ' \t,' '\n\n\n' |
+        grep -E '^([rwalkm]*[uUpPcC]+x[rwalkm]*|change_profile)$'
 - name: New pods get the profile
   say: The Deployment does not run the container exporter under the profile {{profile}}.
   object: "deployment/{{ns}}/exporter"
