@@ -6,7 +6,7 @@ crictl ps | awk '/etcd|kube-(api|sch|con)/ {print $1}' | xargs crictl stop
 until [ "$(crictl ps | grep -Ec 'etcd|kube-(sch|con)')" = 3 ]; do sleep 1; done
 mkdir -p /var/lib/misc
 date +%s > /var/lib/misc/expired
-sha256sum /etc/kubernetes/pki/{ca,front-proxy-ca,etcd/ca}.{crt,key} /etc/kubernetes/pki/sa.{key,pub} > /var/lib/misc/keys
+sha256sum /etc/kubernetes/pki/{ca,front-proxy-ca,etcd/ca}.{crt,key} /etc/kubernetes/pki/sa.* > /var/lib/misc/keys
 for file in /etc/kubernetes/manifests/*; do
   yq '.spec.containers[0].command[]' "$file" | sort > "/var/lib/misc/flags-$(yq .metadata.name "$file")"
 done
