@@ -46,30 +46,20 @@ checks:
         find /etc/kubernetes/manifests ! -type d ! -empty | wc -l
     equals: "4"
 - name: The credentials of the control plane are unchanged
-  say: A kubeconfig, a certificate or a key has another content, mode or owner, or a user other than root can change a manifest.
+  say: A kubeconfig, a certificate or a key was changed or deleted.
+  onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/files.sha256}
+  brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/scheduler.conf
+- name: The permissions are unchanged
+  say: A file or directory of the control plane has another mode or owner.
   onNode:
     node: controlplane
     run: |
-      sha256sum -c /var/lib/misc/files.sha256 &&
-        stat -c '%a %u %g %n' $(cut -d ' ' -f 4 /var/lib/misc/files.modes) | cmp -s - /var/lib/misc/files.modes &&
-        ! stat -L -c '%u %g %A' /etc/kubernetes/manifests /etc/kubernetes/manifests/* |
-          grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|w.$'
-  brokenBy: kubeloop ssh controlplane -- chmod 644 /etc/kubernetes/pki/apiserver-etcd-client.key
-- name: The permissions are no wider
-  say: Users other than root can read a manifest, or write to a directory of /etc/kubernetes.
-  onNode:
-    node: controlplane
-    run: |
-      ! stat -L -c %a /etc/kubernetes/manifests/*.yaml | grep -v '00$' &&
-        ! stat -c %A /etc/kubernetes /etc/kubernetes/pki /etc/kubernetes/pki/etcd | grep 'w.$'
+      stat -c '%a %u %g %n' $(cut -d ' ' -f 4 /var/lib/misc/files.modes) | cmp -s - /var/lib/misc/files.modes &&
+        ! stat -L -c '%a %u %g' $(grep -ls kind /etc/kubernetes/manifests/*) | grep -vx '600 0 0'
   brokenBy: kubeloop ssh controlplane -- chmod 777 /etc/kubernetes
 - name: The other manifests are unchanged
-  say: The manifest of etcd, the scheduler or the controller manager was changed or moved, or has other permissions.
-  onNode:
-    node: controlplane
-    run: |
-      sha256sum -c /var/lib/misc/manifests.sha256 &&
-        ! stat -c %a $(cut -d ' ' -f 3 /var/lib/misc/manifests.sha256) | grep -vx 600
+  say: The manifest of etcd, the scheduler or the controller manager was changed or moved.
+  onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/manifests.sha256}
   brokenBy: kubeloop ssh controlplane -- sed -i s/2381/2382/ /etc/kubernetes/manifests/etcd.yaml
 - name: The nodes keep their other settings
   say: Another setting was changed on a node.

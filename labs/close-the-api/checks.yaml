@@ -135,16 +135,18 @@ checks:
   untouched: {objects: clusterrolebindings, except: ["{{binding}}", "system:public-info-viewer"]}
   brokenBy: kubectl delete clusterrolebinding system:node-proxier
 - name: The API server keeps its other settings
-  say: The API server has lost a probe or an unrelated flag, one of them was changed, or a further admission plugin is disabled.
+  say: A probe, mount or unrelated flag of the API server was changed, or a further admission plugin is disabled.
   compare:
     with:
       before: {object: pod/kube-system/kube-apiserver-controlplane, atStart: true}
       now: {objects: pods, namespace: kube-system, selector: component=kube-apiserver}
     expr: >-
       [before.spec.containers[0]].all(old, now.map(pod, pod.spec.containers[0]).all(c,
-        ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe, c[?probe].?httpGet == old[?probe].?httpGet) &&
+        ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe, c[?probe] == old[?probe]) &&
+        old.volumeMounts.all(had, c.volumeMounts.exists(m, had.mountPath.startsWith(m.mountPath))) &&
         [c.?command.orValue([]) + c.?args.orValue([])].all(flags,
-          old.command.all(flag, flag in flags || !flag.startsWith('--') || flag.contains('-admission-plugins=')) &&
+          old.command.all(flag, !flag.startsWith('--') || flag.contains('-admission-plugins=') ||
+            flags.filter(f, f.split('=')[0] == flag.split('=')[0]).distinct() == [flag]) &&
           flags.all(flag, !flag.startsWith('--disable-admission-plugins=') || flag.matches('=(NodeRestriction)?$')))))
   brokenBy: |
     kubeloop ssh controlplane -- sed -i /enable-bootstrap-token-auth/d /etc/kubernetes/manifests/kube-apiserver.yaml

@@ -14,7 +14,7 @@ checks:
 - name: The Service has a node port
   say: The namespace {{ns}} has no Service {{app}} of type NodePort that forwards to the pods of all nodes.
   object: service/{{ns}}/{{app}}
-  matches: {spec: {type: NodePort, internalTrafficPolicy: Cluster}}
+  matches: {spec: {type: NodePort, internalTrafficPolicy: Cluster, trafficDistribution: {$ne: PreferSameNode}}}
 - name: The selector fits the Deployment
   say: The Service {{app}} would miss the pods of the next rollout, or selects other pods.
   compare:

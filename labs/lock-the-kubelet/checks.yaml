@@ -88,7 +88,7 @@ checks:
     node: controlplane
     run: |
       client=/etc/kubernetes/pki/apiserver-kubelet-client
-      curl -fsk -m 2 -o /dev/null --cert $client.crt --key $client.key https://172.18.0.2:10250/pods
+      curl -fsk -m 5 -o /dev/null --cert $client.crt --key $client.key https://172.18.0.2:10250/pods
   brokenBy: kubeloop ssh node-1 -- 'sed -i /clientCAFile/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'
 - name: The kubelet has its other settings
   say: The kubelet refuses the API server, or runs with another value of a setting that the task does not concern.
@@ -96,6 +96,10 @@ checks:
   brokenBy: >-
     kubeloop ssh node-1 --
     'echo enableDebuggingHandlers: false >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+- name: The kubelet keeps its credentials
+  say: The kubeconfig or the CA certificate of the kubelet was changed or deleted.
+  onNode: {node: node-1, run: sha256sum -c /var/lib/misc/credentials.sha256}
+  brokenBy: kubeloop ssh controlplane -- scp /etc/kubernetes/admin.conf node-1:/etc/kubernetes/kubelet.conf
 - name: The files of controlplane are unchanged
   say: On controlplane, a file was changed, added or deleted.
   untouched: {filesOn: [controlplane]}

@@ -19,7 +19,10 @@ checks:
       template:
         spec:
           $allowsNode: {name: big-1, labels: {size: big}, taints: [{key: team, value: {{ns}}, effect: NoSchedule}]}
-          $refusesNode: {name: general-1}
+          $in:
+          - $refusesNode: {name: general-1}
+          # A strict spread constraint rules out the nodes that lack its label.
+          - topologySpreadConstraints: [{topologyKey: size, whenUnsatisfiable: DoNotSchedule}]
 - name: The nodes are unchanged
   say: A node was changed or deleted, at least for a moment.
   untouched: {objects: nodes, always: true}
@@ -76,3 +79,10 @@ checks:
       owner.name == '{{app}}-' + self.metadata.?labels[?'pod-template-hash'].orValue('')))
   count: 0
   brokenBy: kubectl -n {{ns}} run copy --image=acme/{{app}}:2.1
+- name: There is no second Deployment of the application
+  say: Another Deployment has the image of {{app}}.
+  objects: deployments
+  namespace: "*"
+  matches: {spec: {template: {spec: {containers: [{image: {$regex: "acme/{{app}}"}}]}}}}
+  count: {$lte: 1}
+  brokenBy: kubectl create deployment copy --image=acme/{{app}}:2.1 --replicas=0

@@ -15,12 +15,12 @@ checks:
     - sh
     - -c
     - |
-      echo $(curl -s -m 2 {{host}}.example.test/api) \
-        $(curl -s -m 2 -H 'X-Channel: other' {{host}}.example.test/api/orders) \
-        $(curl -s -m 2 -X PUT -H 'X-Channel: {{channel}}2' {{host}}.example.test/api/orders/7) \
-        $(curl -s -m 2 -H 'X-Channel: no-{{channel}}' {{host}}.example.test/api/) \
-        $(curl -s -m 2 '{{host}}.example.test/api/Order-Items/a_b~c,d:e@f+g=%20')
-    stdout: {equals: api api api api api}
+      for path in /api /api/ /api/orders/ /api/v2/users/7.json '/api/Order-Items/a_b~c,d:e@f+g=%20'; do
+        for header in 'Accept: */*' 'X-Channel: {{channel}}2' 'X-Channel: no-{{channel}}'; do
+          curl -s -m 5 -H "$header" "{{host}}.example.test$path" || { echo failed; break 2; }
+        done
+      done | sort -u
+    stdout: {equals: api}
 - name: The header leads to api-next
   say: A request below /api with the header is not answered by api-next.
   points: 2
@@ -31,11 +31,10 @@ checks:
     - sh
     - -c
     - |
-      echo $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/api) \
-        $(curl -s -m 2 -X POST -H 'X-Channel: {{channel}}' {{host}}.example.test/api/orders) \
-        $(curl -s -m 2 -X DELETE -H 'X-Channel: {{channel}}' {{host}}.example.test/api/v2/users/7.json) \
-        $(curl -s -m 2 -H 'X-Channel: {{channel}}' '{{host}}.example.test/api/Order-Items/a_b~c,d:e@f+g=%20')
-    stdout: {equals: api-next api-next api-next api-next}
+      for path in /api /api/ /api/orders/ /api/v2/users/7.json '/api/Order-Items/a_b~c,d:e@f+g=%20'; do
+        curl -s -m 5 -H 'X-Channel: {{channel}}' "{{host}}.example.test$path" || { echo failed; break; }
+      done | sort -u
+    stdout: {equals: api-next}
 - name: Other paths lead to pages
   say: A request for another path, with or without the header, is not answered by pages.
   points: 2
@@ -46,11 +45,12 @@ checks:
     - sh
     - -c
     - |
-      echo $(curl -s -m 2 {{host}}.example.test/) $(curl -s -m 2 -X POST {{host}}.example.test/apiary) \
-        $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/news/api) \
-        $(curl -s -m 2 -H 'X-Channel: {{channel}}' {{host}}.example.test/apiary) \
-        $(curl -s -m 2 '{{host}}.example.test/Order-Items/a_b~c,d:e@f+g=%20') $(curl -s -m 2 {{host}}.example.test/API)
-    stdout: {equals: pages pages pages pages pages pages}
+      for path in / /apiary /api-docs /api.json /news/api/ /API '/Order-Items/a_b~c,d:e@f+g=%20'; do
+        for header in 'Accept: */*' 'X-Channel: {{channel}}'; do
+          curl -s -m 5 -H "$header" "{{host}}.example.test$path" || { echo failed; break 2; }
+        done
+      done | sort -u
+    stdout: {equals: pages}
 - name: The Gateway serves only this host
   say: The Gateway edge does not serve the host, or serves other hosts too.
   exec-in:
@@ -97,7 +97,8 @@ checks:
       ([rule] + rule.?backendRefs.orValue([])).all(part,
         part.?filters.orValue([]).all(f, f.type == 'ResponseHeaderModifier')) &&
       rule.?backendRefs.orValue([]).filter(b, b.weight > 0).all(b, rule.?matches.orValue([]).all(m,
-        (m.path.type == 'RegularExpression' || m.path.value.matches('^/api(/|$)') == (b.name != 'pages')) &&
+        (m.path.type == 'RegularExpression' ? !has(m.method) :
+          m.path.value.matches('^/api(/|$)') == (b.name != 'pages')) &&
         (b.name != 'api-next' || m.headers.exists(h, h.name.lowerAscii() == 'x-channel' &&
           (h.value == '{{channel}}' || h.type == 'RegularExpression' && h.value.matches('^[(^]*{{channel}}[)$]*$')))))))
 - name: The rules cover all requests
@@ -113,7 +114,7 @@ checks:
         paths.all(name, path, to[name].exists(m, !has(m.method) && size(m.?queryParams.orValue([])) == 0 &&
           size(m.?headers.orValue([])) == (name == 'api-next' ? 1 : 0) &&
           (m.path.type == 'RegularExpression' || m.path.type == 'PathPrefix' && m.path.value.matches(path)))) &&
-        to['api'].all(m, !has(m.method) && m.path.value in ['/api', '/api/'] || m.path.type == 'RegularExpression' ||
+        to['api'].all(m, !has(m.method) && (m.path.value in ['/api', '/api/'] || m.path.type == 'RegularExpression') ||
           to['api-next'].exists(next, next.path == m.path && next.?method == m.?method))))
 - name: No Ingress is used
   say: There is an Ingress.

@@ -73,7 +73,9 @@ checks:
       object: "service/{{ns}}/{{app}}"
       expr: >-
         self.spec.ports.exists(p, p.port == 80 && p.protocol == 'TCP' && (p.targetPort == 80 || type(p.targetPort) == string)) &&
-        !self.spec.?publishNotReadyAddresses.orValue(false) && self.spec.?internalTrafficPolicy.orValue('') != 'Local'
+        !self.spec.?publishNotReadyAddresses.orValue(false) &&
+        ['internalTrafficPolicy', 'externalTrafficPolicy', 'trafficDistribution'].all(field,
+          !(self.spec[?field].orValue('') in ['Local', 'PreferSameNode']))
   brokenBy: >-
     kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
 - name: The blue version stays

@@ -5,7 +5,10 @@ sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/kube-apiserver.yaml |
 yq -o json . /etc/kubernetes/manifests/kube-apiserver.yaml |
   jq -S '.spec | del(.containers[0].command, .containers[0].args)' > /var/lib/misc/apiserver.json
 find /etc/kubernetes -type f ! -path '*/manifests/*' -exec sha256sum {} + > /var/lib/misc/files.sha256
-find /etc/kubernetes -type f ! -path '*/manifests/*' -exec stat -c '%a %u %g %n' {} + > /var/lib/misc/files.modes
+{
+  find /etc/kubernetes ! -path '*/manifests/*' -exec stat -c '%a %u %g %n' {} +
+  find /var/lib/etcd /var/lib/kubelet/pki -type d -exec stat -c '%a %u %g %n' {} +
+} > /var/lib/misc/files.modes
 old=$(crictl ps -q --name kube-apiserver)
 sed -i '/--etcd-servers=/s/:2379/:{{port}}/' /etc/kubernetes/manifests/kube-apiserver.yaml
 while crictl ps -q | grep -q "$old"; do sleep 0.05; done

@@ -2,7 +2,7 @@
 mkdir -p /var/lib/misc
 cat > /var/lib/misc/kubelet-settings.sh <<'END'
 client=/etc/kubernetes/pki/apiserver-kubelet-client
-curl -fsk -m 2 --cert $client.crt --key $client.key https://172.18.0.2:10250/configz |
+curl -fsk -m 5 --cert $client.crt --key $client.key https://172.18.0.2:10250/configz |
   jq -cS '.kubeletconfig | del(.authentication, .authorization, .readOnlyPort, .logging) |
     with_entries(select(.value != 0 and .value != "0s" and .value != "" and .value != false))'
 END
