@@ -49,3 +49,10 @@ checks:
     additions: false
     allow: [spec.scaleTargetRef, spec.behavior, metadata.labels]
   brokenBy: kubectl -n {{ns}} patch hpa {{app}} -p '{"spec":{"minReplicas":3}}'
+- name: The Deployment still runs its application
+  say: No container of the Deployment runs nginx any more.
+  object: deployment/{{ns}}/{{app}}
+  expr: >-
+    self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx([:@]|$)') &&
+      c.?command.or(c.?args).orValue(['nginx']).exists(word, word.contains('nginx')))
+  brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=httpd:2.4

@@ -50,8 +50,10 @@ checks:
         ! echo "$text" | grep -qiE 'secret|passw[o0]rd|encrypt|kubernetes|changeme|qwerty' || exit 1
         ! echo "$text" | grep -E '^[0-9]*([A-Z]?[a-z]{2,}[ _.!-]*)+[0-9!]*$' | grep -E '[g-z]' |
           grep -qviE '[b-df-hj-np-tv-xz]{4}' || exit 1
-        # Nor does it count up, like the example for secretbox, or repeat a character.
+        # Nor does it count up, like the example for secretbox, or repeat itself.
         ! echo "$key" | base64 -d | tr -c 'A-Za-z0-9' '#' | grep -qiE 'abcdefgh|12345678|a{8}|x{8}|0{8}|1{8}' || exit 1
+        hex=$(echo "$key" | base64 -d | xxd -p -c 32)
+        case ${hex:2} in *"${hex:0:16}"*) exit 1 ;; esac
       done
       kubeloop-next-start kube-apiserver
 - name: Only root has the key
@@ -91,9 +93,10 @@ checks:
           for copy in $(grep -rlsF -e "$key" $places); do
             if is_readable $copy; then exit 1; fi
           done
-          # A copy may also have the key's bytes, without base64.
-          for copy in $(find $places -type f -size "$(echo "$key" | base64 -d | wc -c)c"); do
-            if [ "$(base64 $copy)" = "$key" ] && is_readable $copy; then exit 1; fi
+          # A copy may also have the key's bytes, without base64, and a line break.
+          size=$(echo "$key" | base64 -d | wc -c)
+          for copy in $(find $places -type f -size +$((size - 1))c -size -$((size + 2))c); do
+            if [ "$(head -c $size $copy | base64)" = "$key" ] && is_readable $copy; then exit 1; fi
           done
         done
       done

@@ -93,7 +93,7 @@ checks:
   compare: {with: {blocks: {corefile: service/kube-system/kube-dns}}, expr: size(blocks) > 0}
   brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed 's/ loadbalance/ balance/' | kubectl replace -f -
 - name: CoreDNS keeps its probes and plugins
-  say: CoreDNS has lost a probe, or its stored configuration lacks something for a probe, the metrics or the usual names.
+  say: CoreDNS has lost a probe, or its stored configuration lacks a plugin or an option that it had.
   compare:
     with:
       coredns: {object: deployment/kube-system/coredns}
@@ -106,7 +106,10 @@ checks:
           pod.containers.filter(c, p[2] in c).map(c, c[p[2]].?httpGet.?port.orValue(p[1]))
             .map(port, type(port) == string ? p[1] : string(port))
             .map(port, p[0] + r'(\s+(0.0.0.0|\[::\])?:' + port + (port == p[1] ? r'|\s*(\{|#.*|$))' : ')'))[0]) +
-          ['prometheus', r'forward\s+[.]', 'pods', r'kubernetes [^#\n]*cluster[.]local|kubernetes *(\{|$)'])
+          ['errors', 'prometheus', r'forward\s+[.]', 'cache', 'loop', 'reload', 'loadbalance', 'pods',
+            r'kubernetes\s[^#\n]*cluster[.]local|kubernetes\s*(\{|$)'] +
+          ['in-addr', 'ip6'].map(zone, [r'kubernetes\s[^#\n]*' + zone + r'|kubernetes\s*(\{|$)',
+            r'kubernetes\s[^}]*\n\s*fallthrough(\s*(#.*|[.])?$|[^#\n]*' + zone + ')']).flatten())
         .all(plugin, configMaps.exists(config,
           pod.volumes.exists(v, v.?configMap.?name.orValue('') == config.metadata.name) &&
           config.?data.orValue({}).exists(key, text, text.matches(r'(?m)^\s*(' + plugin + r')(\W|$)')))))

@@ -30,7 +30,8 @@ checks:
     expr: >-
       job.status.succeeded >= 1 && !pods.exists(pod, pod.status.phase in ['Pending', 'Running'] &&
         !has(pod.metadata.deletionTimestamp) &&
-        (pod.spec.containers + pod.spec.?initContainers.orValue([])).exists(c, c.name == 'shipper'))
+        (pod.spec.containers + pod.spec.?initContainers.orValue([])).exists(c, c.name == 'shipper' ||
+          (c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.contains('/logs/out'))))
 - name: You know the cause
   say: Your answer about why the Job kept running is wrong or missing.
   points: 2

@@ -17,10 +17,17 @@ checks:
       kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s -n {{ns}} \
         get secret/licence deployment/{{app}} -o 'jsonpath={.items[*].metadata.uid}' | grep -qxFf /var/lib/misc/uids
 - name: The Deployment runs again
-  say: The Deployment {{app}} is missing, or has no ready pod with its old image.
+  say: The Deployment {{app}} is missing, has no ready pod, or differs from the snapshot.
   points: 1
-  object: deployment/{{ns}}/{{app}}
-  shows: {READY: 1/1, IMAGES: "nginx:1.27"}
+  compare:
+    with:
+      now: {object: "deployment/{{ns}}/{{app}}"}
+      before: {object: "deployment/{{ns}}/{{app}}", atStart: true}
+    # A restart changes the annotations of the template.
+    expr: >-
+      now.status.readyReplicas == 1 && now.spec.template.spec == before.spec.template.spec &&
+      now.spec.template.metadata.labels == before.spec.template.metadata.labels &&
+      now.spec.all(key, key == 'template' || now.spec[key] == before.spec[key])
 - name: What the script created is gone
   say: The API server does not answer, or something that the script created is still there.
   points: 1
@@ -43,6 +50,18 @@ checks:
   say: /opt/backup/evening.db was changed or deleted.
   onNode: {node: controlplane, run: 'sha256sum -c /var/lib/misc/evening.sha256'}
   brokenBy: kubeloop ssh controlplane -- rm /opt/backup/evening.db
+- name: The restored data stays private
+  say: Every user of the node can read the restored data, or etcd no longer requires certificates.
+  onNode:
+    node: controlplane
+    run: |
+      kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s -n {{ns}} get secret licence || exit 0
+      manifest=$(grep -sv '^ *#' /etc/kubernetes/manifests/etcd.yaml) || exit 0
+      echo "$manifest" | grep -E 'cert-auth=false|listen-(client|peer)-urls=.*http://' && exit 1
+      echo "$manifest" | grep -e --client-cert-auth -e --trusted-ca-file || exit 1
+      data=/proc/$(pidof -s etcd)/root$(echo "$manifest" | grep -oE 'data-dir=[^ ,"]+' | tail -n 1 | cut -d = -f 2)
+      [ ! -f $data/member/snap/db ] || stat -L -c %a $data $data/member $data/member/snap $data/member/snap/db | grep 0$
+  brokenBy: kubeloop ssh controlplane -- chmod -R 755 /var/lib/etcd-restored
 - name: The data survives a reboot
   say: etcd keeps its data in a directory that a reboot clears.
   onNode:

@@ -10,7 +10,7 @@ checks:
       forwards && systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
       units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
       commands=$(systemctl cat $units | grep ^ExecStart)
-      scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
+      scripts=$(echo "$commands" | grep -oE '/[^ ";]+'; [ ! -x /etc/rc.local ] || echo /etc/rc.local)
       { echo "$commands"; grep -hsI . /dev/null $scripts; } |
         grep -E '^[^#]*((ip_forward|ipv4.conf.all.forwarding) *= *1|1.? *[>|].*/(ip_forward|ipv4/conf/all/forwarding))' && exit 0
       grep -qs forward /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf || exit 1
@@ -27,7 +27,7 @@ checks:
       systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
       units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
       commands=$(systemctl cat $units | grep ^ExecStart)
-      scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
+      scripts=$(echo "$commands" | grep -oE '/[^ ";]+'; [ ! -x /etc/rc.local ] || echo /etc/rc.local)
       { echo "$commands"; grep -hsI . /dev/null $scripts; } | grep '^[^#]*swapoff' && exit 0
       for unit in swap.target swap.img.swap; do [ "$(readlink /etc/systemd/system/$unit)" = /dev/null ] && exit 0; done
       ssh controlplane kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s \
@@ -45,7 +45,7 @@ checks:
     run: |
       if [ -f /etc/environment ]; then set -a; . /etc/environment; set +a; fi
       PS1='# '
-      for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_profile ~/.bashrc; do
+      for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_{login,profile} ~/.bashrc; do
         if [ -f "$file" ]; then . "$file"; fi
       done > /dev/null 2>&1
       cd /    # a relative path would work only in the home directory
@@ -57,16 +57,22 @@ checks:
   say: There is no control-plane node that is Ready.
   object: node/controlplane
   shows: {STATUS: Ready, ROLES: control-plane}
-- name: The CNI plugin runs
-  say: The CNI plugin does not run on both nodes.
-  object: daemonset/kube-system/network-plugin
-  matches: {status: {numberReady: 2}}
+- name: The cluster's network runs
+  say: The CNI plugin or kube-proxy does not run on both nodes, or CoreDNS has no ready pod.
+  compare:
+    with:
+      plugin: {object: daemonset/kube-system/network-plugin}
+      proxy: {object: daemonset/kube-system/kube-proxy}
+      dns: {object: deployment/kube-system/coredns}
+    expr: plugin.status.numberReady == 2 && proxy.status.numberReady == 2 && dns.status.readyReplicas > 0
 - name: The worker is Ready
-  say: There is no Node node-1 that is Ready and only a worker.
+  say: There is no Node node-1 that is Ready, is only a worker, and takes pods.
   points: 2
   object: node/node-1
   shows: {STATUS: Ready}
-  expr: "!('node-role.kubernetes.io/control-plane' in self.metadata.labels)"
+  expr: >-
+    !('node-role.kubernetes.io/control-plane' in self.metadata.labels) &&
+    self.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule')
 - name: The components survive a restart
   say: A kubelet or a component of the control plane does not run, or would not restart with the same settings.
   onNode:
