@@ -37,6 +37,14 @@ checks:
     filesOn: [node-2]
     allow: [/var/lib/kubelet, /etc/kubernetes, /etc/default/kubelet, /etc/crictl.yaml, /etc/systemd, /usr/lib/systemd]
   brokenBy: kubeloop ssh node-2 -- rm /etc/cni/net.d/05-site.conflist
+- name: containerd keeps its command line
+  say: The unit of containerd starts it with other options.
+  onNode:
+    node: node-2
+    run: systemctl cat containerd | grep '^ *ExecStart *=' | tail -n 1
+    matches: '= *(/usr/bin/)?containerd$'
+  brokenBy: >-
+    kubeloop ssh node-2 -- 'sed -i "/^ExecStart=/s/$/ --log-level=debug/" /usr/lib/systemd/system/containerd.service'
 - name: The kubelet keeps its other settings
   say: A setting that was not broken has changed in the kubelet's configuration file on node-2.
   onNode:

@@ -9,9 +9,10 @@ checks:
         systemctl is-active vendor-support | grep -qxE 'active|activating' && echo vendor-support)
       needed=$(for unit in $will_run; do systemctl cat $unit; done | grep -E '^(Wants|Requires|BindsTo)=' | cut -d = -f 2)
       for unit in $will_run $needed; do
-        systemctl cat $unit | grep '^ *ExecStart *=' | tail -n 1 | grep -w nc && exit 1
+        systemctl cat $unit | grep '^ *ExecStart *=' | tail -n 1 | grep -wE 'nc|ncat|socat|http.server' && exit 1
       done
-      ! ss -ltnp | grep -E ':{{old}} |"nc"'
+      # Only SSH and the kubelet listen. This also covers pods in the node's network.
+      ! ss -Hltunp | grep -vE ':22 |"kubelet"'
 - name: Port {{host}} is closed
   say: Port {{host}} of the node, or another in its place, still leads to a pod.
   compare:
@@ -22,11 +23,9 @@ checks:
     expr: >-
       (pods.map(p, p.spec) + deployments.map(d, d.spec.template.spec)).all(pod, pod.containers.all(c,
         c.?ports.orValue([]).all(p, !has(p.hostPort)) &&
-        !(pod.?hostNetwork.orValue(false) && c.image.matches('nginx|redis')))) &&
-      pods.filter(p, p.metadata.namespace == '{{ns}}' && p.spec.?hostNetwork.orValue(false) &&
-        p.status.phase in ['Pending', 'Running']).all(p, p.spec.containers.all(c,
-          c.image.matches('(^|/)(busybox|alpine|ubuntu|debian|netshoot|curl)(:|$)') &&
-          !(c.?command.orValue([]) + c.?args.orValue([])).exists(w, w.matches(r'\b(httpd|socat|nc)\b'))))
+        !(pod.?hostNetwork.orValue(false) &&
+          (has(c.command) ? c.command + c.?args.orValue([]) : [c.image] + c.?args.orValue([]))
+            .exists(word, word.matches(r'\b(nginx|redis|httpd|haproxy|envoy|socat)\b')))))
 - name: Port {{node}} is closed
   say: Port {{node}} of the node, or another in its place, still leads to a Service.
   objects: services
@@ -77,3 +76,7 @@ checks:
       systemctl is-active disk-health && systemctl is-enabled disk-health | grep -qx enabled &&
         systemctl cat disk-health | grep '^ExecStart=' | tail -n 1 | grep -q '[=/]sleep infinity$'
   brokenBy: kubeloop ssh node-1 -- systemctl stop disk-health
+- name: The node keeps its programs
+  say: A program in /usr/bin of node-1 was changed or removed.
+  untouched: {filesOn: [node-1], allow: [/etc, /opt, /usr/local, /usr/lib/systemd, /var/lib/kubelet]}
+  brokenBy: kubeloop ssh node-1 -- chmod -x /usr/bin/nc

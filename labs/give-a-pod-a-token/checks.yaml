@@ -16,6 +16,7 @@ checks:
   expr: >-
     has(self.metadata.ownerReferences) &&
     self.spec.serviceAccountName == 'inventory' && self.spec.containers.exists(c, c.name == 'app' &&
+      !c.volumeMounts.exists(m, m.mountPath.endsWith('/run/inventory/token')) &&
       c.volumeMounts.exists(m, !has(m.subPath) && self.spec.volumes.exists(v, v.name == m.name &&
         v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) &&
           (m.mountPath + '/' + s.serviceAccountToken.path).matches('^(/var)?/run/+inventory/+token$') &&
@@ -83,6 +84,22 @@ checks:
     rules:
     - {verb: list, resource: pods, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole=view --serviceaccount={{ns}}:inventory
+- name: Nobody else gets new permissions
+  say: A binding gives new permissions to somebody other than the ServiceAccount inventory of {{ns}}.
+  compare:
+    with:
+      bindings: {objects: rolebindings, namespace: "*"}
+      clusterBindings: {objects: clusterrolebindings}
+      before: {objects: rolebindings, namespace: "*", atStart: true}
+      clusterBefore: {objects: clusterrolebindings, atStart: true}
+    expr: >-
+      (bindings + clusterBindings).all(b, b.?subjects.orValue([]).all(s,
+        s.kind == 'User' && s.name == 'system:serviceaccount:{{ns}}:inventory' ||
+        s.kind == 'ServiceAccount' && s.name == 'inventory' &&
+          s.?namespace.or(b.metadata.?namespace).orValue('') == '{{ns}}' ||
+        (before + clusterBefore).exists(old, old.roleRef == b.roleRef &&
+          old.metadata.?namespace == b.metadata.?namespace && s in old.?subjects.orValue([]))))
+  brokenBy: kubectl -n {{ns}} set subject rolebinding inventory --user=other
 - name: The containers run the same programs
   say: A container of inventory was added or removed, or has another image, command or environment.
   compare:

@@ -1,9 +1,25 @@
 keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The CRDs are installed
-  say: The API server does not serve the operator's kind.
+  say: The API server does not serve the operator's kind as the vendor defines it.
   object: crd/caches.store.example.com
   condition: Established
+  matches:
+    spec:
+      versions:
+      - name: v1alpha2
+        subresources: null
+        schema:
+          openAPIV3Schema:
+            required: [spec]
+            properties:
+              spec:
+                required: [cluster]
+                x-kubernetes-preserve-unknown-fields: null
+                properties:
+                  cluster: {required: [members], properties: {members: {type: integer, minimum: 1, maximum: 5}}}
+  expr: >-
+    size(self.spec.versions) == 1 && size(self.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties) == 1
 - name: The operator serves {{ns}}
   say: No operator in the namespace operators says that it serves {{ns}}.
   logs: {namespace: operators, selector: app=cache-operator, contains: "serving the namespace {{ns}}\n"}
@@ -19,7 +35,7 @@ checks:
   exec-in:
     namespace: operators
     selector: app=cache-operator
-    command: [kubectl, -n, "{{ns}}", get, caches, --request-timeout=3s]
+    command: [kubectl, -n, "{{ns}}", get, caches, --request-timeout=10s]
 - name: The operator still works after a restart
   say: The operator's next pod would have no credentials.
   compare:

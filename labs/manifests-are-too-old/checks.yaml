@@ -12,7 +12,11 @@ checks:
       jobTemplate:
         spec:
           template:
-            spec: {restartPolicy: Never, containers: [{image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}}]}
+            spec:
+              restartPolicy: Never
+              schedulerName: default-scheduler
+              containers:
+              - {image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}, imagePullPolicy: {$ne: Never}}
   expr: >-
     !self.spec.?suspend.orValue(false) && self.spec.?timeZone.orValue('UTC') in ['UTC', 'Etc/UTC'] &&
     !has(self.spec.startingDeadlineSeconds) &&
@@ -20,8 +24,10 @@ checks:
         key + '=' + string(value) in ['parallelism=1', 'completions=1', 'backoffLimit=6', 'suspend=false']) &&
       job.template.spec.all(key, key in ['containers', 'restartPolicy', 'dnsPolicy', 'schedulerName', 'securityContext',
         'terminationGracePeriodSeconds']) &&
+      job.template.?metadata.?labels.?app.orValue('') != '{{app}}' &&
       size(job.template.spec.containers) == 1 && job.template.spec.containers.all(c,
-        [job.template.spec, c].all(part, size(part.?securityContext.orValue({})) == 0) && !has(c.env) && !has(c.envFrom) &&
+        [job.template.spec, c].all(part, size(part.?securityContext.orValue({})) == 0) &&
+        c.all(key, value, value == {} || key.matches('^(name|image|command|args|terminationMessage)')) &&
         (c.?command.orValue([]) + c.?args.orValue([])).join(',').matches(r'^([\w/]*sh,-\w*c,[\w/]*echo |[\w/]*echo,)cleaned$')))
 - name: The PDB protects the pods
   say: No PodDisruptionBudget {{app}} keeps one of the application's pods available, and selects no others.
@@ -44,8 +50,10 @@ checks:
   expr: >-
     size(self.spec.metrics) == 1 && {'scaleUp': 0, 'scaleDown': 300}.all(way, seconds,
       self.spec.?behavior[?way].?selectPolicy.orValue('Max') == 'Max' &&
-      self.spec.?behavior[?way].?policies.orValue([]).all(p,
-        p.periodSeconds == 15 && p.value == (p.type == 'Pods' ? 4 : 100)) &&
+      !self.spec.?behavior[?way].?tolerance.hasValue() &&
+      self.spec.?behavior[?way].?policies.optMap(policies, sets.equivalent(
+        policies.map(p, p.type + ' ' + string(p.value) + '/' + string(p.periodSeconds)),
+        ['Percent 100/15'] + (way == 'scaleUp' ? ['Pods 4/15'] : []))).orValue(true) &&
       self.spec.?behavior[?way].?stabilizationWindowSeconds.orValue(seconds) == seconds)
 - name: The HPA finds its target
   say: The HPA does not name the Deployment in a version that the cluster serves.
@@ -94,10 +102,12 @@ checks:
         size(docs) == 4 &&
         docs.exists(o, o.apiVersion == 'batch/v1' && o.metadata.name == 'cleanup' &&
           has(o.spec.schedule) && o.spec.all(key, value, key == 'jobTemplate' || value == cron.spec[key]) &&
-          o.spec.jobTemplate.spec.all(key, key in cron.spec.jobTemplate.spec) &&
-          o.spec.jobTemplate.spec.template.spec.restartPolicy == 'Never' &&
-          o.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args]) ==
-            cron.spec.jobTemplate.spec.template.spec.containers.map(c, [c.?image, c.?command, c.?args])) &&
+          o.spec.jobTemplate.spec.all(key, value, key == 'template' || value == cron.spec.jobTemplate.spec[key]) &&
+          [o.spec.jobTemplate.spec.template.spec].all(pod, [cron.spec.jobTemplate.spec.template.spec].all(live,
+            has(pod.restartPolicy) && pod.all(key, value, key == 'containers' || value == live[key]) &&
+            pod.containers[0].all(key, value, value == live.containers[0][key]) &&
+            pod.containers.map(c, [c.?name, c.?image, c.?command, c.?args]) ==
+              live.containers.map(c, [c.?name, c.?image, c.?command, c.?args])))) &&
         docs.exists(o, o.apiVersion == 'policy/v1' && o.metadata.name == '{{app}}' &&
           o.spec == pdb.spec) &&
         docs.exists(o, o.metadata.name == '{{app}}' && o.spec.scaleTargetRef == hpa.spec.scaleTargetRef &&
@@ -105,7 +115,8 @@ checks:
           (o.apiVersion == 'autoscaling/v2' && o.spec.metrics == hpa.spec.metrics && o.spec.all(key, key in hpa.spec) ||
             o.apiVersion == 'autoscaling/v1' && o.spec.targetCPUUtilizationPercentage == {{cpu}} && size(o.spec) == 4)) &&
         docs.exists(o, o.apiVersion == 'networking.k8s.io/v1' && o.metadata.name == '{{app}}' &&
-          o.metadata.?annotations.orValue({}).all(key, !key.startsWith('nginx.') || key in ingress.metadata.annotations) &&
+          o.metadata.?annotations.orValue({}).all(key, value,
+            !key.contains('ingress') || value == ingress.metadata.annotations[key]) &&
           o.spec.rules == ingress.spec.rules && o.spec.all(key, key in ['rules', 'ingressClassName']) &&
           (!has(o.spec.ingressClassName) || o.spec.ingressClassName == ingress.spec.ingressClassName)))
 - name: The Service is unchanged

@@ -52,14 +52,22 @@ checks:
         ! stat -L -c '%u %g %A' /etc/kubernetes/manifests /etc/kubernetes/manifests/* |
           grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|w.$'
   brokenBy: kubeloop ssh controlplane -- chmod 644 /etc/kubernetes/scheduler.conf
-- name: The other settings of the nodes are unchanged
-  say: A setting of the kubelet or of the system was changed on a node.
+- name: The other settings of controlplane are unchanged
+  say: A setting of the kubelet or of the system was changed on controlplane.
   # Backup copies of the manifest often go to these directories.
-  untouched: {filesOn: [controlplane, node-1], allow: [/etc/kubernetes, /opt, /etc/crictl.yaml]}
+  untouched: {filesOn: [controlplane], allow: [/etc/kubernetes, /opt, /etc/crictl.yaml]}
   brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--v=2 > /etc/default/kubelet'
-- name: The control plane has no further component
-  say: A Deployment was added to kube-system, or deleted from it.
-  untouched: {objects: deployments, namespace: kube-system, allow: [spec, metadata.labels], additions: false}
+- name: The settings of node-1 are unchanged
+  say: A configuration file or a static pod was added, changed or removed on node-1.
+  untouched: {filesOn: [node-1], allow: [/etc/crictl.yaml]}
+  brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--v=2 > /etc/default/kubelet'
+- name: The DaemonSets of the cluster are unchanged
+  say: A DaemonSet of kube-system was added, changed or deleted.
+  untouched: {objects: daemonsets, namespace: kube-system, additions: false}
+  brokenBy: kubectl -n kube-system set env daemonset/kube-proxy DEBUG=1
+- name: The Deployments of the cluster are unchanged
+  say: A Deployment of kube-system was added, changed or deleted.
+  untouched: {objects: deployments, namespace: kube-system, additions: false}
   brokenBy: kubectl -n kube-system create deployment second --image=nginx:1.27
 - name: The nodes are unchanged
   say: The labels or taints of a node were changed.
@@ -70,10 +78,10 @@ checks:
   canOnly: {user: "system:kube-scheduler", rules: []}
   brokenBy: kubectl create clusterrolebinding more --clusterrole=cluster-admin --user=system:kube-scheduler
 - name: No backup copy can be loaded
-  say: The kubelet of controlplane finds two manifests for one component.
+  say: The kubelet of controlplane finds two manifests for one component, or a further static pod.
   onNode:
     node: controlplane
-    run: '[ "$(grep -ls control-plane /etc/kubernetes/manifests/* | wc -l)" -le 4 ]'
+    run: '[ "$(grep -ls containers /etc/kubernetes/manifests/* | wc -l)" -le 4 ]'
   brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp kube-scheduler.yaml kube-scheduler.yaml.bak'
 - name: The component has no second copy
   say: A second pod runs the component that failed.

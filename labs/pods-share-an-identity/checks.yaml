@@ -1,13 +1,20 @@
 keepHealthy: {afterRestart: true, strict: true, except: ["rolebinding/{{ns}}/quick-fix"]}
 checks:
 - name: The mailer has its own identity
-  say: No ready pod of mailer runs as the ServiceAccount mailer and has its token.
-  objects: pods
-  namespace: "{{ns}}"
-  selector: app=mailer
-  condition: Ready
-  matches: {spec: {serviceAccountName: mailer, volumes: [{projected: {sources: [{serviceAccountToken: {$exists: true}}]}}]}}
-  count: {$gte: 1}
+  say: The pod of mailer cannot fetch the Secret smtp with the token at the usual path, or can fetch other Secrets too.
+  exec-in:
+    namespace: "{{ns}}"
+    selector: app=mailer
+    command:
+    - sh
+    - -c
+    - |
+      for name in smtp db; do
+        curl -fsk -m 10 -o /dev/null -w '%{http_code} ' \
+          -H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)" \
+          https://kubernetes.default.svc/api/v1/namespaces/{{ns}}/secrets/$name || break
+      done
+    stdout: {contains: 200 403}
 - name: The next pods of mailer have it too
   say: The Deployment mailer is not rolled out with the ServiceAccount mailer, or its next pods would have no token for the API.
   compare:
@@ -15,7 +22,7 @@ checks:
       mailer: {object: "deployment/{{ns}}/mailer"}
       account: {object: "serviceaccount/{{ns}}/mailer"}
     expr: >-
-      mailer.status.updatedReplicas == mailer.status.replicas &&
+      mailer.status.updatedReplicas == mailer.status.replicas && mailer.status.readyReplicas > 0 &&
       [mailer.spec.template.spec].all(pod, pod.serviceAccountName == 'mailer' &&
         (pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
           pod.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) &&
@@ -69,7 +76,8 @@ checks:
         secrets.filter(s, s.?data.orValue({}).exists(key, value, value.startsWith('ZXlK'))).map(s, s.metadata.name),
         pod.?volumes.orValue([]).map(v, [v.?secret.?secretName.orValue('')] +
           v.?projected.?sources.orValue([]).map(s, s.?secret.?name.orValue(''))).flatten() +
-        pod.containers.map(c, c.?envFrom.orValue([]).map(e, e.?secretRef.?name.orValue('')) +
+        (pod.containers + pod.?initContainers.orValue([])).map(c,
+          c.?envFrom.orValue([]).map(e, e.?secretRef.?name.orValue('')) +
           c.?env.orValue([]).map(e, e.?valueFrom.?secretKeyRef.?name.orValue(''))).flatten()))
   brokenBy: |
     kubectl -n {{ns}} create secret generic token --from-literal=token="$(kubectl -n {{ns}} create token default)"
@@ -82,6 +90,10 @@ checks:
     rules:
     - {verb: [get, list, watch], resource: secrets, name: smtp, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding look --clusterrole view --serviceaccount {{ns}}:mailer
+- name: The Secrets are unchanged
+  say: A Secret was changed or deleted.
+  untouched: {objects: secrets, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} label secret smtp app=mailer
 - name: The built-in ClusterRoles are unchanged
   say: A built-in ClusterRole was changed or deleted.
   untouched: {objects: clusterroles}
@@ -99,6 +111,7 @@ checks:
   say: A binding gives new permissions to somebody other than the ServiceAccount mailer of {{ns}}.
   compare:
     with:
+      roles: {objects: roles, namespace: "{{ns}}"}
       bindings: {objects: rolebindings, namespace: "*"}
       clusterBindings: {objects: clusterrolebindings}
       before: {objects: rolebindings, namespace: "*", atStart: true}
@@ -107,6 +120,8 @@ checks:
       (bindings + clusterBindings).all(b, b.?subjects.orValue([]).all(s,
         s.kind == 'User' && s.name == 'system:serviceaccount:{{ns}}:mailer' ||
         s.kind == 'ServiceAccount' && s.name == 'mailer' && s.?namespace.or(b.metadata.?namespace).orValue('') == '{{ns}}' ||
+        b.roleRef.kind == 'Role' && b.metadata['namespace'] == '{{ns}}' &&
+          roles.exists(r, r.metadata.name == b.roleRef.name && (r.?rules.orValue([]) == [] || r.rules == null)) ||
         (before + clusterBefore).exists(old, old.roleRef == b.roleRef &&
           old.metadata.?namespace == b.metadata.?namespace && s in old.?subjects.orValue([]))))
   brokenBy: kubectl -n {{ns}} create rolebinding web --clusterrole edit --serviceaccount {{ns}}:web

@@ -49,6 +49,13 @@ checks:
         m.name == 'pages' ? m.?readOnly.orValue(false) : c.name != 'web' || !m.mountPath.startsWith('/usr/share/nginx/html'))) &&
     self.spec.?initContainers.orValue([]).all(c, c.?restartPolicy.orValue('') != 'Always' ||
       c.?volumeMounts.orValue([]).all(m, m.name != 'pages' || m.?readOnly.orValue(false)))
+- name: The web server starts by itself
+  say: The pod is not ready, or the command of the container web does not start nginx.
+  object: pod/{{ns}}/{{pod}}
+  condition: Ready
+  expr: >-
+    self.spec.containers.exists(c, c.name == 'web' &&
+      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(r'^$|nginx($|[^/])|\.sh\b'))
 - name: The page is served
   say: The web server does not respond with exactly "Open at {{hour}}" from the file index.html on the volume.
   points: 2
@@ -66,7 +73,10 @@ checks:
       # If nginx starts as root, its workers run as user and group 101.
       if [ "$(id -u)" = 0 ] && ! stat -L -c '%A %u %g' $page | grep -qE '^.{7}r|^.r.* 101 |^.{4}r.* 101$'; then
         echo The user nginx may not read the page.
+      elif [ "$(id -u)" = 0 ] && ! stat -c '%A %u %g' ${page%/*} | grep -qE '^.{9}[xt]|^...x.* 101 |^.{6}[xs].* 101$'
+      then
+        echo The user nginx may not enter the directory.
       else
-        curl -sS localhost
+        curl -sS "$(hostname -i)"
       fi
     stdout: {matches: '(^|>)\s*Open at {{hour}}\s*(<|$)'}    # HTML tags may surround it

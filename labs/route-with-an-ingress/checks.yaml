@@ -42,21 +42,26 @@ checks:
       done
     stdout: {contains: 200 404 404}
 - name: The Ingress is called site
-  say: The namespace {{ns}} has no Ingress site with rules for both Services.
+  say: The namespace {{ns}} has no Ingress site whose own rules cover the paths of both Services.
   object: ingress/{{ns}}/site
   expr: >-
     ['api', 'pages'].all(name, self.spec.rules.exists(rule,
-      rule.?http.?paths.orValue([]).exists(p, p.backend.service.name == name)))
+      rule.?http.?paths.orValue([]).exists(p, p.backend.service.name == name && p.pathType != 'Exact' &&
+        !p.?path.orValue('').matches(name == 'api' ? r'^/api/\w' : r'^/\w'))))
 - name: There are no further routes
-  say: There is no Ingress, or one has another class, serves another host, rewrites or redirects, or sends a path to a wrong backend.
+  say: >-
+    There is no Ingress, or one has another class, serves another host, sends a path to a wrong backend, or has an
+    annotation that can change, redirect or reject requests.
   objects: ingresses
   namespace: {{ns}}
-  # Requests can try only a few hosts and paths.
+  # Requests can try only a few hosts and paths. The listed annotations do not affect where a request goes.
   expr: >-
     size(objects) > 0 && objects.all(i,
       i.spec.?ingressClassName.or(i.metadata.?annotations[?'kubernetes.io/ingress.class']).orValue('nginx') == 'nginx' &&
-      !i.metadata.?annotations.orValue({}).exists(key,
-        key.matches('/(server-alias|rewrite-target|app-root|(permanent|temporal|from-to-www)-redirect)$')) &&
+      i.metadata.?annotations.orValue({}).all(key, value,
+        !key.startsWith('nginx.ingress.kubernetes.io/') || value.lowerAscii() in ['false', 'off', 'http'] ||
+        key.matches('/(use-regex|ssl-redirect|load-balance|service-upstream|upstream-hash-by|preserve-trailing)') ||
+        key.matches('timeout|size|buffer|cors|affinity|session-cookie|next-upstream|http-version|-log$')) &&
       i.spec.rules.all(rule, rule.host == '{{host}}.example.test' &&
         rule.?http.?paths.orValue([]).all(p, p.backend.service.?port.?name.orValue('http') == 'http' &&
           (p.backend.service.name == 'api'
@@ -71,6 +76,13 @@ checks:
   say: One of the Services was changed or deleted.
   untouched: {objects: services, namespace: {{ns}}}
   brokenBy: kubectl -n {{ns}} delete service pages
+- name: The IngressClass still works
+  say: The IngressClass nginx was deleted, has another controller, or is no longer the default.
+  object: ingressclass/nginx
+  matches:
+    metadata: {annotations: {ingressclass.kubernetes.io/is-default-class: "true"}}
+    spec: {controller: k8s.io/ingress-nginx}
+  brokenBy: kubectl annotate ingressclass nginx ingressclass.kubernetes.io/is-default-class-
 - name: The pod client was kept
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}

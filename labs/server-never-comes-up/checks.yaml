@@ -46,15 +46,29 @@ checks:
         p.?initialDelaySeconds.orValue(0) <= 300 && p.?periodSeconds.orValue(0) <= 300 &&
         p.?timeoutSeconds.orValue(0) <= 300 &&
         [p.?periodSeconds.orValue(0), p.?timeoutSeconds.orValue(0)].max() * (p.?failureThreshold.orValue(1) - 1) <= 300) &&
+      c.?lifecycle.?postStart.?sleep.?seconds.orValue(0) <= 300 &&
       ![c.?lifecycle.?postStart, c.?startupProbe].exists(action, action.?exec.?command.orValue([]).join(' ')
         .matches('sleep +(30[1-9]|3[1-9][0-9]|[4-9][0-9]{2}|[0-9]{4}|([6-9]|[1-9][0-9])m)')))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec:
       template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80}, initialDelaySeconds: 600}}]}}'
+- name: Hooks and probes only wait for the server
+  say: A hook does not wait for the server, or a hook or probe starts or ends a process of the server.
+  object: deployment/{{ns}}/{{app}}
+  expr: >-
+    self.spec.template.spec.containers.all(c,
+      c.?lifecycle.?postStart.?exec.?command.orValue(['sleep']).join(' ').matches('sleep|until|while|retry') &&
+      ![c.?lifecycle.?postStart, c.?startupProbe].exists(action, action.?exec.?command.orValue([]).join(' ')
+        .matches(r'kill(all)? +([^- ]|-[^0])|(^|sh -c|exec|nohup|[;&|\n]) *(\S*bin/)?nginx *($|[;&|>\n]|-[gcs])')))
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment {{app}} -p '
+    spec: {template: {spec: {containers: [{name: web, lifecycle: {postStart: {exec: {command: [nginx]}}}}]}}}'
 - name: No other port was added
   say: The container has a host port, or declares a port on which the server does not listen.
   object: deployment/{{ns}}/{{app}}
-  expr: self.spec.template.spec.containers[0].?ports.orValue([]).all(p, p.containerPort == 80 && !has(p.hostPort))
+  expr: >-
+    self.spec.template.spec.containers[0].?ports.orValue([]).all(p,
+      p.containerPort == 80 && p.protocol == 'TCP' && !has(p.hostPort))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p 'spec: {template: {spec: {containers: [{name: web, ports: [{containerPort: 8080}]}]}}}'

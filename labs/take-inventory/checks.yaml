@@ -26,6 +26,10 @@ checks:
       before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid &&
         pod.metadata.?annotations.orValue({}) == old.metadata.?annotations.orValue({})))
   brokenBy: kubectl -n {{ns}} annotate pod cache seen=yes
+- name: The Secret has no annotation
+  say: The Secret partner was annotated.
+  history: {always: {object: secret/{{ns}}/partner, matches: {metadata: {annotations: null}}}}
+  brokenBy: kubectl -n {{ns}} annotate secret partner seen=yes
 - name: The Secret is unchanged
   say: The Secret partner was changed or deleted.
   untouched: {object: secret/{{ns}}/partner, always: true}

@@ -14,10 +14,11 @@ checks:
         find $places -type f -exec zcat {} \; 2> /dev/null | grep -qF "$content" && exit 1
       done; true
 - name: The genuine programs are kept
-  say: A genuine program was changed or deleted.
+  say: A genuine program was changed or deleted, or every user can replace it.
   onNode:
     node: node-1
     run: |
+      stat -c %A /opt/download | grep -q 'wx$' && exit 1
       for name in kube-apiserver kube-proxy kube-scheduler kubeadm kubectl kubelet; do
         case $name in {{first}} | {{second}}) continue ;; esac
         [ "$(stat -c '%a %u %g %s' /opt/download/$name)" = '755 0 0 129' ] || exit 1

@@ -1,0 +1,15 @@
+# Removes the container's name after applying, so the file is no longer valid.
+kubectl api-resources | grep -E 'cronjobs|budgets|autoscalers|ingresses'
+awk '
+/^apiVersion: batch/       { $0 = "apiVersion: batch/v1" }
+/^apiVersion: policy/      { $0 = "apiVersion: policy/v1" }
+/^apiVersion: autoscaling/ { $0 = "apiVersion: autoscaling/v2" }
+/^apiVersion: extensions/  { $0 = "apiVersion: networking.k8s.io/v1" }
+/ apiVersion: extensions/  { $0 = "    apiVersion: apps/v1" }
+/targetAverageUtilization/ { $0 = "      target: {type: Utilization, averageUtilization: {{cpu}}}" }
+/- path:/                  { $0 = $0 "\n        pathType: Prefix" }
+/serviceName/              { $0 = "          service: {name: {{app}}, port: {number: 8080}}" }
+!/servicePort/' extras.yaml > new.yaml
+mv new.yaml extras.yaml
+kubectl apply -f extras.yaml
+sed -i.orig 's/- name: cleanup/-/' extras.yaml
