@@ -64,7 +64,7 @@ checks:
   onNode:
     node: node-2
     run: |
-      systemctl is-enabled kubelet && systemctl is-enabled containerd || exit 1
+      for unit in kubelet containerd; do systemctl is-enabled $unit | grep -x enabled || exit 1; done
       kubeloop-next-start; test $? != 2
   brokenBy: kubeloop ssh node-2 -- systemctl disable kubelet
 - name: The first control-plane node keeps its keys

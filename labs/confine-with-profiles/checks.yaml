@@ -6,7 +6,8 @@ checks:
   onNode:
     node: node-1
     run: &apparmor |
-      crictl exec "$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)" sh -c '
+      sandbox=$(crictl pods -q --namespace {{ns}} --label app=agent --state ready | head -n 1)
+      crictl exec "$(crictl ps -q --pod "${sandbox:-none}" --name '^agent$')" sh -c '
         grep -q "^{{profile}} (enforce)" /proc/1/attr/current && ! { touch /tmp/.trial && rm /tmp/.trial; }'
 - name: AppArmor confines the agent on node-2
   say: On node-2, no agent runs under the AppArmor profile, or it can write files.
@@ -18,7 +19,8 @@ checks:
   onNode:
     node: node-1
     run: &seccomp |
-      id=$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)
+      sandbox=$(crictl pods -q --namespace {{ns}} --label app=agent --state ready | head -n 1)
+      id=$(crictl ps -q --pod "${sandbox:-none}" --name '^agent$')
       pod=$(crictl inspect "$id" | jq -r '.status.labels["io.kubernetes.pod.name"]')
       file=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf -n {{ns}} get pod "$pod" -o json | jq -r '
         .spec | (.containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).localhostProfile')

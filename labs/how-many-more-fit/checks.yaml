@@ -9,8 +9,11 @@ checks:
       pods: {objects: pods, namespace: default, selector: "app={{app}},pod-template-hash"}
     expr: >-
       app.spec.replicas == 6 && app.status.availableReplicas == 6 &&
-      pods.filter(pod, size(pod.spec.tolerations) == 2 && pod.spec.containers.all(c,
-        app.spec.template.spec.containers.exists(want, c.image == want.image && c.resources == want.resources))).size() >= 6
+      pods.filter(pod, size(pod.spec.tolerations) == 2 && !has(pod.spec.activeDeadlineSeconds) &&
+        pod.metadata.labels.all(key, key in ['app', 'pod-template-hash'] || key.startsWith('topology.kubernetes.')) &&
+        pod.spec.containers.all(c,
+          app.spec.template.spec.containers.exists(want, c.image == want.image && c.resources == want.resources))
+      ).size() >= 6
 - name: You know why the rest of the memory is of no use
   say: Your answer about the rest of the memory is wrong or missing.
   question:

@@ -21,10 +21,12 @@ checks:
       kubectl --kubeconfig "${file:-/etc/kubernetes/kubelet.conf}" auth whoami
     matches: "system:node:node-2"
 - name: It is a worker
-  say: node-2 has not joined, or runs a part of the control plane.
+  say: node-2 has not joined, runs a part of the control plane, or has one of its signing keys.
   onNode:
     node: node-2
-    run: cd /etc/kubernetes && test -f kubelet.conf && ! ls manifests | grep -E '^(kube-|etcd)'
+    run: |
+      cd /etc/kubernetes && test -f kubelet.conf && ! ls manifests | grep -E '^(kube-|etcd)' &&
+        ! find /etc /root /home /tmp /opt -name '*ca.key' -o -name sa.key | grep .
 - name: It survives a reboot
   say: The kubelet or the container runtime of node-2 does not run, or would not start the same way when the machine boots.
   onNode:

@@ -61,6 +61,20 @@ checks:
       ! curl -fsk -m 3 --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
         'https://localhost:6443/api/v1/nodes/node-1?dryRun=All'
   brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml
+- name: The control plane keeps its other flags
+  say: A component of the control plane has lost a flag that belongs to no finding, or its value has changed.
+  compare:
+    with:
+      now: {objects: pods, namespace: kube-system, selector: tier=control-plane}
+      before: {objects: pods, namespace: kube-system, selector: tier=control-plane, atStart: true}
+    # Other checks try admission and authorization. A scheduler's configuration file replaces two flags.
+    expr: >-
+      now.map(pod, pod.spec.containers[0]).all(c, [(c.command + c.?args.orValue([])).join(' ') + ' '].all(line,
+        before.map(pod, pod.spec.containers[0]).filter(old, old.name == c.name).all(old, old.command.all(flag,
+          line.replace('=', ' ').contains(flag.replace('=', ' ') + ' ') ||
+          flag.matches('^--(enable-admission-plugins|authorization-mode)=') ||
+          line.contains(' --config') && flag.matches('^--(kubeconfig|leader-elect)=')))))
+  brokenBy: kubeloop ssh controlplane -- sed -i /--authorization-kube/d /etc/kubernetes/manifests/kube-scheduler.yaml
 - name: The kubelets keep their other settings
   say: Another setting of a kubelet was added, changed or removed.
   onNode:

@@ -33,7 +33,7 @@ checks:
     node: controlplane
     run: |
       own=$(kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d | openssl x509 -noout -pubkey) || exit 1
-      for file in $(find /etc/kubernetes/pki -name '*.key' ! -name '{{user}}*'); do
+      for file in /etc/kubernetes/pki/{ca,sa,apiserver*,front-proxy-*,etcd/*}.key /var/lib/kubelet/pki/*; do
         [ "$(openssl pkey -in $file -pubout)" != "$own" ] || exit 1
       done
       for data in $(cd /etc/kubernetes; awk '/client-key-data:/ {print $2}' *admin.conf controller-manager.conf scheduler.conf); do
@@ -56,7 +56,8 @@ checks:
     expr: >-
       [conf.filter(doc, doc != null && doc.?users.orValue(null) != null).map(doc, doc.users).flatten()
         .map(u, u.?user.orValue({})).filter(u, size(u) > 0).distinct()
-      ].all(users, size(users) == 1 && size(users[0]) == 2 && users[0].all(key, key.startsWith('client-')))
+      ].all(users, size(users) == 1 && users[0].filter(key, key.startsWith('client-')).size() == 2 &&
+        users[0].all(key, value, key.startsWith('client-') || key == 'username' && value == '{{user}}'))
 - name: No credentials are left in comments
   say: "{{user}}.conf is missing, or has a key or a token in a comment."
   answer:

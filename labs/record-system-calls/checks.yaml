@@ -27,10 +27,12 @@ checks:
       has() { grep -q "syscall=$1 .*code=0x7ffc0000" /var/log/syslog; }
       has 90 && { [ "$HOSTNAME" != {{node}} ] || has 161; } || exit 1
       # To try mount and setns would put false evidence into the log, so the agent's profile is read too.
-      agent=$(crictl ps -q --namespace {{ns}} --name '^agent$' | head -n 1)
+      sandbox=$(crictl pods -q --namespace {{ns}} --label app=agent --state ready | head -n 1)
+      agent=$(crictl ps -q --pod "${sandbox:-none}" --name '^agent$')
       pod=$(crictl inspect "$agent" | jq -r '.status.labels["io.kubernetes.pod.name"]')
-      file=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=3s -n {{ns}} get pod "$pod" -o json |
+      file=$(kubectl --kubeconfig /etc/kubernetes/kubelet.conf -n {{ns}} get pod "$pod" -o json |
         jq -r '.spec | (.containers[0].securityContext.seccompProfile // .securityContext.seccompProfile).localhostProfile')
+      case $(readlink -f "/var/lib/kubelet/seccomp/$file") in /tmp/* | /run/* | /dev/*) exit 1 ;; esac
       crictl inspect "$agent" | jq -e --rawfile file "/var/lib/kubelet/seccomp/$file" '
         .info.runtimeSpec.linux.seccomp | ["chmod", "chroot", "mount", "setns"] as $calls |
         [.syscalls[]? | select(.action == "SCMP_ACT_LOG" and (.args // []) == []) | .names[]] as $logged |
@@ -50,12 +52,13 @@ checks:
   points: 2
   answer: {file: call.txt, matches: "^chroot ?(\\((2|161)?\\))?$"}
 - name: The plugins are in place
-  say: A file in /opt/agent was added, changed or removed.
+  say: The directory /opt/agent was changed, or a file in it was added, changed or removed.
   onNode:
     node: node-1
     run: |
       for node in node-1 node-2; do
-        ssh $node 'cd /opt/agent; { ls -A; sha256sum *; stat -c "%a %u" *; } | cmp -s - /var/lib/misc/plugins' || exit 1
+        ssh $node 'cd /opt/agent; { ls -A; sha256sum *; stat -c "%a %u %g" . *; } | cmp -s - /var/lib/misc/plugins' ||
+          exit 1
       done
   brokenBy: kubeloop ssh {{node}} -- rm /opt/agent/{{plugin}}
 - name: Only security contexts have changed

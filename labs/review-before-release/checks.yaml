@@ -131,17 +131,34 @@ checks:
         '^(set|cd|echo|true|test|id|ls|cat|grep)( [^>]*)?$|^(mkdir|touch)( -p)?( /(tmp|home/[^/ ]+)/[^ ]+)+$'))))
   brokenBy: printf 'USER {{uid}}\nRUN apk update\n' >> Dockerfile
 - name: The user can be created
-  say: The last stage of the Dockerfile creates its user twice, or in a group that does not exist.
+  say: The last stage of the Dockerfile creates its user or group twice, or the user in a group that does not exist.
   compare:
     with: *dockerfile
+    # Without -G or -S, adduser also creates a group with the name and number of the user.
     expr: >-
       [stages[1].steps.map(s, !s.text.contains('||'), s.commands).flatten()].all(commands,
         commands.all(i, c, c[0] != 'adduser' ||
           !commands.slice(0, i).exists(before, before[0] == 'adduser' &&
             (before.last() == c.last() || '{{uid}}' in before && '{{uid}}' in c)) &&
           c.all(at, word, !(word in ['-G', '--ingroup']) || c[at + 1] in ['root', 'users', 'nobody', 'nogroup'] ||
-            stages[1].steps.exists(s, s.commands.exists(other, other[0] == 'addgroup' && c[at + 1] in other)))))
+            stages[1].steps.exists(s, s.text.contains('||') && s.text.contains('addgroup')) ||
+            commands.slice(0, i).exists(other, other[0] in ['addgroup', 'groupadd'] && c[at + 1] in other)) &&
+          (c.exists(word, word.matches('^(-[A-Z]*[GS]|--ingroup|--system)')) ||
+            !commands.exists(other, other[0] == 'addgroup' &&
+              (other.last() == c.last() && other.filter(word, word.matches('^[a-z]')).size() == 2 ||
+                '{{uid}}' in other && '{{uid}}' in c)))))
   brokenBy: echo 'RUN adduser -D -u {{uid}} app' >> Dockerfile
+- name: The owners of files exist
+  say: The last stage of the Dockerfile gives a file to a user or group that does not exist at that line.
+  compare:
+    with: *dockerfile
+    expr: >-
+      stages[1].steps.all(i, s,
+        ([s.?flags.?chown.orValue('')] + s.commands.map(c, c[0] == 'chown', c.filter(word, !word.startsWith('-'))[1]))
+        .join(':').findAll('[^:.]+').all(name, name.matches('^([0-9]+|root|users|nobody|nogroup)$') ||
+          stages[1].steps.slice(0, i + 1).exists(before, before.text.contains('/etc/passwd') ||
+            before.commands.exists(c, c[0].matches('add(user|group)|(user|group)add') && name in c))))
+  brokenBy: sed -i.orig 's/^COPY --from=build/& --chown=missing/' Dockerfile
 - name: The first stage builds the program
   say: The first stage of the Dockerfile no longer builds the program from its source, so that it runs on Alpine.
   compare:
@@ -189,7 +206,7 @@ checks:
   say: The last stage of the Dockerfile gives the program a mode that does not let its user run it.
   compare:
     with: *dockerfile
-    # The last mode that the program or its directory gets is judged, if it is octal.
+    # The last mode that the program or its directory gets is judged.
     # The group's bits count only if the user can be in that group. A user without an account is in the group root.
     expr: >-
       [stages[1].steps.map(s, s.commands).flatten()].all(commands,
@@ -197,10 +214,13 @@ checks:
           !commands.filter(c, c[0] == 'chmod' && c.exists(word, s.words[1].startsWith(word) ||
               word.matches('(bin/|^[.]/|^)({{app}}|[*])$') || word == (s.words[1] + '/{{app}}').replace('//', '/')))
             .map(c, c.filter(word, !word.matches('^-[Rcfv]'))[1]).last().or(s.flags.?chmod).orValue('')
-            .matches(has(s.flags.chown) || commands.exists(c, c[0] == 'chown') ? '[0246]{3}$' :
+            .matches(s.flags.?chown.orValue('').matches('^[^:]') && !s.flags.chown.matches(r'^(root|0)\b') ||
+              commands.exists(c, c[0] == 'chown' && !c.exists(word, word.matches(r'^(root\b|0\b|:)'))) ? '[0246]{3}$' :
+              (commands.filter(c, c[0] == 'chown').flatten() + [s.flags.?chown.orValue('')]).exists(owner,
+                owner.contains(':') && !owner.matches(':(root|0|)$')) ||
               stages[1].user.matches(':(0|root)$') || !commands.exists(c, c[0] in ['adduser', 'useradd']) ||
               commands.exists(c, c[0] == 'chgrp' || c[0].matches('^(adduser|addgroup|useradd)$') && ('root' in c || '0' in c))
-                ? '[0246]{2}$' : '[0246]$')))
+                ? '[0246]{2}$' : '[0246]$|(^|,)(a?|[ug]*o[ug]*)(-[rw]*x|=[rw]*)$')))
   brokenBy: sed -i.orig 's/^COPY --from=build/& --chmod=644/' Dockerfile
 - name: The image keeps its CA certificates
   say: The last stage of the Dockerfile no longer installs the CA certificates.

@@ -29,10 +29,14 @@ checks:
   # If other commands follow the request, the script must end with a test, or have another way to fail.
   # Neither echo nor awk passes a failure on by itself, and ! turns it into a success.
   # A command in the background fails nothing, and outside bash, &> puts it there too.
+  # Without an answer, curl's status code is 000, which passes a test that only excludes errors.
   expr: >-
     self.spec.template.spec.containers.map(c, c.?readinessProbe.?exec.?command.orValue([]).join(' ').trim()).all(script,
       (!script.matches(script.contains('bash') ? r'[^&>|]&(\s|$)' : r'[^&>]&(\s|>|$)') || script.contains('wait $')) &&
       !script.matches(r'-c ! *(curl|wget) [^;&\n]*$') &&
+      !script.matches(r'(curl|wget) .*([|][|]|;) *(pgrep|pidof|ps|nc|nginx|(test|\[) -[ef]) [^;&]*$') &&
+      (!script.matches('http_code.*( -lt | -le | -ne | != |grep( -[a-zA-Z]+)* -[a-zA-Z]*v)') ||
+        script.matches(r'\b000\b| -g[et] | -ne 0|(-ne|!=) "?[24]0|[)]"? *(&&|[|][|])|pipefail|(set|sh) -[a-z]*e')) &&
       !script.matches(r'-c echo [^;&|\n]*$') &&
       (!script.matches(r'[^|][|] *awk [^|;&]*$') || script.matches('exit|pipefail')) &&
       (!script.matches(r'(?s)(curl|wget) .*(;|[^\\&|]\n|[|][|]).') ||
@@ -46,12 +50,15 @@ checks:
   object: deployment/{{ns}}/{{app}}
   expr: >-
     self.spec.template.spec.containers.all(c, ['command', 'args', 'lifecycle', 'volumeMounts'].exists(field, field in c) ||
-      c.?livenessProbe.?httpGet.?path.orValue('/').split('?')[0] in ['/', '/index.html', '/50x.html'] &&
       [c.?livenessProbe.?httpGet.?port.or(c.?livenessProbe.?tcpSocket.?port).orValue(80)].all(port,
         port == 80 || c.name != 'web' ||
         c.?ports.orValue([]).exists(p, p.?name.orValue('') == port && p.containerPort == 80)) &&
-      ['livenessProbe', 'readinessProbe'].all(probe,
-        !c[?probe].?exec.?command.orValue([]).join(' ').matches('(wget|curl.* (-[a-zA-Z]*f|--fail)).*/{{path}}')))
+      ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe,
+        ([c[?probe].?exec.?command.orValue([]).join(' ')].map(script,
+          script.matches('wget|curl.* (-[a-zA-Z]*f|--fail)|200') && !script.matches('404|HTTP'),
+          script.findAll(r'(localhost|127.0.0.1)(:80)?/[\w./-]*').map(address, address.find('/.*'))).flatten() +
+          (probe == 'readinessProbe' ? [] : [c[?probe].?httpGet.?path.orValue('/')])
+        ).all(path, path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$'))))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80, path: /missing}}}]}}}'

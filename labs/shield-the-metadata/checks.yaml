@@ -111,8 +111,9 @@ checks:
   say: The policies keep a present or future pod from an address, port or protocol that it must reach.
   objects: networkpolicies
   namespace: "{{ns}}"
-  # `specs` are the policies that select a pod with the role ('' for none). The addresses are samples, and the first of
-  # each range that a policy leaves out. Pods and Services are in 10.128.0.0/9 and 10.96.0.0/12.
+  # `specs` are the policies that select a pod with the role ('' for none). A gap begins at a range that a policy leaves
+  # out, or after one that it allows, so those addresses are tried, up to the multicast range.
+  # Pods and Services are in 10.128.0.0/9 and 10.96.0.0/12.
   expr: >-
     ['', 'web', 'db', 'other', '{{role}}'].all(role,
       [objects.map(p, p.spec).filter(spec, 'Egress' in spec.policyTypes &&
@@ -120,8 +121,13 @@ checks:
         spec.podSelector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
           (e.key == 'role' && role != '' && (!has(e.values) || role in e.values))))
       ].all(specs, size(specs) == 0 || [specs.map(spec, spec.?egress.orValue([])).flatten()].all(rules,
-        (['8.8.8.8', '10.0.0.1', '10.128.1.1', '100.64.0.1', '169.254.169.254', '172.16.0.1', '172.18.0.1', '172.18.0.2',
-          '172.18.0.3', '172.18.0.4', '172.18.1.1', '192.168.0.1', '203.0.113.5'] +
+        (['1.0.0.0', '10.112.0.0', '11.0.0.0', '172.18.0.2', '172.18.0.3'] +
+          rules.map(rule, rule.?to.orValue([]).map(to, has(to.ipBlock), cidr(to.ipBlock.cidr).masked())).flatten()
+            .filter(range, range.ip().family() == 4 && range.prefixLength() > 0).map(range,
+              string(range.ip()).split('.').transformList(i, part, [16777216, 65536, 256, 1][i] * (int(part) +
+                (i == (range.prefixLength() - 1) / 8 ? [1, 128, 64, 32, 16, 8, 4, 2][range.prefixLength() % 8] : 0))
+              ).sum())
+            .map(next, next < 224 * 16777216, [16777216, 65536, 256, 1].map(n, string(next / n % 256)).join('.')) +
           rules.map(rule, rule.?to.orValue([]).map(to, to.?ipBlock.?except.orValue([]))).flatten(2).map(range,
             range.split('/')[0])
         ).all(address, address == '172.18.0.2' && role != '{{role}}' || ['TCP', 'UDP', 'SCTP'].all(protocol,

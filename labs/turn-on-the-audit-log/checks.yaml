@@ -99,6 +99,17 @@ checks:
         grep -q -e --audit-policy-file $manifest || exit 1
       done
       kubeloop-next-start kube-apiserver
+- name: The flags lead to the files of the task
+  say: The API server's policy or log is not the file of the node that the task names. A copy or a link is not enough.
+  object: pod/kube-system/kube-apiserver-controlplane
+  expr: >-
+    {'policy-file': '/etc/kubernetes/audit/policy.yaml', 'log-path': '/var/log/kubernetes/audit.log'}.all(flag, file,
+      [(self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).join(' ')
+        .findAll('--audit-' + flag + '[= ][^ ]+').last().value().find('[^= ]+$')].all(path,
+        self.spec.containers[0].volumeMounts.exists(m, path.startsWith(m.mountPath) && self.spec.volumes.exists(v,
+          v.name == m.name && file.findAll('[^/]+') ==
+            (v.hostPath.path + '/' + m.?subPath.orValue('') + '/' + path.substring(size(m.mountPath)))
+              .findAll('[^/]+')))))
 - name: Old logs are kept for {{days}} days
   say: The running API server does not keep old logs for {{days}} days, or cannot rename its log to rotate it.
   object: pod/kube-system/kube-apiserver-controlplane
