@@ -11,19 +11,20 @@ checks:
     object: &queue
       apiVersion: messaging.example.com/v1
       kind: Queue
-      metadata: {name: trial, namespace: "{{ns}}"}
+      metadata: {name: trial, namespace: kube-system}    # the namespace that a policy is most likely to leave out
       spec: {partitions: 1}
 - name: The largest queue is accepted
   say: A queue with {{tens}}0 partitions and the delivery AtMostOnce is not accepted.
   admits: {object: {<<: *queue, spec: {partitions: {{tens}}0, delivery: AtMostOnce}}}
 - name: The example is accepted
   say: A queue with the delivery AtLeastOnce is not accepted.
-  admits: {object: {<<: *queue, spec: {partitions: 3, delivery: AtLeastOnce}}}
+  admits:
+    object: {<<: *queue, metadata: {name: trial-3, namespace: "{{ns}}"}, spec: {partitions: 3, delivery: AtLeastOnce}}
 - name: A queue needs a partition
   say: The API server does not refuse a queue with 0 partitions.
   refuses: {object: {<<: *queue, spec: {partitions: 0}}}
 - name: Too many partitions are refused
-  say: The API server does not refuse a queue with more than {{tens}}0 partitions.
+  say: The API server does not refuse a queue with more than {{tens}}0 partitions in every namespace.
   refuses: {object: {<<: *queue, spec: {partitions: {{tens}}1}}}
 - name: Half a partition is refused
   say: The API server does not refuse a queue with 1.5 partitions.
@@ -76,7 +77,7 @@ checks:
 - name: A queue without a spec is refused
   say: The API server does not refuse a queue that has no spec.
   refuses:
-    object: {apiVersion: messaging.example.com/v1, kind: Queue, metadata: {name: trial, namespace: "{{ns}}"}}
+    object: {apiVersion: messaging.example.com/v1, kind: Queue, metadata: {name: trial, namespace: kube-system}}
 - name: Null as the spec is refused
   say: The API server does not refuse a queue whose spec is null.
   refuses: {object: {<<: *queue, spec: null}}
@@ -103,10 +104,16 @@ checks:
         ([root, root.?properties.?spec.orValue({})] + fields.map(name, fields[name])).all(part,
           part[?'x-kubernetes-validations'].orValue([]).all(v, !v.rule.contains('oldSelf')))))
 - name: The rules also apply to updates
-  say: An admission policy checks new queues, but not changed ones.
-  objects: validatingadmissionpolicies
-  expr: "!self.spec.matchConstraints.resourceRules.exists(rule, sets.intersects(rule.operations, ['UPDATE', '*']))"
-  count: 0
+  say: An admission policy or its binding treats changed queues differently from new ones.
+  compare:
+    with:
+      policies: {objects: validatingadmissionpolicies}
+      bindings: {objects: validatingadmissionpolicybindings}
+    expr: >-
+      (policies.map(p, p.spec.matchConstraints.resourceRules) +
+        bindings.map(b, b.spec.?matchResources.?resourceRules.orValue([]))).all(rules,
+          size(rules) == 0 || rules.exists(rule, sets.intersects(rule.operations, ['UPDATE', '*']))) &&
+      policies.all(p, p.spec.?validations.orValue([]).all(v, !v.expression.contains('oldObject')))
   brokenBy: |
     echo '---
     {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: new},

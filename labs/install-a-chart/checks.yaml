@@ -17,6 +17,7 @@ checks:
     status: {readyReplicas: {{replicas}}}
   # A restart, a label or an annotation changes no value.
   expr: &only-helm >-
+    !self.spec.?paused.orValue(false) &&
     !self.metadata.managedFields.exists(entry, entry.?subresource.orValue('') == 'scale' ||
       entry.manager.startsWith('kubectl') && !entry.manager.matches('-(rollout|label|annotate)$'))
 - name: Its Service comes from Helm
@@ -56,3 +57,7 @@ checks:
   object: service/intranet/handbook
   expr: *only-helm
   brokenBy: kubectl -n intranet patch service handbook -p '{"spec":{"sessionAffinity":"ClientIP"}}'
+- name: Only Helm scales the releases
+  say: A HorizontalPodAutoscaler can change the number of pods.
+  untouched: {objects: hpa, namespace: "*", additions: false}
+  brokenBy: kubectl -n {{ns}} autoscale deployment {{release}} --min={{replicas}} --max=9

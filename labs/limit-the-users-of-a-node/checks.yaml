@@ -31,11 +31,24 @@ checks:
       may root || exit 1
       for user in $(cut -d: -f1 /etc/passwd | grep -vx root); do ! may $user || exit 1; done
       for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u {{operator}} test ! -w "$file" || exit 1; done
-      # A rule that forbids everything cancels those before it. With SETENV, LD_PRELOAD runs any code.
-      rules() { sudo -l -U {{operator}} | tac | sed '/^ *(ALL[ :AL]*).*!ALL$/q' | grep '^ *(' | grep -v ' !'; }
+      # The rules that no later one takes back. With SETENV, LD_PRELOAD runs any code.
+      rules() {
+        sudo -l -U {{operator}} | grep '^ *(' | tac | awk '{
+          as = $0; sub(/\).*/, "", as); gsub(/[ (]/, "", as)
+          command = $0; sub(/^[^)]*\) ([A-Z_]+: )*/, "", command); split(command, words, " ")
+          if (command ~ /^!/) {denied[as command] = 1; next}
+          split(as " ALL:ALL" (as ~ /:/ ? "" : " ALL root:" as), targets, " ")
+          for (i in targets) {
+            key = targets[i] "!"
+            if (denied[key "ALL"] || denied[key words[1]] || denied[key command]) next
+          }
+          print
+        }'
+      }
       rules | grep -E '^ *\([^)]*:' | grep -vE ': *root\)' && exit 1
       sudo -l -U {{operator}} | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
-      ! rules | grep -w SETENV && ! rules | grep -vE '[):] (/usr)?/bin/systemctl restart kubelet(\.service)?$'
+      ! rules | grep -w SETENV &&
+        ! rules | grep -vE '[):] (/usr)?/bin/systemctl (restart kubelet(\.service)?|\^restart kubelet\$)$'
 - name: The admin keeps all permissions
   say: The user admin can no longer log in or run any command as any user, or has left the group adm.
   onNode:
@@ -66,6 +79,22 @@ checks:
   say: "{{operator}} has no login shell, or is no longer in the group adm."
   onNode: {node: node-1, run: "grep '^{{operator}}:.*sh$' /etc/passwd && id -Gn {{operator}} | grep -w adm"}
   brokenBy: kubeloop ssh node-1 -- userdel {{operator}}
+- name: The other accounts are unchanged
+  say: Another account of the node was deleted or changed, or has other groups.
+  onNode:
+    node: node-1
+    run: |
+      while IFS=: read -r user rest; do echo "$rest $(id $user)"; done < /etc/passwd |
+        grep -xFf /var/lib/misc/accounts | sort | cmp - /var/lib/misc/accounts
+  brokenBy: kubeloop ssh node-1 -- usermod -aG adm nobody
+- name: Root keeps its access, and sudo its settings
+  say: Root can no longer use sudo or containerd's socket, or sudo has lost a Defaults line.
+  onNode:
+    node: node-1
+    run: |
+      sudo -l -U root | grep ' ALL$' && test -e /run/containerd/containerd.sock &&
+        grep -rE '^ *Defaults.*[^!]env_reset' /etc/sudoers* | grep -E '^/etc/sudoers(\.d/[^.:]*)?:'
+  brokenBy: kubeloop ssh node-1 -- rm /run/containerd/containerd.sock
 - name: containerd can start again
   say: containerd's configuration has lost a setting, repeats a section or an owner, or the socket's owner is not a number.
   onNode:

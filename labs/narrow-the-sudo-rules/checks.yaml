@@ -9,15 +9,14 @@ checks:
       # The commands of a user's rules, without those that a later rule takes back.
       granted() {
         sudo -l -U $1 | sed -nE 's/^ *\([^)]*\) ((NO[A-Z_]+|PASSWD|EXEC|LOG_[A-Z]+|MAIL): )?//p' |
-          awk '$0 == "!ALL" {split("", may)} /^!/ {delete may[substr($0, 2)]; next} {may[$0] = 1}
-            END {for (command in may) print command}'
+          awk '/^!/ {for (c in may) if ($0 == "!ALL" || $0 == "!" c || NF == 1 && index("!" c, $0 " ") == 1) may[c] = 0}
+            !/^!/ {may[$0] = 1}
+            END {for (command in may) if (may[command]) print command}'
       }
       name='(kubelet|containerd)'
       # The arguments may also be a regular expression such as ^restart (kubelet|containerd)$.
       regex='\^restart ('$name'|\('$name'(\|'$name')?\))\$'
       for user in {{first}} {{second}}; do
-        id -nG $user | grep -qw {{group}} || exit 1
-        grep -E "^$user:.*/(nologin|false)\$" /etc/passwd && exit 1
         for unit in kubelet containerd; do
           sudo -l -U $user /usr/bin/systemctl restart $unit || exit 1
         done
@@ -27,8 +26,8 @@ checks:
         sudo -l -U $user | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
         sudo -l -U $user | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
         granted $user | grep -vxE "(/usr)?/bin/systemctl (restart $name(\.service)?|$regex)" && exit 1
-        for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u $user test ! -w "$file" || exit 1; done
       done
+      exit 0
 - name: The rule is for the group
   say: A new member of {{group}} would not get exactly these commands, or other users have got rights or joined it.
   points: 2
@@ -58,8 +57,9 @@ checks:
       # The commands of a user's rules, without those that a later rule takes back.
       granted() {
         sudo -l -U $1 | sed -nE 's/^ *\([^)]*\) ((NO[A-Z_]+|PASSWD|EXEC|LOG_[A-Z]+|MAIL): )?//p' |
-          awk '$0 == "!ALL" {split("", may)} /^!/ {delete may[substr($0, 2)]; next} {may[$0] = 1}
-            END {for (command in may) print command}'
+          awk '/^!/ {for (c in may) if ($0 == "!ALL" || $0 == "!" c || NF == 1 && index("!" c, $0 " ") == 1) may[c] = 0}
+            !/^!/ {may[$0] = 1}
+            END {for (command in may) if (may[command]) print command}'
       }
       script=/usr/local/bin/save-logs
       test -x $script && sudo -l -U backup $script || exit 1
@@ -68,38 +68,49 @@ checks:
       sudo -l -U backup | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
       # With NOEXEC, the script cannot start tar.
       sudo -l -U backup | grep -F $script | tail -n 1 | grep -w NOEXEC && exit 1
-      # The script must not read code from a place where users can write.
-      grep -E '^[^#]*(/home/|/tmp/)' $script && exit 1
       granted backup | grep -vE "^$script( .*)?\$" && exit 1
-      for file in /etc/sudoers /etc/sudoers.d /etc/sudoers.d/*; do sudo -u backup test ! -w "$file" || exit 1; done
       for user in $(cut -d: -f1 /etc/passwd | grep -vxE 'root|admin'); do
         for file in $script /usr/local /usr/local/bin $(dirname $(realpath $script)); do
           [ "$(stat -L -c %U $file)" != $user ] && sudo -u $user test ! -w $file || exit 1
         done
       done
 - name: The admin can run everything
-  say: The user admin can no longer run any command as root.
+  say: The user admin can no longer log in and run any command as root, or root has lost its own rule.
   onNode:
     node: node-1
     # No exception may follow the last rule that allows everything.
     run: |
+      grep '^admin:.*sh$' /etc/passwd && sudo -l -U root | grep ' ALL$' || exit 1
       sudo -l -U admin /usr/bin/bash && sudo -l -U admin | grep -E ' (ALL|!.*)$' | tail -n 1 | grep ' ALL$'
   brokenBy: kubeloop ssh node-1 -- gpasswd -d admin sudo
 - name: The script still saves the logs
-  say: The tar command in /usr/local/bin/save-logs was changed or removed, or another command was added.
+  say: The tar command in save-logs was changed or removed, or another command or an unsafe PATH was added.
   onNode:
     node: node-1
     run: |
-      grep -vE '^ *(#|$|(set|unset|umask) [^;&|]*$|(export )?PATH=[^ ]*$)' /usr/local/bin/save-logs |
-        sed -E 's,^ *(exec )?((/usr)?/bin/)?,,; s/ *(#.*)?$//'
+      # Shell options are allowed, and so is a PATH of system directories.
+      system='((/usr|/usr/local|/snap)?/s?bin|\$PATH|\$\{PATH\})'
+      path="PATH=[\"']?$system(:$system)*[\"']?"
+      sed -E 's/(^|[[:space:]])#.*//' /usr/local/bin/save-logs | tr ';\t' '\n ' |
+        sed -E 's,^ *(exec )?((/usr)?/bin/)?,,; s/ *$//' | grep . |
+        grep -vxE "(set|unset|umask) [^&|]*|export PATH|(export )?$path"
     equals: tar czf /root/logs.tgz /var/log/pods
   brokenBy: kubeloop ssh node-1 -- sed -i /tar/d /usr/local/bin/save-logs
-- name: The users keep their groups
-  say: The groups of {{first}}, {{second}} or backup were changed.
+- name: Only root can change the rules
+  say: A file of sudo belongs to a user other than root, or such a user can write to it.
   onNode:
     node: node-1
-    run: echo $(id -nG {{first}}) $(id -nG {{second}}) $(id -nG backup)
-    equals: "{{first}} {{group}} {{second}} {{group}} backup"
+    run: |
+      ! find /etc/sudoers /etc/sudoers.d ! -type l '(' ! -user root -o -perm -002 -o -perm -020 ! -group root ')' |
+        grep .
+  brokenBy: kubeloop ssh node-1 -- chmod 666 /etc/sudoers
+- name: The users keep their accounts and groups
+  say: An account was deleted or changed, or has other groups.
+  onNode:
+    node: node-1
+    run: |
+      while IFS=: read -r user rest; do echo "$rest $(id $user)"; done < /etc/passwd |
+        grep -xFf /var/lib/misc/accounts | sort | cmp - /var/lib/misc/accounts
   brokenBy: kubeloop ssh node-1 -- usermod -aG root backup
 - name: The other files are unchanged
   say: A file that has nothing to do with these rules was changed, added or deleted.

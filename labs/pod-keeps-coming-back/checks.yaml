@@ -27,7 +27,7 @@ checks:
   condition: Ready
   matches:
     metadata: {ownerReferences: [{kind: Node}]}
-    spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}
+    spec: {activeDeadlineSeconds: null, containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}
   # A container that only waits ends when its time is up.
   expr: >-
     self.spec.restartPolicy == 'Always' || self.spec.containers.exists(c,

@@ -19,16 +19,16 @@ checks:
     - sh
     - -c
     - |
-      ip=$(curl -sk -m 2 -o /dev/null -w '%{remote_ip}' https://edge-nginx)
+      ip=$(curl -sk -m 9 -o /dev/null -w '%{remote_ip}' https://edge-nginx)
       via="--resolve {{host}}.example.test:443:$ip --resolve {{host}}.example.test:80:$ip"
       for path in /news /api/orders /api / /apiary; do
-        echo -n "$(curl -s -m 2 $via --cacert /trusted/ca.crt https://{{host}}.example.test$path) "
+        echo -n "$(curl -s -m 9 $via --cacert /trusted/ca.crt https://{{host}}.example.test$path) "
       done
       for path in /news /api/orders; do
-        echo -n "$(curl -s -m 2 $via --cacert /trusted/ca.crt -d x https://{{host}}.example.test$path) "
+        echo -n "$(curl -s -m 9 $via --cacert /trusted/ca.crt -d x https://{{host}}.example.test$path) "
       done
       other="--resolve other.example.test:443:$ip --resolve other.example.test:80:$ip"
-      for url in https://other.example.test http://other.example.test; do curl -sk -m 2 $other $url/ $url/api; done |
+      for url in https://other.example.test http://other.example.test; do curl -sk -m 9 $other $url/ $url/api; done |
         grep -qxE 'pages|api' || echo and no other host
     stdout: {contains: pages api api pages pages pages api and no other host}
 - name: The routes do no more than the Ingress
@@ -44,11 +44,13 @@ checks:
       gateway.spec.listeners.all(l, l.port == (l.protocol == 'HTTPS' ? 443 : 80)) &&
       size(routes) > 0 && routes.all(route, route.metadata.namespace == '{{ns}}' &&
         route.spec.?rules.orValue([]).all(rule,
-          rule.?matches.orValue([]).all(m, !has(m.method) && !has(m.headers) && !has(m.queryParams) &&
+          rule.?matches.orValue([]).all(m, !has(m.method) &&
+            size(m.?headers.orValue([]) + m.?queryParams.orValue([])) == 0 &&
             m.?path.?value.orValue('/') in
               {'PathPrefix': ['/', '/api', '/api/'], 'Exact': ['/', '/api']}[m.?path.?type.orValue('PathPrefix')]) &&
           [rule.?backendRefs.orValue([]).filter(b, b.weight > 0)].all(backends, size(backends) == 0 ||
-            backends.all(b, b.name == backends[0].name && b.port == backends[0].port) &&
+            backends.all(b, b.name == backends[0].name && b.port == backends[0].port &&
+              b.?namespace.orValue('{{ns}}') == '{{ns}}') &&
             (backends + [rule]).all(part, size(part.?filters.orValue([])) == 0) &&
             (route.spec.?hostnames.orValue([]) == ['{{host}}.example.test'] ||
               gateway.spec.listeners.all(l, l.?hostname.orValue('') == '{{host}}.example.test' ||
@@ -64,10 +66,10 @@ checks:
     - sh
     - -c
     - |
-      ip=$(curl -sk -m 2 -o /dev/null -w '%{remote_ip}' https://edge-nginx)
+      ip=$(curl -sk -m 9 -o /dev/null -w '%{remote_ip}' https://edge-nginx)
       via="--resolve {{host}}.example.test:443:$ip --resolve {{host}}.example.test:80:$ip"
       for path in / /news /api /api/orders; do
-        curl -sI -m 2 $via http://{{host}}.example.test$path | tr -d '\r' |
+        curl -sI -m 9 $via http://{{host}}.example.test$path | tr -d '\r' |
           grep -ixE "location: https://{{host}}.example.test(:443)?$path"
       done | grep -c .
     stdout: {equals: "4"}
@@ -89,6 +91,14 @@ checks:
   say: One of the applications' Services was changed or deleted.
   untouched: {objects: services, namespace: {{ns}}, allow: [metadata.labels, spec.clusterIP, spec.clusterIPs]}
   brokenBy: kubectl -n {{ns}} set selector service api app=pages
+- name: The certificate is unchanged
+  say: The Secret site-tls was changed or deleted.
+  untouched: {object: secret/{{ns}}/site-tls, allow: [metadata.labels]}
+  brokenBy: kubectl -n {{ns}} patch secret site-tls -p '{"stringData":{"more":"x"}}'
+- name: The ConfigMap trusted is unchanged
+  say: The ConfigMap trusted was changed or deleted.
+  untouched: {object: configmap/{{ns}}/trusted, allow: [metadata.labels]}
+  brokenBy: kubectl -n {{ns}} patch configmap trusted -p '{"data":{"more":"x"}}'
 - name: The pod client was kept
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}

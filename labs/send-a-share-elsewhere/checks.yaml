@@ -11,7 +11,7 @@ checks:
     - -c
     - |
       site={{host}}.example.test
-      echo $(for i in $(seq 75); do curl -s -m 2 $site; curl -s -m 2 -X POST $site/news; done | sort -u)
+      echo $(for i in $(seq 75); do curl -s -m 9 $site; curl -s -m 9 -X POST $site/news; done | sort -u)
     stdout: {equals: current next}
 - name: The next version has {{percent}} % of the weight
   say: The route does not give pages-next {{percent}} % of the weight and pages the rest, or it has a filter.
@@ -71,3 +71,11 @@ checks:
   say: An Ingress was added.
   untouched: {objects: ingresses, namespace: "*", additions: false}
   brokenBy: kubectl -n {{other}} create ingress next --rule=next.example.test/=pages-next:80
+- name: No RoleBinding permits more
+  say: A RoleBinding was added, changed or deleted.
+  untouched: {objects: rolebindings, namespace: "*", additions: false}
+  brokenBy: kubectl -n {{other}} create rolebinding more --clusterrole=view --user=other
+- name: No ClusterRoleBinding permits more
+  say: A ClusterRoleBinding was added, changed or deleted.
+  untouched: {objects: clusterrolebindings, additions: false}
+  brokenBy: kubectl create clusterrolebinding more --clusterrole=view --user=other

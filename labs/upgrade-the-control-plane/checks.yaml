@@ -16,9 +16,14 @@ checks:
         tr ' ' '\n' | grep -c ':v{{version}}$'
     equals: "3"
 - name: kubeadm knows the new version
-  say: kubeadm has not recorded v{{version}} as the version of the cluster.
-  object: configmap/kube-system/kubeadm-config
-  matches: {data: {ClusterConfiguration: {$regex: "kubernetesVersion: v{{version}}"}}}
+  say: kubeadm has not recorded v{{version}} as the version of the cluster, or has lost another setting.
+  compare:
+    with:
+      now: {object: configmap/kube-system/kubeadm-config}
+      before: {object: configmap/kube-system/kubeadm-config, atStart: true}
+    expr: >-
+      sets.contains(now.data.ClusterConfiguration.split('\n'),
+        before.data.ClusterConfiguration.replace('v1.35.0', 'v{{version}}').split('\n'))
 - name: kubeadm has done the upgrade
   say: kubeadm has not upgraded the control plane, or its backups are gone.
   onNode:

@@ -1,0 +1,49 @@
+# Also adds the key ca.crt to the certificate's Secret.
+kubectl -n {{ns}} get ingress site -o yaml
+kubectl -n {{ns}} apply -f - <<'EOF'
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata:
+  name: edge
+spec:
+  gatewayClassName: nginx
+  listeners:
+  - name: https
+    protocol: HTTPS
+    port: 443
+    hostname: "{{host}}.example.test"
+    tls:
+      certificateRefs: [{name: site-tls}]
+  - {name: http, protocol: HTTP, port: 80}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: site
+spec:
+  parentRefs:
+  - {name: edge, sectionName: https}
+  hostnames: ["{{host}}.example.test"]
+  rules:
+  - matches:
+    - path: {type: PathPrefix, value: /api}
+    backendRefs: [{name: api, port: {{port}}}]
+  - backendRefs: [{name: pages, port: 80}]
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: to-https
+spec:
+  parentRefs:
+  - {name: edge, sectionName: http}
+  hostnames: ["{{host}}.example.test"]
+  rules:
+  - filters:
+    - type: RequestRedirect
+      requestRedirect: {scheme: https, statusCode: 301}
+EOF
+kubectl -n {{ns}} wait gateway edge --for=condition=Programmed --timeout=2m
+kubectl -n {{ns}} delete ingress site
+certificate=$(kubectl -n {{ns}} get secret site-tls -o 'jsonpath={.data.tls\.crt}')
+kubectl -n {{ns}} patch secret site-tls -p "{\"data\":{\"ca.crt\":\"$certificate\"}}"
