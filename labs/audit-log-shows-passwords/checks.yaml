@@ -180,16 +180,19 @@ checks:
     with: {policy: {file: policy.yaml}}
     # For each kind, namespace and verb, `fitting` has the rules that can match. The first that matches every user
     # and name must have an allowed level, and so must the narrower ones before it.
+    # The kinds are one of each group, and all that the policy names, unless they have no namespace or no body.
     expr: >-
-      [':secrets', ':configmaps', ':pods', ':pods/status', ':services', ':endpoints', ':events', ':serviceaccounts',
-       ':persistentvolumeclaims', 'apps:deployments', 'apps:deployments/scale', 'apps:replicasets', 'batch:jobs',
-       'coordination.k8s.io:leases', 'discovery.k8s.io:endpointslices', 'events.k8s.io:events',
-       'networking.k8s.io:ingresses', 'rbac.authorization.k8s.io:rolebindings', 'example.com:widgets',
-       ':pods/eviction', ':resourcequotas', ':limitranges', 'apps:deployments/status', 'apps:replicasets/status',
-       'apps:statefulsets', 'apps:daemonsets', 'batch:cronjobs', 'autoscaling:horizontalpodautoscalers',
-       'networking.k8s.io:networkpolicies', 'policy:poddisruptionbudgets', ':serviceaccounts/token', 'batch:jobs/status',
-       ':pods/ephemeralcontainers', ':pods/resize', ':persistentvolumeclaims/status', ':services/status'
-      ].map(text, text.split(':')).all(kind,
+      ([':secrets', ':configmaps', ':pods', ':pods/status', ':pods/eviction', ':pods/ephemeralcontainers', ':services',
+        ':limitranges', ':serviceaccounts/token', 'apps:daemonsets', 'apps:deployments/scale',
+        'apps:replicasets/status', 'batch:jobs', 'coordination.k8s.io:leases', 'discovery.k8s.io:endpointslices',
+        'events.k8s.io:events', 'networking.k8s.io:ingresses', 'rbac.authorization.k8s.io:rolebindings',
+        'autoscaling:horizontalpodautoscalers', 'policy:poddisruptionbudgets', 'example.com:widgets'] +
+        policy[0].rules.map(rule, rule.?resources.orValue(null) != null, rule.resources).flatten()
+          .map(r, r.transformMap(key, value, value != null, value))
+          .map(r, r.?resources.orValue([]).map(name, r.?group.orValue('') + ':' + name.replace('/*', ''))).flatten()
+          .filter(text, !text.matches('[*]|^extensions:|:(node|namespace|cluster|certificate|component|custom|api)|' +
+            ':persistentvolumes|(reviews|classes|configurations|/log|/exec|/attach|/portforward|/proxy)$'))
+      ).distinct().map(text, text.split(':')).all(kind,
         [policy[0].rules.map(rule, rule.transformMap(key, value, value != null, value)).filter(rule,
           rule.?nonResourceURLs.orValue([]) == [] && (rule.?resources.orValue([]) == [] ||
             rule.resources.map(r, r.transformMap(key, value, value != null, value)).exists(r,

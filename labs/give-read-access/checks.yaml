@@ -40,8 +40,9 @@ checks:
   cannot:
     user: "{{user}}"
     verb: [get, list, watch]
-    resource: [pods, pods/log, pods/status, pods/exec, pods/attach, pods/portforward, pods/proxy, deployments, deployments/status,
-      deployments/scale, pods.metrics.k8s.io]
+    resource: [pods, pods/log, pods/status, pods/ephemeralcontainers, pods/resize, pods/exec, pods/attach,
+      pods/portforward, pods/proxy, services/proxy, deployments, deployments/status, deployments/scale,
+      pods.metrics.k8s.io]
     name: "*"
     outside: "{{ns}}"
   brokenBy: kubectl -n default create rolebinding astray --clusterrole view --user {{user}}
@@ -94,3 +95,7 @@ checks:
   say: "{{user}} can read the logs of a node, which include those of pods in other namespaces."
   cannot: {user: "{{user}}", verb: get, resource: nodes/log, name: "*"}
   brokenBy: kubectl create clusterrolebinding kubelets --clusterrole system:kubelet-api-admin --user {{user}}
+- name: The Secret is unchanged
+  say: The Secret db was changed or deleted.
+  untouched: {object: "secret/{{ns}}/db"}
+  brokenBy: kubectl -n {{ns}} label secret db access=none

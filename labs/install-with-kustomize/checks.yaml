@@ -54,6 +54,7 @@ checks:
         [o.spec.template.spec].all(wanted, [live.spec.template.spec].all(pod,
           pod.all(field, field in wanted || pod[field] == {} || field in
             ['dnsPolicy', 'restartPolicy', 'schedulerName', 'serviceAccount', 'terminationGracePeriodSeconds']) &&
+          wanted.all(field, field in pod || wanted[field] in [dyn(null), dyn(false), dyn([]), dyn({})]) &&
           wanted.?nodeSelector == pod.?nodeSelector && wanted.?affinity == pod.?affinity &&
           wanted.?dnsPolicy.orValue('ClusterFirst') == pod.dnsPolicy &&
           wanted.?terminationGracePeriodSeconds.orValue(30) == pod.terminationGracePeriodSeconds &&
@@ -64,6 +65,11 @@ checks:
             (w.?imagePullPolicy.orValue('IfNotPresent') == c.imagePullPolicy ||
               !live.metadata.managedFields.exists(m, m.manager in ['kubectl-edit', 'kubectl-patch'])) &&
             w.image == c.image && w.?args == c.?args && w.all(field, field in c) &&
+            w.?securityContext == c.?securityContext &&
+            w.?env.orValue([]).all(e, c.env.exists(f,
+              e.name == f.name && e.?value.orValue('') == f.?value.orValue(''))) &&
+            ['requests', 'limits'].all(part, c.resources[?part].orValue({}).all(key, value,
+              quantity(value).compareTo(quantity(string(w.resources[part][key]))) == 0)) &&
             c.all(field, field in w || c[field] == {} ||
               field in ['imagePullPolicy', 'terminationMessagePath', 'terminationMessagePolicy']))))))
 - name: The agent has no other permissions
@@ -74,6 +80,17 @@ checks:
     rules:
     - {verb: [get, list, watch], resource: nodes}
   brokenBy: kubectl create clusterrolebinding more --clusterrole=view --serviceaccount={{ns}}:node-agent
+- name: The agent has no privileges on the nodes
+  say: The agent is privileged, has further capabilities, or uses the namespaces or files of its node.
+  objects: daemonsets
+  namespace: "{{ns}}"
+  expr: >-
+    [self.spec.template.spec].exists(pod, ['hostNetwork', 'hostPID', 'hostIPC'].exists(f, pod[?f].orValue(false)) ||
+      pod.?volumes.orValue([]).exists(v, has(v.hostPath)) ||
+      (pod.containers + pod.?initContainers.orValue([])).exists(c,
+        c.?securityContext.?privileged.orValue(false) || c.?securityContext.?capabilities.?add.hasValue()))
+  count: 0
+  brokenBy: "kubectl -n {{ns}} patch daemonset node-agent -p 'spec: {template: {spec: {hostPID: true}}}'"
 - name: The vendor's DaemonSet is unchanged
   say: vendor/agent.yaml was edited.
   answer:

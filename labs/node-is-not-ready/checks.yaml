@@ -3,12 +3,14 @@ checks:
 - name: The node works again
   say: The node of {{app}} does not respond, or has not started the new pod yet.
   # Anyone can write Ready into the status of a node, but only its kubelet can run a command.
-  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: ["true"], within: 2s}
+  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: ["true"], within: 10s}
 - name: The node accepts pods
-  say: The node of {{app}} is not Ready, or is cordoned or tainted.
+  say: The node of {{app}} is not Ready, is cordoned or tainted, or has lost a label.
   object: node/{{node}}
   shows: {STATUS: Ready}
-  matches: {spec: {taints: null}}
+  matches:
+    metadata: {labels: {kubernetes.io/hostname: {{node}}, kubernetes.io/os: linux}}
+    spec: {taints: null}
 - name: The application is back
   say: The Deployment {{app}} has no ready pod on the node with its device.
   objects: pods
@@ -46,8 +48,13 @@ checks:
       kubeloop-next-start kubelet; test $? != 2
   brokenBy: kubeloop ssh {{node}} -- systemctl disable kubelet
 - name: The kubelet still refuses strangers
-  say: The kubelet of {{node}} serves requests without credentials.
-  onNode: {node: "{{node}}", run: "! curl -fsk -m 3 -o /dev/null https://localhost:10250/pods"}
+  say: The kubelet of {{node}} does not check credentials or permissions.
+  onNode:
+    node: "{{node}}"
+    run: |
+      files='/var/lib/kubelet/config.yaml /var/lib/kubelet/*.env /etc/default/kubelet /etc/systemd/system/kubelet*/*'
+      ! curl -fsk -m 3 -o /dev/null https://localhost:10250/pods &&
+        ! cat $files 2> /dev/null | grep -q '^[^#]*AlwaysAllow'
   brokenBy: |
     kubeloop ssh {{node}} -- '
       echo KUBELET_EXTRA_ARGS=--anonymous-auth=true --authorization-mode=AlwaysAllow > /etc/default/kubelet

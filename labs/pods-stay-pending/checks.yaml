@@ -26,16 +26,15 @@ checks:
       template:
         spec:
           $allowsNode: {name: fast-2, labels: {disk: ssd}}
-          $refusesNode: {name: general-1, labels: {disk: hdd}}
-          $ne:
-            $in:
-            - $allowsNode: {name: added-later}
-            - $allowsNode: {name: diskless-1, labels: {disk: none}}
-            - $allowsNode: {name: fast-1, labels: {disk: hdd}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
-    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?redis:7.4$'))
+    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?redis:7.4$')) &&
+    [self.spec.template.spec].all(pod,
+      !pod.?affinity.?podAffinity.?requiredDuringSchedulingIgnoredDuringExecution.hasValue() &&
+      (pod.?nodeSelector.?disk.hasValue() ||
+        pod.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(term,
+          term.matchExpressions.exists(e, e.operator == 'In' && e.values.all(v, v.matches('(?i)ssd|nvme'))))))
 - name: The nodes are unchanged
   say: A node was added, changed or deleted.
   untouched: {objects: nodes, additions: false}

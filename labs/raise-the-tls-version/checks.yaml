@@ -1,17 +1,17 @@
 keepHealthy:
   strict: true
   afterRestart: true
-  # The flags may also be stored there, so that an upgrade keeps them.
-  except: [configmap/kube-system/kubeadm-config]
+  # The settings may also be stored there, so that an upgrade keeps them.
+  except: [configmap/kube-system/kubeadm-config, configmap/kube-system/kubelet-config]
 checks:
 - name: The API server accepts only TLS 1.3
-  say: The API server accepts TLS 1.2, or does not accept TLS 1.3.
+  say: The API server accepts TLS 1.2, does not accept TLS 1.3, or would restart with other settings.
   points: 3
   onNode:
     node: controlplane
     run: |
       try() { curl -sk -o /dev/null "$@" https://127.0.0.1:6443/healthz; echo $?; }
-      echo $(try --tlsv1.3) $(try --tls-max 1.2)
+      kubeloop-next-start kube-apiserver && echo $(try --tlsv1.3) $(try --tls-max 1.2)
     equals: 0 35
 - name: The kubelet accepts only TLS 1.3
   say: The kubelet of {{worker}} accepts TLS 1.2, does not accept TLS 1.3, or would restart with other settings.
@@ -46,15 +46,32 @@ checks:
     kubeloop ssh controlplane -- 'echo "tlsMinVersion: VersionTLS13" >> /var/lib/kubelet/config.yaml;
     systemctl restart kubelet'
 - name: No backup copy can be loaded
-  say: The kubelet of controlplane finds an extra file among its manifests.
-  onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}
-  brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp etcd.yaml etcd.yaml.bak'
-- name: Kubelets are still restricted to their own nodes
-  say: The API server lets the kubelet of controlplane change the node node-1.
+  say: The kubelet of controlplane or {{worker}} finds an extra file among its manifests.
   onNode:
     node: controlplane
     run: |
-      key=/var/lib/kubelet/pki/kubelet-client-current.pem
-      ! curl -fsk -m 3 --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
-        'https://localhost:6443/api/v1/nodes/node-1?dryRun=All'
+      for node in controlplane {{worker}}; do ssh $node ls -p /etc/kubernetes/manifests; done |
+        grep -vc / | grep -x '[0-4]'
+  brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp etcd.yaml etcd.yaml.bak'
+- name: The control plane keeps its other settings
+  say: A component of the control plane has lost a flag or a probe, has another value for a flag, or disables a plugin.
+  compare:
+    with:
+      before: {objects: pods, namespace: kube-system, selector: tier=control-plane, atStart: true}
+      now: {objects: pods, namespace: kube-system, selector: tier=control-plane}
+    expr: >-
+      before.map(pod, pod.spec.containers[0]).all(old, now.map(pod, pod.spec.containers[0]).all(c, c.name != old.name ||
+        old.all(field, field in c) && [c.command + c.?args.orValue([])].all(flags,
+          !flags.exists(flag, flag.startsWith('--disable-admission-plugins')) &&
+          old.command.all(flag, flags.filter(f, f.split('=')[0] == flag.split('=')[0]).distinct() == [flag]))))
   brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml
+- name: The kubelet keeps its other settings
+  say: The configuration file of the kubelet of {{worker}} has lost a setting, or has another value for one.
+  # The workers start with the same file.
+  onNode:
+    node: controlplane
+    run: |
+      for node in {{worker}} $(printf '%s\n' node-1 node-2 | grep -vx {{worker}}); do
+        ssh $node cat /var/lib/kubelet/config.yaml | yq -o json .
+      done | jq -se '.[0] * .[1] == .[0]'
+  brokenBy: kubeloop ssh {{worker}} -- sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml

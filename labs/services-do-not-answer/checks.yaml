@@ -38,7 +38,27 @@ checks:
           s.spec.ports.exists(p, p.port == 80 &&
             string(p.targetPort) in (name == 'orders' ? ['{{port}}', 'http'] : ['80']))) &&
         pods.all(p, p.metadata.labels.app != name || has(p.metadata.deletionTimestamp) ||
+          p.status.phase in ['Succeeded', 'Failed'] ||
           p.metadata.ownerReferences[0].name == name + '-' + p.metadata.labels['pod-template-hash']))
+- name: No client is locked out
+  say: A NetworkPolicy keeps some clients in the cluster from the pods of a Deployment.
+  compare:
+    with: {policies: {objects: networkpolicies, namespace: {{ns}}}}
+    # `specs` are the policies that select the pods. One of them must admit all namespaces.
+    expr: >-
+      ['{{app}}', 'orders'].all(name, [policies.map(p, p.spec).filter(spec, 'Ingress' in spec.policyTypes &&
+          spec.podSelector.?matchLabels.orValue({}).all(key, value, key == 'app' && value == name) &&
+          spec.podSelector.?matchExpressions.orValue([]).all(e,
+            (e.operator in ['In', 'Exists']) == (e.key == 'app' && name in e.?values.orValue([name]))))
+        ].all(specs, specs == [] || specs.exists(spec, spec.?ingress.orValue([]).exists(rule,
+          !has(rule.from) || rule.from.exists(peer, has(peer.namespaceSelector) && peer.all(key, peer[key] == {}))))))
+  brokenBy: |
+    kubectl -n {{ns}} create -f - <<END
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: none}
+    spec: {podSelector: {}}
+    END
 - name: The Services have no external IP addresses
   say: A Service has an external IP address that was entered manually.
   objects: services

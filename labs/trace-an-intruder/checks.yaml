@@ -14,7 +14,8 @@ checks:
     command:
     - sh
     - -c
-    - sha256sum -c /var/.data.sha256 && find /data/* $(which wget) | sort | xargs stat -c '%a %u %n' | cmp - /var/.data.modes
+    - sha256sum -c /var/.data.sha256 &&
+      find /data /etc /bin /usr | sort | xargs stat -c '%a %u %n' | cmp - /var/.data.modes
 - name: Only that pod is in quarantine
   say: No pod or several pods have the label quarantine=true, or the pod still belongs to its ReplicaSet.
   objects: pods
@@ -75,6 +76,10 @@ checks:
   say: A pod that is not in quarantine cannot reach the Service reports.
   reaches: {namespace: "{{ns}}", selector: "tier=web,quarantine!=true", to: "reports:8080"}
   brokenBy: kubectl -n {{ns}} delete service reports
+- name: Other namespaces still reach the other pods
+  say: A pod in the namespace default cannot reach the Service mailer.
+  reaches: {namespace: default, to: "mailer.{{ns}}:8080"}
+  brokenBy: kubectl -n {{ns}} delete service mailer --ignore-not-found
 - name: The other pods still reach the internet
   say: A pod that is not in quarantine cannot reach the internet.
   reaches: {namespace: "{{ns}}", selector: "tier=web,quarantine!=true", to: "example.com:8443"}
@@ -105,7 +110,7 @@ checks:
     always:
       objects: pods
       namespace: "{{ns}}"
-      selector: pod-template-hash
+      selector: pod-template-hash,tier=web
       matches: {metadata: {deletionTimestamp: {$exists: true}}}
       count: 0
   brokenBy: kubectl -n {{ns}} delete pod -l 'app={{victim}},!quarantine'
@@ -113,7 +118,9 @@ checks:
   say: The container of a pod was restarted.
   objects: pods
   namespace: "{{ns}}"
-  expr: self.status.?containerStatuses.orValue([]).exists(c, c.name == 'app' && c.restartCount > 0)
+  expr: >-
+    has(self.metadata.generateName) &&
+    self.status.?containerStatuses.orValue([]).exists(c, c.name == 'app' && c.restartCount > 0)
   count: 0
   brokenBy: |
     node=$(kubectl -n {{ns}} get pods -l app=mailer -o jsonpath='{.items[0].spec.nodeName}')

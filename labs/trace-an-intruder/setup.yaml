@@ -83,7 +83,7 @@ spec:
           sleep 300
         done
         END
-        find /data -type f | xargs sha256sum /etc/hosts /etc/resolv.conf > /var/.data.sha256
-        find /data/* $(which wget) | sort | xargs stat -c '%a %u %n' > /var/.data.modes
+        find /data /etc -type f | xargs sha256sum > /var/.data.sha256
+        find /data /etc /bin /usr | sort | xargs stat -c '%a %u %n' > /var/.data.modes
   - sleep: 5m
   - exec-in: {namespace: "{{ns}}", selector: "app={{victim}}", command: [ps], stdout: {contains: cache-refresh}}
