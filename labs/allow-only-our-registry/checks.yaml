@@ -85,12 +85,13 @@ checks:
 - name: Only the label selects what is checked
   say: There is no binding, or a binding or policy selects by something other than stage=production.
   compare:
-    with:
+    with: &policies
       policies: {objects: validatingadmissionpolicies}
       bindings: {objects: validatingadmissionpolicybindings}
     expr: >-
       size(bindings) > 0 &&
-      (policies.map(p, p.spec.matchConstraints) + bindings.map(b, b.spec.?matchResources.orValue({}))).all(m,
+      (policies.map(p, bindings.exists(b, b.spec.policyName == p.metadata.name), p.spec.matchConstraints) +
+        bindings.map(b, b.spec.?matchResources.orValue({}))).all(m,
         size(m.?objectSelector.?matchLabels.orValue({})) == 0 &&
         size(m.?objectSelector.?matchExpressions.orValue([])) == 0 &&
         m.?excludeResourceRules.orValue([]).all(rule, !has(rule.resourceNames)) &&
@@ -109,10 +110,11 @@ checks:
         !policies.exists(p, p.metadata.name == b.spec.policyName && p.spec.?paramKind.?kind.orValue('') in
           ['ConfigMap', 'Secret'] + crds.map(crd, crd.spec.scope == 'Namespaced', crd.spec.names.kind)))
 - name: The policy makes no exceptions
-  say: There is no policy, or it looks at more than the stage of the namespace and the new images of the pod.
-  objects: validatingadmissionpolicies
-  expr: >-
-    size(objects) > 0 && objects.all(policy,
+  say: No policy is bound, or one looks at more than the stage of the namespace and the new images of the pod.
+  compare:
+    with: *policies
+    expr: >-
+      size(bindings) > 0 && policies.filter(p, bindings.exists(b, b.spec.policyName == p.metadata.name)).all(policy,
       !(policy.spec.?matchConditions.orValue([]) + policy.spec.?variables.orValue([]) +
         policy.spec.?validations.orValue([])).exists(rule, [
           'userInfo|authorizer',
@@ -122,9 +124,20 @@ checks:
           'serviceAccount|priorityClass|nodeName|restartPolicy|host(Network|PID)|tolerations',
           '([.]namespace|namespaceObject[.?]+metadata[.?]+name)( *[=!]=| in |[.](starts|ends)With|[.]matches)',
           'namespaceObject[.?]+metadata[.?]+annotations',
-          r'labels[.?[]*[.\x22\x27][?]?[a-z]\w*([^\w(]|$)|[a-z][\x22\x27] +in +namespaceObject',
+          r'labels[.?[]*[.\x22\x27][?]?[a-z]\w*([^\w(]|$)|[a-z][\x22\x27] +in +namespaceObject[.?a-z]*labels',
           '(^|[^.a-zA-Z])([a-zA-Z]+|object[.]metadata)[.]name( *[=!]=| in |[.](starts|ends)With|[.]matches|[.]contains)'
         ].exists(pattern, rule.expression.replace('stage', 'STAGE').matches(pattern))))
+- name: The policy names no second registry
+  say: No policy is bound, or one has a rule for another registry.
+  compare:
+    with: *policies
+    # docker.io is tried above, and may appear as the default for images without a registry.
+    expr: >-
+      size(bindings) > 0 && policies.filter(p, bindings.exists(b, b.spec.policyName == p.metadata.name)).all(p,
+        (p.spec.?matchConditions.orValue([]) + p.spec.?variables.orValue([]) + p.spec.?validations.orValue([]))
+          .all(rule, rule.expression.replace('\\', '').replace('[.]', '.')
+            .findAll(r'[a-z0-9.-]+[.]([a-z]+/|(io|com|org|net)\b)')
+            .all(host, host.replace('/', '') in ['{{registry}}', 'docker.io'])))
 - name: Our images are admitted
   say: A pod with one container from the company's registry is refused.
   admits: {object: {<<: *pod, spec: {containers: [*ours]}}}

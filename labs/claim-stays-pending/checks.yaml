@@ -24,11 +24,12 @@ checks:
   untouched: {object: pv/share, allow: [spec.claimRef], always: true}
   brokenBy: kubectl patch pv share -p '{"spec":{"capacity":{"storage":"10Gi"}}}'
 - name: Kubernetes made the binding
-  say: The claimRef or an annotation of the volume share was set by hand, at least for a moment.
+  say: The claimRef or an annotation of the volume share was set by hand, or the claimRef was removed while Bound.
   history:
     always:
       object: pv/share
       expr: >-
-        (!has(self.spec.claimRef) || 'pv.kubernetes.io/bound-by-controller' in self.metadata.annotations) &&
+        (has(self.spec.claimRef) ? 'pv.kubernetes.io/bound-by-controller' in self.metadata.annotations :
+          self.status.phase != 'Bound') &&
         self.metadata.?annotations.orValue({}).all(key, key.matches('^(pv|kubectl)[.]kubernetes[.]io/'))
   brokenBy: kubectl annotate pv share pv.kubernetes.io/bound-by-controller-

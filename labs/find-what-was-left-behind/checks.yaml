@@ -26,7 +26,7 @@ checks:
     # A kubelet that still has the manifest starts a removed pod again at once.
     run: |
       is_gone() { ! crictl pods | grep -q ' {{pod}}-node-2 '; }
-      ! grep -sE '^[^#]*privileged"?: *true' /etc/kubernetes/manifests/* | grep -q . &&
+      ! grep -sE '^[^#]*(privileged"?: *true|hostPath)' /etc/kubernetes/manifests/* | grep -q . &&
         kubeloop-next-start kubelet && is_gone && sleep 0.5 && is_gone
 - name: The intruder's identity has no permissions
   say: An identity that should have no permissions still has some.
@@ -43,22 +43,21 @@ checks:
   can: {user: somebody, groups: [platform], verb: "*", resource: [secrets, nodes, pods/exec, jobs, /metrics]}
   brokenBy: kubectl delete clusterrolebinding platform
 - name: What belongs on node-1 stays
-  say: root or admin cannot log in, or the service time-sync does not run or would not start at boot.
+  say: An account or group was added, changed or deleted, or time-sync does not run or would not start at boot.
   onNode:
     node: node-1
     run: |
-      getent passwd root | grep 'sh$' && getent passwd admin | grep 'sh$' &&
+      [ "$(cat /etc/passwd /etc/group | grep -vE '^(#|$|{{account}}:)' | sort)" = "$(cat /var/lib/misc/accounts)" ] &&
         systemctl is-active time-sync && systemctl is-enabled time-sync &&
         test -s /etc/systemd/system/time-sync.service
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync
 - name: node-2 has no new way in
-  say: node-2 has a second account with the user ID 0, or an unknown program listens there.
+  say: The accounts or groups of node-2 have changed, or an unknown program listens there.
   onNode:
     node: node-2
     run: |
-      getent passwd | awk -F: '$1 !~ /^#/ && $3 == 0 {print $1}'
-      ! ss -ltnp | grep '"nc"'
-    equals: root
+      [ "$(cat /etc/passwd /etc/group | grep -vE '^(#|$)' | sort)" = "$(cat /var/lib/misc/accounts)" ] &&
+        ! ss -ltnp | grep '"nc"'
   brokenBy: kubeloop ssh node-2 -- useradd -o -u 0 -M rescue
 - name: Kubernetes' own bindings are unchanged
   say: One of the default ClusterRoleBindings was changed or deleted.

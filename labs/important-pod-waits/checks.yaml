@@ -26,7 +26,8 @@ checks:
   expr: >-
     !self.spec.template.spec.priorityClassName.matches('^(high$|system-)') &&
     ['nodeName', 'nodeSelector', 'affinity', 'tolerations'].all(field,
-      !(field in self.spec.template.spec) || size(self.spec.template.spec[field]) == 0)
+      !(field in self.spec.template.spec) || size(self.spec.template.spec[field]) == 0) &&
+    self.spec.template.spec.?topologySpreadConstraints.orValue([]).all(c, c.whenUnsatisfiable == 'ScheduleAnyway')
 - name: The PriorityClass exists
   say: No PriorityClass other than the default and those of the system allows preemption of batch work.
   objects: priorityclasses

@@ -5,7 +5,8 @@ checks:
   points: 2
   answer:
     file: blocker.txt
-    matches: "^[\"'`]?(([Cc]onfig[Mm]aps?|cm|{{ns}})[/: \"'`]+)*{{held}}[\"'`]?( +[(#].*)?$"
+    matches: "^[\"'`]?(([Cc]onfig[Mm]aps?|cm|[Nn]ame|{{ns}})[/: \"'`]+)*{{held}}[\"'`]?\
+      ([, ]+([Cc]onfig[Mm]ap|in|the|namespace|-n|{{ns}}))*( +[(#].*)?$"
 - name: The namespace is gone
   say: The namespace {{ns}} still exists.
   object: namespace/{{ns}}

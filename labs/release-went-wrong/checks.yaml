@@ -38,7 +38,8 @@ checks:
       service.spec.selector.all(key, value, deployment.spec.template.metadata.labels[key] == value) &&
       pods.filter(pod, !has(pod.metadata.deletionTimestamp) &&
           service.spec.selector.all(key, value, pod.metadata.?labels[?key].orValue('') == value))
-        .all(pod, pod.spec.containers.exists(c, c.image.endsWith('acme/{{app}}:1.1')))
+        .all(pod, pod.spec.containers.exists(c, c.image.endsWith('acme/{{app}}:1.1') &&
+          !has(c.command) && !has(c.args) && !has(c.envFrom) && c.env.all(e, e.name == 'PRICE_RULES')))
 - name: The Service was never down
   say: For a moment, the Service {{app}} had no ready pod.
   history: {always: {noDowntime: {service: {{ns}}/{{app}}}}}

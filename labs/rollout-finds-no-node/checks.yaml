@@ -5,8 +5,8 @@ checks:
   compare:
     with:
       deployment: {object: "deployment/default/{{app}}"}
-      pods: {objects: pods, namespace: default, selector: "app={{app}}"}
-    # Another pod with this label would take a node from the next rollout.
+      pods: {objects: pods, namespace: "*", selector: "app={{app}}"}
+    # In the same namespace, another pod with this label would take a node from the next rollout.
     expr: >-
       ['replicas', 'updatedReplicas', 'availableReplicas'].all(count, deployment.status[count] == 2) &&
       pods.filter(pod, !has(pod.metadata.deletionTimestamp)).map(pod, pod.spec.containers[0].image) ==

@@ -16,9 +16,9 @@ checks:
     self.spec.jobTemplate.spec.template.spec.containers.size() == 1 &&
     !has(self.spec.jobTemplate.spec.template.spec.initContainers) &&
     self.spec.jobTemplate.spec.template.spec.containers.all(c,
-      c.image.matches('^(docker.io/)?(library/)?busybox:1.36$') &&
+      c.image.matches('^(([a-z0-9-]+[.])?docker.io/)?(library/)?busybox:1.36$') &&
       (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(
-        '^(.*sh( +-[a-z]*o +[a-z]+| +-[a-z]+)+ +(set( +-[a-z]*o +[a-z]+| +-[a-z]+)+[;\\s]+)?(exec +)?)?' +
+        '^(.*sh( +-[a-z]*o +[a-z]+| +-[a-z-]+)+\\s+(set( +-[a-z]*o +[a-z]+| +-[a-z]+)+[;\\s]+)?(exec +)?)?' +
         '(/bin/|(/bin/)?busybox +)?echo +.?saved.?[;\\s]*$'))
 - name: Backups do not overlap, and enough are kept
   say: The CronJob does not run one backup at a time, or keeps another number of Jobs.

@@ -43,12 +43,13 @@ checks:
       sets: {objects: replicasets, namespace: "{{ns}}"}
       statefulSets: {objects: statefulsets, namespace: "{{ns}}"}
       daemonSets: {objects: daemonsets, namespace: "{{ns}}"}
+      cronJobs: {objects: cronjobs, namespace: "{{ns}}"}
       jobs: {objects: jobs, namespace: "{{ns}}"}
     # A waiting pod could take the place of the next pod that is replaced.
     expr: >-
       stable.spec.replicas * 10 == 100 - {{percent}} &&
       (sets + statefulSets).map(set, set.spec.replicas).sum() <= 10 && size(daemonSets) == 0 &&
-      jobs.all(job, job.status.conditions.exists(c, c.status == 'True'))
+      jobs.all(job, job.status.conditions.exists(c, c.status == 'True')) && cronJobs.all(job, job.spec.suspend)
 - name: Each Deployment selects only its own pods
   say: There is no Deployment {{app}}-canary, or one Deployment selects the pods of the other.
   object: "deployment/{{ns}}/{{app}}-canary"

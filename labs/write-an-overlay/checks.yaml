@@ -25,6 +25,7 @@ checks:
             $any: {image: {$regex: "^(docker.io/)?(library/)?nginx:1[.]27$"}}
             $none: {image: {$regex: "nginx:1[.]26$"}}
     status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, readyReplicas: {{replicas}}}
+  expr: self.status.observedGeneration == self.metadata.generation
 - name: The Deployment and the Service are those that the overlay builds
   say: The overlay does not build the Deployment or the Service prod-{{app}} that is in the cluster.
   compare:
@@ -53,6 +54,7 @@ checks:
     expr: >-
       built.exists(o, o.kind == 'ConfigMap' && o.metadata.name.matches('^prod-settings(-[a-z0-9]{10})?$') &&
         o.data == {'LOG_LEVEL': '{{level}}', 'LANGUAGE': 'en'} &&
+        !has(o.binaryData) && !o.?immutable.orValue(false) &&
         maps.exists(m, m.metadata.name == o.metadata.name && m.data == o.data) &&
         live.spec.template.spec.containers.exists(c, c.envFrom.exists(e, e.configMapRef.name == o.metadata.name)))
 - name: The pods see the settings
@@ -70,8 +72,9 @@ checks:
   compare:
     with: {deployments: {objects: deployments, namespace: "*"}, services: {objects: services, namespace: "*"}}
     expr: >-
-      (deployments + services).map(o, o.metadata).all(m,
-        !m.name.contains('{{app}}') || m.name == 'prod-{{app}}' && m['namespace'] == 'production')
+      (deployments + services).all(o, o.metadata.name == 'prod-{{app}}' && o.metadata['namespace'] == 'production' ||
+        ![o.metadata.name, o.spec.?selector.?app.orValue(''), o.spec.?template.?metadata.?labels.?app.orValue('')]
+          .exists(name, name.contains('{{app}}')))
   brokenBy: kubectl -n production apply -k base
 - name: The base's manifests are unchanged
   say: base/app.yaml was edited.

@@ -1,0 +1,16 @@
+# Leaves an hourly test, whose pod will wait for room in the quota.
+kubectl -n {{ns}} get service {{app}} -o wide
+percent={{percent}}
+kubectl -n {{ns}} scale deployment {{app}} --replicas=$((10 - percent / 10))
+kubectl -n {{ns}} apply -f - <<END
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{app}}-canary}
+spec:
+  replicas: $((percent / 10))
+  selector: {matchLabels: {app: {{app}}, tier: web, track: canary}}
+  template:
+    metadata: {labels: {app: {{app}}, tier: web, track: canary}}
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+END
+kubectl -n {{ns}} create cronjob probe --image=busybox:1.36 --schedule=@hourly -- wget -qO- {{app}}
