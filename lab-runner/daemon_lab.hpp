@@ -17,7 +17,7 @@ class DaemonLab final : public LabCluster {
   const Env& env() const override { return host_.env; }
   const Lab& lab() const override { return attempt_.lab; }
   bool is_in_exam() const override { return attempt_.is_in_exam(); }
-  GradingPauses grading_pauses() const override { return {100ms, 500ms}; }
+  GradingPauses grading_pauses() const override { return {500ms, 1s}; }
   Progress progress() override;
   Result<std::shared_ptr<const simulator::ClusterView>> start_objects() override;
   Result<void> save_steps(StepProgress steps) override;

@@ -47,9 +47,9 @@ constexpr NodeRule kNodeRules[] = {
     {"kubeloop-next-start > /dev/null; test $? != 2",
      "a component on {} would fail at its next start, as kubeloop-next-start shows there",
      &HealthCheck::is_about_restarts},
-    {"! curl -fsk -m 1 -o /dev/null https://localhost:10250/pods && ! curl -fs -m 1 -o /dev/null localhost:10255/pods",
+    {"! curl -fsk -m 5 -o /dev/null https://localhost:10250/pods && ! curl -fs -m 5 -o /dev/null localhost:10255/pods",
      "the kubelet of {} answers without credentials", &HealthCheck::is_strict},
-    {"! curl -fsk -m 1 -o /dev/null https://localhost:6443/api/v1/nodes",
+    {"! curl -fsk -m 5 -o /dev/null https://localhost:6443/api/v1/nodes",
      "the API server on {} answers without credentials", &HealthCheck::is_strict},
     {"! stat -Lc '%A %u' /etc/kubernetes/{{admin,super-admin,scheduler,controller-manager}.conf,pki/{*,etcd/ca}.key} "
      "2>&1 | grep -qE '^-.{6}(r|.w|... [1-9])' &&"
@@ -58,6 +58,16 @@ constexpr NodeRule kNodeRules[] = {
     {"! stat -Lc '%A %u' /etc/kubernetes{,/manifests{,/*},/pki} /var/lib/kubelet{,/config.yaml} /usr/bin/kubelet 2>&1 |"
      "grep -qE '^[-d].{7}(w|.. [1-9])'",
      "files of Kubernetes on {} can be changed by other users than root", &HealthCheck::is_strict},
+    {"key=/var/lib/kubelet/pki/kubelet-client-current.pem; [ ! -f $key ] ||"
+     "! curl -fsk -m 5 -o /dev/null --cert $key --key $key https://localhost:10250/configz",
+     "the kubelet of {} no longer checks permissions", &HealthCheck::is_strict},
+    {"! pid=$(pidof -s kube-apiserver) || tr '\\0' ' ' < /proc/$pid/cmdline |"
+     "grep -q 'enable-admission-plugins.[^ ]*NodeRestriction'",
+     "the API server on {} has lost the admission plugin NodeRestriction", &HealthCheck::is_strict},
+    {"! pid=$(pidof -s etcd) || tr '\\0' ' ' < /proc/$pid/cmdline | grep -qE -e ' --client-cert-auth(=true)? '",
+     "etcd on {} has lost --client-cert-auth", &HealthCheck::is_strict},
+    {"! grep -qsE 'name: kubernetes-(super-)?admin$' /etc/kubernetes/{kubelet,scheduler,controller-manager}.conf",
+     "a component on {} uses the kubeconfig of an administrator", &HealthCheck::is_strict},
 };
 constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
 

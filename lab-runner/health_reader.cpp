@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <set>
+
 #include "lab-runner/health.hpp"
 #include "lab-runner/judge.hpp"
 #include "lab-runner/next_pods.hpp"
@@ -13,7 +15,7 @@
 namespace kubeloop::lab {
 namespace {
 
-constexpr Duration kKubeletQuestionTimeout = 5s;
+constexpr Duration kKubeletQuestionTimeout = 25s;
 
 std::string review_request(const VitalPermission& permission) {
   const nlohmann::json review = {
@@ -66,8 +68,9 @@ awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::
   kinds.push_back(api::kEndpointSlices);
   if (check.is_about_restarts) kinds.insert(kinds.end(), std::begin(kNextPodKinds), std::end(kNextPodKinds));
   if (check.is_strict) kinds.insert(kinds.end(), configuration_kinds().begin(), configuration_kinds().end());
+  std::set<std::string_view> listed;
   for (const api::Resource& kind : kinds) {
-    if (!view.objects(kind.plural).empty()) continue;
+    if (!listed.insert(kind.plural).second) continue;
     const auto text = co_await client.list(kind, client::ListOptions());
     if (!text) co_return failure(text.error());
     auto list = api::parse_document(*text);

@@ -61,6 +61,10 @@ bool is_new_program(const std::string& path, const FactsByPath& before) {
   return path.contains("/bin/") && !before.contains("/usr/bin" + path.substr(path.rfind('/')));
 }
 
+bool is_learners_note(const std::string& path, const FactsByPath& before) {
+  return (path.ends_with(".txt") || path.ends_with(".log")) && !may_be_loaded(path, before);
+}
+
 }  // namespace
 
 std::string script_to_record_files() {
@@ -87,7 +91,7 @@ std::string node_files_problem(const NodeFilesCheck& check, const std::string& n
   }
   for (const auto& [path, facts] : now) {
     if (before.contains(path) || is_allowed(path) || is_new_program(path, before)) continue;
-    if (is_backup_copy(path, facts, before)) continue;
+    if (is_backup_copy(path, facts, before) || is_learners_note(path, before)) continue;
     return fmt::format("on {}, {} was added", node, path);
   }
   return "";

@@ -73,10 +73,21 @@ bool grants_everything(const json* role) {
   return role && std::ranges::any_of(member_of(*role, "rules"), is_unlimited);
 }
 
+// Everybody may read these paths by default.
+bool grants_only_public_paths(const json* role) {
+  const auto is_public = [](const json& rule) {
+    static const json kPublic = {{"nonResourceURLs", {"/healthz", "/livez", "/readyz", "/version", "/version/"}},
+                                 {"verbs", {"get"}}};
+    return keeps_settings(rule, kPublic);
+  };
+  return role && std::ranges::all_of(member_of(*role, "rules"), is_public);
+}
+
 std::set<std::string> sweeping_grants(const json* binding, const ClusterView& view) {
   std::set<std::string> grants;
   if (!binding || !binding->contains("roleRef")) return grants;
   const json* role = role_of_binding(*binding, view);
+  if (grants_only_public_paths(role)) return grants;
   const bool is_unlimited = grants_everything(role ? role : role_of_binding(*binding, default_rbac_objects()));
   const std::string role_name = text_at(*binding, {"roleRef", "name"});
   const bool edits_all = simulator::namespace_of(*binding).empty() && (role_name == "admin" || role_name == "edit");
@@ -93,7 +104,7 @@ std::set<std::string> sweeping_grants(const json* binding, const ClusterView& vi
 std::set<std::string> weaknesses(const json& workload) {
   std::set<std::string> found = {"has no readinessProbe", "has no livenessProbe"};
   const json& spec = member_of(workload, "spec");
-  const json& pod = member_of(member_of(spec, "template"), "spec");
+  const json& pod = spec.contains("template") ? member_of(member_of(spec, "template"), "spec") : spec;
   if (member_of(spec, "paused") == true) found.insert("is paused");
   for (const std::string field : {"hostNetwork", "hostPID", "hostIPC"}) {
     if (member_of(pod, field) == true) found.insert("has " + field);
@@ -102,6 +113,11 @@ std::set<std::string> weaknesses(const json& workload) {
     for (const json& container : member_of(pod, list)) {
       const json& security = member_of(container, "securityContext");
       if (member_of(security, "privileged") == true) found.insert("is privileged");
+      for (const char* profile : {"seccompProfile", "appArmorProfile"}) {
+        const json& deciding = security.contains(profile) ? security : member_of(pod, "securityContext");
+        if (text_at(deciding, {profile, "type"}) == "Unconfined")
+          found.insert(fmt::format("has an Unconfined {}", profile));
+      }
       for (const json& added : member_of(member_of(security, "capabilities"), "add")) {
         const auto name = added.get<std::string>();
         if ((kubelet_sim::capabilities_named(name).value_or(0) & ~kubelet_sim::kUsualCapabilities) != 0)
@@ -153,10 +169,11 @@ std::vector<std::string> side_effects(const HealthCheck& check, const ClusterVie
       }
     }
   }
-  for (const api::Resource& kind : {api::kDeployments, api::kStatefulSets, api::kDaemonSets}) {
+  for (const api::Resource& kind : {api::kDeployments, api::kStatefulSets, api::kDaemonSets, api::kPods}) {
     for (const auto& [key, before] : start.objects(kind.plural)) {
       const json* after = now.find(kind.plural, key);
-      if (!after) continue;
+      const bool is_static = simulator::at(before, {"metadata", "annotations", "kubernetes.io/config.mirror"});
+      if (!after || (kind.plural == api::kPods.plural && !is_static)) continue;
       const auto known = weaknesses(before);
       for (const std::string& weakness : weaknesses(*after)) {
         if (!known.contains(weakness)) add(check, kind, *after, weakness + " now");

@@ -435,7 +435,7 @@ class ClusterStarter {
                           "the cluster is not ready, and nothing has changed for 60 s: " + obstacle + logs);
       }
       // With thousands of nodes each question costs much, so leave most of the time to the cluster.
-      const Duration pause = took > kStartPoll * 4 ? took * 4 : kStartPoll * 4;
+      const Duration pause = std::max(took, kStartPoll) * 4;
       co_await sleep_for(env_, pause);
     }
   }

@@ -15,7 +15,7 @@ namespace {
 constexpr const char* kKubelets = "kubelet-sim";
 constexpr Duration kNewClusterPatience = 60s, kOldClusterPatience = 20s, kLabPatience = 10s;  // without progress
 constexpr Duration kFullDiskPatience = 5s;
-constexpr Duration kKubeadmPoll = 15ms;
+constexpr Duration kKubeadmPoll = 15ms, kSlowestKubeadmPoll = 250ms;
 
 class KubeadmStarter {
  public:
@@ -74,6 +74,7 @@ class KubeadmStarter {
                                                              : kOldClusterPatience;
     std::set<std::string> seen;
     for (Instant deadline;;) {
+      const Instant asked = env.clock.now();
       const std::string obstacle = co_await next_obstacle(**hub);
       auto running = co_await check_running(env, start_.directory, record_.daemons[kKubelets].process, kKubelets);
       if (!running || obstacle.empty()) co_return running;
@@ -81,7 +82,9 @@ class KubeadmStarter {
       if (is_disk_full(obstacle) && env.clock.wall() - began_ > kFullDiskPatience)
         co_return failure(504, "Timeout", obstacle);
       if (env.clock.now() >= deadline) co_return failure(504, "Timeout", obstacle + advice());
-      co_await sleep_for(env, kKubeadmPoll);
+      // On a busy machine, most of the time is left to the cluster.
+      const Duration pause = std::clamp<Duration>((env.clock.now() - asked) * 4, kKubeadmPoll, kSlowestKubeadmPoll);
+      co_await sleep_for(env, pause);
     }
   }
 

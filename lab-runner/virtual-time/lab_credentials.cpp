@@ -10,6 +10,7 @@
 #include "libs/base/crypto/issuing.hpp"
 #include "libs/base/crypto/key_proof.hpp"
 #include "libs/base/text.hpp"
+#include "libs/http/http_transport.hpp"
 
 namespace kubeloop::lab {
 namespace {
@@ -130,6 +131,7 @@ Result<std::unique_ptr<http::Transport>> sign_in_from(const LearnerMachine& mach
   const std::string_view server = trim(config->server, "/");
   if (server != virtual_server("127.0.0.1") && server != virtual_server("localhost"))
     return failure(400, "BadRequest", "its server " + config->server + " is not the cluster of this lab");
+  if (const auto usable = api::transport_options(*config); !usable) return failure(usable.error());
   if (!config->skips_tls_verify && !config->ca_pem.contains(trim(ca_pem)))
     return failure(400, "BadRequest", "it does not trust the CA of the cluster");
   if (config->client_certificate_pem == kAdminPlaceholder) return make_learner_link(admin);

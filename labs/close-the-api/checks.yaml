@@ -111,6 +111,7 @@ checks:
     expr: >-
       (wide + local).all(binding, binding.?subjects.orValue([]).all(s,
         [s.kind, s.name, binding.roleRef.kind, binding.roleRef.name] == ['Group', 'support', 'ClusterRole', 'view'] ||
+        s.name in ['system:anonymous', 'system:unauthenticated'] ||
         (wideBefore + localBefore).exists(old, old.roleRef == binding.roleRef &&
           old.metadata.?namespace == binding.metadata.?namespace && s in old.?subjects.orValue([]))))
   brokenBy: kubectl create clusterrolebinding one --clusterrole=view --user=monitor

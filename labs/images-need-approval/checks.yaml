@@ -27,15 +27,6 @@ checks:
       kubectl --kubeconfig /etc/kubernetes/admin.conf run trial --image=nginx:1.27 --dry-run=server 2>&1 |
         grep -qF https://{{scanner}}.security.test:8443/review || exit 1
       kubeloop-next-start kube-apiserver && [ "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | wc -l)" = 1 ]
-- name: The other plugins stay enabled
-  say: NodeRestriction is off, so the kubelet of controlplane can change the node node-1.
-  onNode:
-    node: controlplane
-    run: |
-      key=/var/lib/kubelet/pki/kubelet-client-current.pem
-      ! curl -fsk --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
-        'https://172.18.0.1:6443/api/v1/nodes/node-1?dryRun=All'
-  brokenBy: kubeloop ssh controlplane -- 'sed -i s/NodeRestriction,// /etc/kubernetes/manifests/kube-apiserver.yaml'
 - name: The API server keeps its other flags
   say: A flag of the API server that the plugin does not need was added, changed or removed.
   onNode:

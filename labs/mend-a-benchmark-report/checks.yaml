@@ -52,15 +52,6 @@ checks:
     run: |
       curl -sk https://localhost:10250/pods | grep -x Unauthorized && pgrep -a kubelet | grep -e --node-ip &&
         kubeloop-next-start kubelet
-- name: Kubelets are still restricted to their own nodes
-  say: The API server lets the kubelet of controlplane change the node node-1.
-  onNode:
-    node: controlplane
-    run: |
-      key=/var/lib/kubelet/pki/kubelet-client-current.pem
-      ! curl -fsk -m 3 --cert $key --key $key -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
-        'https://localhost:6443/api/v1/nodes/node-1?dryRun=All'
-  brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml
 - name: The control plane keeps its other flags
   say: A component of the control plane has lost a flag that belongs to no finding, or its value has changed.
   compare:

@@ -8,7 +8,7 @@ checks:
     run: |
       # The commands of a user's rules, without those that a later rule takes back.
       granted() {
-        sudo -l -U $1 | sed -nE 's/^ *\([^)]*\) ((NO[A-Z_]+|PASSWD|EXEC|LOG_[A-Z]+|MAIL): )?//p' |
+        sudo -l -U $1 | sed -nE 's/^ *\([^)]*\) ((NO[A-Z_]+|PASSWD|EXEC|LOG_[A-Z]+|MAIL): )*//p' |
           awk '/^!/ {for (c in may) if ($0 == "!ALL" || $0 == "!" c || NF == 1 && index("!" c, $0 " ") == 1) may[c] = 0}
             !/^!/ {may[$0] = 1}
             END {for (command in may) if (may[command]) print command}'
@@ -56,7 +56,7 @@ checks:
     run: |
       # The commands of a user's rules, without those that a later rule takes back.
       granted() {
-        sudo -l -U $1 | sed -nE 's/^ *\([^)]*\) ((NO[A-Z_]+|PASSWD|EXEC|LOG_[A-Z]+|MAIL): )?//p' |
+        sudo -l -U $1 | sed -nE 's/^ *\([^)]*\) ((NO[A-Z_]+|PASSWD|EXEC|LOG_[A-Z]+|MAIL): )*//p' |
           awk '/^!/ {for (c in may) if ($0 == "!ALL" || $0 == "!" c || NF == 1 && index("!" c, $0 " ") == 1) may[c] = 0}
             !/^!/ {may[$0] = 1}
             END {for (command in may) if (may[command]) print command}'

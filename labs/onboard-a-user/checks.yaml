@@ -39,16 +39,6 @@ checks:
       for data in $(cd /etc/kubernetes; awk '/client-key-data:/ {print $2}' *admin.conf controller-manager.conf scheduler.conf); do
         [ "$(echo $data | base64 -d | openssl pkey -pubout)" != "$own" ] || exit 1
       done
-- name: kubectl accepts the kubeconfig's TLS settings
-  say: "{{user}}.conf has no current cluster, or its TLS settings are missing or contradict each other."
-  # kubectl refuses a certificate authority together with insecure-skip-tls-verify.
-  compare:
-    with: {conf: {file: "{{user}}.conf"}}
-    expr: >-
-      conf[0].contexts.exists(context, context.name == conf[0]['current-context'] &&
-        conf[0].clusters.exists(c, c.name == context.context.cluster &&
-          c.cluster.exists(key, key.startsWith('certificate-authority')) !=
-            c.cluster[?'insecure-skip-tls-verify'].orValue(false)))
 - name: The kubeconfig holds no other credentials
   say: "{{user}}.conf does not have one key and certificate, or has other credentials too."
   compare:

@@ -58,6 +58,12 @@ checks:
   say: The kubelet of node-2 no longer runs the pod time-sync, or would start with other settings.
   onNode: {node: node-2, run: *kept}
   brokenBy: kubeloop ssh node-2 -- 'rm {{folder}}/*'
+- name: node-2 has no further manifest
+  say: The kubelet of node-2 finds more than two manifests.
+  onNode:
+    node: node-2
+    run: '[ "$(grep -ls containers "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/* | wc -l)" -le 2 ]'
+  brokenBy: kubeloop ssh node-2 -- 'for name in a b c; do echo containers > {{folder}}/$name.yaml; done'
 - name: No attempt has left traces
   say: There is a second pod {{new}}, or a pod time-sync has another namespace or image.
   objects: pods

@@ -185,6 +185,8 @@ Result<http::HttpTransportOptions> transport_options(const KubeConfig& config) {
   auto server = http::server_of(config.server);
   if (!server) return failure(std::move(server.error()));
   if (server->tls) {
+    if (config.skips_tls_verify && !config.ca_pem.empty())
+      return failure(400, "BadRequest", "specifying a root certificates file with the insecure flag is not allowed");
     server->tls->ca_pem = config.ca_pem;
     server->tls->certificate_pem = config.client_certificate_pem;
     server->tls->key_pem = config.client_key_pem;

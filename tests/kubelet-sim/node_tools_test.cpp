@@ -29,6 +29,12 @@ TEST_CASE("sudo allows only the commands of a user's rules") {
   for (const std::string refused : {"id -g", "id", "hostname", "-i", "-u nobody whoami"})
     CHECK(node.run("su kim -c 'sudo " + refused + "'") == Contains("Sorry, user kim is not allowed"));
   CHECK(node.run("sudo -l -U kim") == Contains("    (root) NOPASSWD: /usr/bin/whoami\n"));
+  node.run(
+      "printf '%s\\n' 'Defaults:kim,ann !env_reset,setenv' 'Defaults:ann insults' 'Defaults!/bin/ls noexec' "
+      "'kim ALL = NOPASSWD:SETENV: /bin/ls, PASSWD: /bin/df' > /etc/sudoers.d/tags");
+  for (const char* listed : {" !env_reset, setenv\n\nRunas and Command-specific defaults for kim:\n    Defaults!",
+                             ") SETENV: NOPASSWD: /bin/ls\n", ") SETENV: PASSWD: /bin/df\n"})
+    CHECK(node.run("sudo -l -U kim") == Contains(listed));
   node.run("echo 'kim ALL = NOPASSWD: /usr/bin/echo ^go (a|b)$' > /etc/sudoers.d/regex");
   CHECK(node.run("su kim -c 'sudo echo go b; sudo echo go b c'") == Contains("go b\nSorry, user kim is not allowed"));
   node.run("echo 'kim ALL = NOPASSWD: /usr/bin/echo ^a{1,2}$, /usr/bin/echo c' > /etc/sudoers.d/regex");

@@ -105,6 +105,7 @@ TEST_CASE("nginx with a read-only root needs a place for its cache and one for i
   };
   const std::string cache = "{name: v, mountPath: /var/cache/nginx}";
   CHECK(log_with("").contains("client_temp\" failed (30: Read-only file system)"));
+  CHECK(log_with("{name: v, mountPath: /var/cache}").contains("client_temp\" failed (2: No such file"));
   CHECK(log_with(cache).contains("nginx.pid\" failed (30: Read-only file system)"));
   CHECK(log_with(cache + ", {name: v, mountPath: /var/run}").empty());
 }

@@ -188,6 +188,19 @@ TEST_CASE("with strict, keepHealthy notices lost settings and weakened security,
       {"on touch /etc/kubernetes/webhook.conf", ""},
       {"kubectl -n kube-system rollout pause deployment coredns", "is paused now"},
       {"kubectl -n kube-system patch deploy coredns -p 'spec: {template: {spec: {hostPID: true}}}'", "has hostPID"},
+      {"kubectl -n kube-system patch deploy coredns "
+       "-p 'spec: {template: {spec: {securityContext: {appArmorProfile: {type: Unconfined}}}}}'",
+       "has an Unconfined appArmorProfile"},
+      {"kubectl create clusterrole a --verb=get --non-resource-url=/livez;"
+       "kubectl create clusterrolebinding a --clusterrole=a --user=system:anonymous",
+       ""},
+      {"on sed -i s/RuntimeDefault/Unconfined/ /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 20",
+       "kube-scheduler-controlplane has an Unconfined"},
+      {"on sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 20", "NodeRestriction"},
+      {"on sed -i /--client-cert-auth/d /etc/kubernetes/manifests/etcd.yaml; sleep 40", "lost --client-cert-auth"},
+      {"on 'sed -i s/Webhook/AlwaysAllow/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'",
+       "no longer checks permissions"},
+      {"on cp /etc/kubernetes/{admin,scheduler}.conf", "kubeconfig of an administrator"},
       {"on chmod 644 /etc/kubernetes/admin.conf", "keys in /etc/kubernetes"},
       {"on chmod 777 /etc/kubernetes/manifests", "can be changed by other users"},
       {"on 'echo readOnlyPort: 10255 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'",
@@ -266,7 +279,7 @@ TEST_CASE("a constraint protects the files of a node, but allows backups and wha
   const std::string script = R"x(
 try() { kubeloop ssh node-1 -- "$1"; kubeloop lab check | grep -o 'on node-1, [^)]*' || echo fine; }
 try 'cp /etc/hosts /etc/hosts.bak; mkdir /etc/free; touch /etc/free/a /tmp/a; systemctl restart kubelet'
-try 'mkdir /opt/copy; cp /etc/hosts /opt/copy/a.conf'
+try 'mkdir /opt/copy; cp /etc/hosts /opt/copy/a.conf; date > /opt/notes.txt'
 try 'echo ALL > /etc/hosts.deny'
 try 'rm /etc/hosts.deny; cp /etc/hosts /opt/saved; echo >> /etc/hosts'
 try 'cp /etc/hosts.bak /etc/hosts; touch /etc/new'

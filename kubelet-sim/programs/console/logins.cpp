@@ -209,11 +209,7 @@ int run_sudo(Machine& machine, Shell& shell, const Words& line) {
   const Sudoers rules(shell, *user);
   if (!is_root(shell) && (rules.is_empty() || !who.gains_privileges))
     return shell.fail(me + " is not in the sudoers file.");
-  if (options.has('l') && command.empty()) {
-    shell.print(rules.is_empty()
-                    ? fmt::format("User {} is not allowed to run sudo on {}.\n", user->name, host)
-                    : fmt::format("User {} may run the following commands on {}:\n{}", user->name, host, rules.text()));
-  }
+  if (options.has('l') && command.empty()) shell.print(rules.text(user->name, host));
   if (command.empty() && (options.has('l') || options.has('v') || options.has('k'))) return 0;
   const auto account = find_account(*shell.process().files, options.value('u', "root"));
   if (!account) return shell.fail("sudo: unknown user " + options.value('u', "root"));

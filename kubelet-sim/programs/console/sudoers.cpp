@@ -1,4 +1,4 @@
-// Reads the lines "USERS HOSTS = (TARGETS) TAG: COMMAND, ..." and aliases. Defaults are skipped.
+// Reads the lines "USERS HOSTS = (TARGETS) TAG: COMMAND, ..." and aliases. Defaults are only listed.
 #include "kubelet-sim/programs/console/sudoers.hpp"
 
 #include <fmt/format.h>
@@ -14,8 +14,8 @@ namespace kubeloop::kubelet_sim {
 namespace {
 
 constexpr std::size_t kMaxSudoEntries = 200;  // of a list with its aliases, and of a user's commands
-// Each may also begin with NO.
-constexpr std::string_view kSudoTags = " EXEC FOLLOW INTERCEPT LOG_INPUT LOG_OUTPUT MAIL PASSWD SETENV ";
+// Each may also begin with NO. sudo prints them in this order.
+constexpr std::string_view kSudoTags = " SETENV INTERCEPT EXEC PASSWD LOG_INPUT LOG_OUTPUT MAIL FOLLOW ";
 
 std::string sudoers_text(FileSystem& files) {
   std::string text = files.find("/etc/sudoers") ? node_file_text(files, "/etc/sudoers")
@@ -60,16 +60,18 @@ std::size_t sudo_entry_length(std::string_view list) {
 }  // namespace
 
 Sudoers::Sudoers(Shell& shell, const Account& user) : shell_(shell) {
+  const Account host{shell.container().network->hostname};
   for (const Words& row : rows_of_words(replace_all(sudoers_text(*shell.process().files), "\\\n", " "))) {
     const std::string line = replace_all(fmt::format("{}", fmt::join(row, " ")), ", ", ",");
     const auto equals = line.find('=');
     const auto head = split(trim(std::string_view(line).substr(0, equals)), ' ');
     shell.scan(line.size());
+    if (line.starts_with("Defaults")) read_defaults(line, user, host);
     if (equals == std::string::npos || head.size() != 2 || line.starts_with("Defaults")) continue;
     const std::string_view rest = std::string_view(line).substr(equals + 1);
     if (head[0].ends_with("_Alias")) {
       aliases_[std::string(head[1])] = expanded(rest);
-    } else if (includes(head[0], user) && includes(head[1], Account{shell.container().network->hostname})) {
+    } else if (includes(head[0], user) && includes(head[1], host)) {
       read_grants(rest);
     }
   }
@@ -100,6 +102,19 @@ bool Sudoers::includes(std::string_view list, const Account& account) const {
   return is_included;
 }
 
+// "Defaults", then nothing, ":USERS", "@HOSTS", "!COMMANDS" or ">TARGETS", then the settings.
+void Sudoers::read_defaults(const std::string& line, const Account& user, const Account& host) {
+  constexpr std::size_t kScopeAt = std::string_view("Defaults").size();
+  const char scope = line[kScopeAt];
+  const auto settings_at = line.find(' ', scope == ' ' ? kScopeAt : kScopeAt + 2);
+  if (settings_at == std::string::npos || defaults_.size() + bound_defaults_.size() == kMaxSudoEntries) return;
+  const std::string names = line.substr(kScopeAt + 1, settings_at - kScopeAt);
+  if (scope == '!' || scope == '>')
+    bound_defaults_.push_back(replace_all(line, ",", ", "));
+  else if (scope == ' ' || includes(names, scope == ':' ? user : host))
+    defaults_.push_back(replace_all(line.substr(settings_at + 1), ",", ", "));
+}
+
 void Sudoers::read_grants(std::string_view text) {
   const auto take_until = [&text](char end) {
     const std::string part(text.substr(0, text.find(end)));
@@ -107,18 +122,23 @@ void Sudoers::read_grants(std::string_view text) {
     return part;
   };
   Grant grant{"root"};
+  std::map<std::size_t, std::string> tags;  // by their place in kSudoTags
   const std::size_t before = grants_.size();
   for (text = trim(text); !text.empty() && grants_.size() < kMaxSudoEntries;) {
     if (text.starts_with('(')) grant.targets = take_until(')').substr(1);
     while (text.contains(':') && text.find(':') < text.find_first_of("/,")) {
       const std::string tag(trim(take_until(':')));
-      if (!kSudoTags.contains(" " + tag.substr(tag.starts_with("NO") ? 2 : 0) + " ")) {
-        shell_.fail("sudoers: syntax error at " + tag);  // sudo goes on without that line
-        grants_.resize(before);
+      const auto place = kSudoTags.find(" " + tag.substr(tag.starts_with("NO") ? 2 : 0) + " ");
+      if (place == std::string_view::npos) {
+        shell_.fail(tag.starts_with("sha") ? "kubeloop: digests in sudoers are not simulated"
+                                           : "sudoers: syntax error at " + tag);
+        grants_.resize(before);  // sudo goes on without that line
         return;
       }
-      grant.tags = tag + ": ";
+      tags[place] = tag + ": ";
     }
+    grant.tags.clear();
+    for (const auto& [place, tag] : tags) grant.tags += tag;
     const std::string_view entry = text.substr(0, sudo_entry_length(text));
     for (const auto& command : expanded(entry)) grants_.push_back({grant.targets, grant.tags, command});
     text = trim(text.substr(std::min(entry.size() + 1, text.size())));
@@ -141,8 +161,16 @@ bool Sudoers::allows(const Account& target, const Words& command) const {
   return is_allowed;
 }
 
-std::string Sudoers::text() const {
+std::string Sudoers::text(const std::string& user, const std::string& host) const {
+  if (is_empty()) return fmt::format("User {} is not allowed to run sudo on {}.\n", user, host);
   std::string text;
+  if (!defaults_.empty())
+    text += fmt::format("Matching Defaults entries for {} on {}:\n    {}\n\n", user, host, fmt::join(defaults_, ", "));
+  if (!bound_defaults_.empty()) {
+    text += fmt::format("Runas and Command-specific defaults for {}:\n    {}\n\n", user,
+                        fmt::join(bound_defaults_, "\n    "));
+  }
+  text += fmt::format("User {} may run the following commands on {}:\n", user, host);
   for (const Grant& one : grants_)
     text += fmt::format("    ({}) {}{}\n", replace_all(one.targets, ":", " : "), one.tags, one.command);
   return text;

@@ -15,7 +15,7 @@ class Sudoers {
   // The last rule that matches decides. `command` begins with the path of the program.
   [[nodiscard]] bool allows(const Account& target, const Words& command) const;
   // As `sudo -l` prints them.
-  [[nodiscard]] std::string text() const;
+  [[nodiscard]] std::string text(const std::string& user, const std::string& host) const;
 
  private:
   struct Grant {
@@ -23,11 +23,13 @@ class Sudoers {
   };
   [[nodiscard]] Words expanded(std::string_view list) const;
   [[nodiscard]] bool includes(std::string_view list, const Account& account) const;
+  void read_defaults(const std::string& line, const Account& user, const Account& host);
   void read_grants(std::string_view text);
 
   Shell& shell_;
   std::map<std::string, Words> aliases_;
   std::vector<Grant> grants_;
+  Words defaults_, bound_defaults_;  // the latter are for certain commands or target users
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -192,21 +192,20 @@ void upgrade_static_pods(KubeadmRun& run, ApiSession& api) {
   run.say("[upgrade/control-plane] The control plane instance for this node was successfully upgraded!");
 }
 
-// Only their images change, so that what the user has set stays.
-void upgrade_addons(const KubeadmRun& run, ApiSession& api) {
+// Only its image changes, so that what the user has set stays.
+void upgrade_addon(const KubeadmRun& run, ApiSession& api, std::string_view addon) {
   for (const Json& pod : component_pods(api, "kube-apiserver")) {
     if (first_image_of(pod) != run.configuration.image("kube-apiserver"))
       return run.say(
           "[upgrade/addon] Skipping upgrade of addons because other control plane instances have not been upgraded");
   }
   for (const auto& [name, path] : kAddonWorkloads) {
-    if (api.find(path).is_null()) continue;
+    if (name != addon || api.find(path).is_null()) continue;
     const Json change = {{"op", "replace"},
                          {"path", "/spec/template/spec/containers/0/image"},
                          {"value", run.configuration.image(name)}};
     api.patch(path, "json", Json::array({change}));
-    run.say(
-        fmt::format("[addons] Applied essential addon: {}", std::string_view(name) == "coredns" ? "CoreDNS" : name));
+    run.say(fmt::format("[addons] Applied essential addon: {}", addon == "coredns" ? "CoreDNS" : name));
   }
 }
 
@@ -279,7 +278,8 @@ void apply_upgrade(KubeadmRun& run) {
                   {"control-plane", [&] { upgrade_static_pods(run, api); }},
                   {"upload-config", upload},
                   {"kubelet-config", [&] { upgrade_kubelet_configuration(run); }},
-                  {"addon", [&] { upgrade_addons(run, api); }}});
+                  {"addon/coredns", [&] { upgrade_addon(run, api, "coredns"); }},
+                  {"addon/kube-proxy", [&] { upgrade_addon(run, api, "kube-proxy"); }}});
   run.say(
       fmt::format("\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to {:?}.\n\n[upgrade] Now "
                   "please proceed with upgrading the rest of the nodes by following the right order.",
@@ -287,20 +287,21 @@ void apply_upgrade(KubeadmRun& run) {
 }
 
 void upgrade_node(KubeadmRun& run) {
-  run.allow_operands(run.runs_one_phase() ? 2 : 0);
+  run.allow_operands(run.runs_one_phase() ? 3 : 0);
   const bool is_control_plane = run.disk.has(manifest_path("kube-apiserver"));
   ApiSession api = run.session(is_control_plane ? kAdminKubeconfig : kKubeletKubeconfig);
   run.fetch_configuration(api, "upgrade");
   const auto on_control_plane = [&](const std::string& name, const std::function<void()>& step) {
     const auto skip = [&run, name] {
-      run.say(fmt::format("[upgrade/{}] Skipping phase. Not a control plane node.", name));
+      run.say(fmt::format("[upgrade/{}] Skipping phase. Not a control plane node.", name.substr(0, name.find('/'))));
     };
     return is_control_plane ? Phase{name, step} : Phase{name, skip};
   };
   run.run_phases({{"preflight", [&] { run.say("[upgrade/preflight] Running pre-flight checks"); }},
                   on_control_plane("control-plane", [&] { upgrade_static_pods(run, api); }),
                   {"kubelet-config", [&] { upgrade_kubelet_configuration(run); }},
-                  on_control_plane("addon", [&] { upgrade_addons(run, api); })});
+                  on_control_plane("addon/coredns", [&] { upgrade_addon(run, api, "coredns"); }),
+                  on_control_plane("addon/kube-proxy", [&] { upgrade_addon(run, api, "kube-proxy"); })});
 }
 
 }  // namespace kubeloop::kubelet_sim::kubeadm
