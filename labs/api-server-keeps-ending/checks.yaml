@@ -49,6 +49,12 @@ checks:
   say: A kubeconfig, a certificate or a key was changed or deleted.
   onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/files.sha256}
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/scheduler.conf
+- name: Root's kubeconfig connects as before
+  say: The kubeconfig of root on controlplane has other connection settings or credentials.
+  onNode:
+    node: controlplane
+    run: yq -o json . /root/.kube/config | jq -S '[.clusters, .users]' | cmp -s - /var/lib/misc/kubeconfig.json
+  brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/super-admin.conf /root/.kube/config
 - name: The permissions are unchanged
   say: A file or directory of the control plane has another mode or owner.
   onNode:

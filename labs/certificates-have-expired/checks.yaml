@@ -78,6 +78,17 @@ checks:
           sort | cmp -s - $old || exit 1
       done
   brokenBy: kubeloop ssh controlplane -- sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-scheduler.yaml
+- name: The administrator's key stays private
+  say: Every user of controlplane can read a copy of the administrator's kubeconfig.
+  onNode:
+    node: controlplane
+    # The key in a backup of an expired kubeconfig opens nothing.
+    run: |
+      key=$(awk '/client-key-data:/ {print $2}' /etc/kubernetes/admin.conf)
+      [ -n "$key" ] || exit 0
+      ! find /etc /opt /usr/local -type d ! -perm -001 -prune -o -type f -perm -004 -print |
+        xargs grep -lsF "$key" | grep .
+  brokenBy: kubeloop ssh controlplane -- install -m 644 /etc/kubernetes/admin.conf /etc/admin.conf
 - name: No component is an administrator
   say: The scheduler, the controller manager or the kubelet of controlplane has an administrator's certificate.
   onNode:

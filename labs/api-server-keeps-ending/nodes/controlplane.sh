@@ -9,6 +9,7 @@ find /etc/kubernetes -type f ! -path '*/manifests/*' -exec sha256sum {} + > /var
   find /etc/kubernetes ! -path '*/manifests/*' -exec stat -c '%a %u %g %n' {} +
   find /var/lib/etcd /var/lib/kubelet/pki -type d -exec stat -c '%a %u %g %n' {} +
 } > /var/lib/misc/files.modes
+yq -o json . /root/.kube/config | jq -S '[.clusters, .users]' > /var/lib/misc/kubeconfig.json
 old=$(crictl ps -q --name kube-apiserver)
 sed -i '/--etcd-servers=/s/:2379/:{{port}}/' /etc/kubernetes/manifests/kube-apiserver.yaml
 while crictl ps -q | grep -q "$old"; do sleep 0.05; done
