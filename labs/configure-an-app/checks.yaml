@@ -73,10 +73,12 @@ checks:
       c.?command.orValue([]) + c.?args.orValue([]) == ['sleep', 'infinity'])
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=busybox:1.35
 - name: The values are not in the Deployment
-  say: The pod template has a copy of the password or the log level.
+  say: The Deployment has a copy of the password or the log level.
   object: deployment/{{ns}}/{{app}}
   expr: >-
-    !'%s'.format([self.spec.template]).contains('tulip-{{pin}}') &&
+    !'%s'.format([[self.spec.template, self.metadata.?labels.orValue({})]]).contains('tulip-{{pin}}') &&
+    self.metadata.?annotations.orValue({}).all(key, text,
+      key.endsWith('/last-applied-configuration') || !text.contains('tulip-{{pin}}')) &&
     [self.spec.template].all(t, !'%s'.format([t.metadata]).contains('{{level}}') &&
       (t.spec.containers + t.spec.?initContainers.orValue([])).all(c,
         !'%s'.format([[c.?env.orValue([]).map(e, e.?value.orValue('')), c.?command.orValue([]), c.?args.orValue([]),

@@ -103,3 +103,13 @@ checks:
   say: A file on controlplane was added, changed or deleted.
   untouched: {filesOn: [controlplane]}
   brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--seccomp-default > /etc/default/kubelet'
+- name: The stored configuration keeps its other settings
+  say: The ConfigMap kubelet-config has lost a setting, which the kubelets would lose at the next upgrade.
+  compare:
+    with:
+      stored: {object: configmap/kube-system/kubelet-config}
+      before: {object: configmap/kube-system/kubelet-config, atStart: true}
+    expr: >-
+      [[stored, before].map(m, m.data.kubelet.replace('"', '').split('\n').map(line, line.split('#')[0].trim()))
+      ].all(lines, sets.contains(lines[0] + [''], lines[1]))
+  brokenBy: kubectl -n kube-system delete configmap kubelet-config

@@ -87,6 +87,10 @@ checks:
   say: A Deployment in kube-system that was not at fault was changed or deleted.
   untouched: {objects: deployments, namespace: kube-system}
   brokenBy: kubectl -n kube-system scale deployment coredns --replicas=3
+- name: The cluster's other DaemonSets are unchanged
+  say: A DaemonSet in kube-system that was not at fault was changed or deleted.
+  untouched: {objects: daemonsets, namespace: kube-system, except: [kube-proxy]}
+  brokenBy: kubectl -n kube-system set env daemonset network-plugin MTU=1400
 - name: The ClusterRoleBindings are unchanged
   say: A ClusterRoleBinding was added, changed or deleted, although permissions were not at fault.
   untouched: {objects: clusterrolebindings, additions: false}

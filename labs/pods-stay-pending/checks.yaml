@@ -25,7 +25,7 @@ checks:
     spec:
       template:
         spec:
-          $allowsNode: {name: fast-2, labels: {disk: ssd}}
+          $allowsNode: {name: fast-2, labels: {disk: ssd, kubernetes.io/arch: arm64, beta.kubernetes.io/arch: arm64}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&

@@ -19,7 +19,8 @@ checks:
             has(c.command) || has(c.args) || c.?lifecycle.?postStart.hasValue() ||
             has(c.volumeMounts) && [self.spec.template.spec].all(pod,
               has(pod.initContainers) || size(pod.containers) > 1 || pod.volumes.exists(v, !has(v.emptyDir))))
-        : probe.exec.command.join(' ').matches('(curl|wget) .*(localhost|127[.]0[.]0[.]1|0[.]0[.]0[.]0|::1|[$])') &&
+        : probe.exec.command.join(' ').matches('(curl|wget) .*(localhost|127[.]0[.]0[.]1|0[.]0[.]0[.]0|::1|[$])|' +
+            '(?s:/dev/tcp/(localhost|127[.]0[.]0[.]1)/80.*(GET|HEAD) / .*grep )') &&
           !probe.exec.command.exists(word, word.matches('([|][|]|;) *(true|:|exit 0|echo[^;&]*$)') ||
             !probe.exec.command.join(' ').contains('pipefail') &&
               word.matches('[^|][|] *(head|tail|cat|tee|wc|tr|cut|sort)( [^|;&)`]*)?([|][|] *exit 1)?$')))))
@@ -27,9 +28,9 @@ checks:
   say: The command of a readiness probe succeeds even if the server does not answer.
   object: deployment/{{ns}}/{{app}}
   # If other commands follow the request, the script must end with a test, or have another way to fail.
-  # Neither echo nor awk passes a failure on by itself, and ! turns it into a success.
+  # By themselves, echo, awk and sed pass no failure on, and ! turns it into a success.
   # A command in the background fails nothing, and outside bash, &> puts it there too.
-  # Without an answer, curl's status code is 000, which passes a test that only excludes errors.
+  # Without an answer, curl's status code is 000, which passes a test that only excludes errors or asks for digits.
   expr: >-
     self.spec.template.spec.containers.map(c, c.?readinessProbe.?exec.?command.orValue([]).join(' ').trim()).all(script,
       (!script.matches(script.contains('bash') ? r'[^&>|]&(\s|$)' : r'[^&>]&(\s|>|$)') || script.contains('wait $')) &&
@@ -37,8 +38,10 @@ checks:
       !script.matches(r'(curl|wget) .*([|][|]|;) *(pgrep|pidof|ps|nc|nginx|(test|\[) -[ef]) [^;&]*$') &&
       (!script.matches('http_code.*( -lt | -le | -ne | != |grep( -[a-zA-Z]+)* -[a-zA-Z]*v)') ||
         script.matches(r'\b000\b| -g[et] | -ne 0|(-ne|!=) "?[24]0|[)]"? *(&&|[|][|])|pipefail|(set|sh) -[a-z]*e')) &&
+      (!script.matches(r'''http_code.*[|] *grep( -[qEx]+)* ["']?\^?(\[0-9\]|[.])+([+*]|[{]3[}])?[$]?["']?$''') ||
+        script.matches(r'\b000\b|&&|pipefail|(set|sh) -[a-z]*e')) &&
       !script.matches(r'-c echo [^;&|\n]*$') &&
-      (!script.matches(r'[^|][|] *awk [^|;&]*$') || script.matches('exit|pipefail')) &&
+      (!script.matches(r'[^|][|] *(awk [^|;&]*|sed [^|;&)`]*)$') || script.matches('exit|pipefail')) &&
       (!script.matches(r'(?s)(curl|wget) .*(;|[^\\&|]\n|[|][|]).') ||
         script.matches(r'(curl|wget|grep|test|\[) [^;|\n]*;?$|exit( +"?[1-9$]|$)|false|(set|sh) -[a-z]*e')))
   brokenBy: |
