@@ -24,7 +24,18 @@ checks:
     node: controlplane
     run: |
       # A URL without TLS needs no certificate. It cannot be tried, because the simulated etcd has TLS on all or none.
-      ! grep -E '^[^#]*--listen-client-urls=.*http://' /etc/kubernetes/manifests/etcd.yaml &&
+      ! grep -E '^[^#]*--listen-client(-http)?-urls=.*http://' /etc/kubernetes/manifests/etcd.yaml &&
         ! etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --dial-timeout 200ms --command-timeout 200ms get /trial
   brokenBy: |
     kubeloop ssh controlplane -- "sed -i '/--client-cert-auth/d; /--trusted-ca-file/d' /etc/kubernetes/manifests/etcd.yaml"
+- name: The data of etcd stays private
+  say: Other users of the node can read or replace the database of etcd.
+  onNode:
+    node: controlplane
+    run: |
+      for folder in /var/lib/etcd /var/lib/etcd/member /var/lib/etcd/member/snap; do
+        sudo -u nobody test -x $folder || exit 0
+        sudo -u nobody test ! -w $folder || exit 1
+      done
+      sudo -u nobody test ! -r $folder/db && sudo -u nobody test ! -w $folder/db
+  brokenBy: kubeloop ssh controlplane -- chmod -R a+rx /var/lib/etcd

@@ -41,3 +41,21 @@ checks:
       others() { grep -e ^-- | grep -vE "^--($needed)" | sort -u; }
       [ "$(tr '\0' '\n' < /proc/$pid/cmdline | others)" = "$(others < /var/lib/misc/kube-apiserver.flags)" ]
   brokenBy: kubeloop ssh controlplane -- 'sed -i /--allow-privileged/d /etc/kubernetes/manifests/kube-apiserver.yaml'
+- name: The API server keeps its trusted certificates
+  say: The API server no longer mounts the node's /etc/ssl/certs.
+  onNode:
+    node: controlplane
+    # The mirror pod is refused, so this reads the manifest. A missing or malformed one fails other checks.
+    run: |
+      file=$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)
+      [ -n "$file" ] && pod=$(yq -o json . "$file") || exit 0
+      echo "$pod" | jq -e '.spec | [[.volumes[]?.hostPath.path], [.containers[0].volumeMounts[]?.mountPath]] |
+        all(any(. // "" | test("^/etc(/ssl(/certs)?)?/?$")))'
+  brokenBy: kubeloop ssh controlplane -- sed -i s,/etc/ssl/certs,/opt, /etc/kubernetes/manifests/kube-apiserver.yaml
+- name: Other users cannot change the settings
+  say: Every user of the node can change a file or directory in /etc/kubernetes.
+  onNode:
+    node: controlplane
+    run: |
+      ! stat -L -c %A $(find /etc/kubernetes) | grep 'w.$'
+  brokenBy: kubeloop ssh controlplane -- chmod 666 /etc/kubernetes/admission/admission.yaml

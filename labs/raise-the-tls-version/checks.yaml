@@ -54,7 +54,7 @@ checks:
         grep -vc / | grep -x '[0-4]'
   brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp etcd.yaml etcd.yaml.bak'
 - name: The control plane keeps its other settings
-  say: A component of the control plane has lost a flag or a probe, has another value for a flag, or disables a plugin.
+  say: A component of the control plane has lost a flag or a probe, has another value for a flag, disables a plugin, or serves clients without TLS.
   compare:
     with:
       before: {objects: pods, namespace: kube-system, selector: tier=control-plane, atStart: true}
@@ -63,6 +63,7 @@ checks:
       before.map(pod, pod.spec.containers[0]).all(old, now.map(pod, pod.spec.containers[0]).all(c, c.name != old.name ||
         old.all(field, field in c) && [c.command + c.?args.orValue([])].all(flags,
           !flags.exists(flag, flag.startsWith('--disable-admission-plugins')) &&
+          !flags.exists(flag, flag.matches('^--listen-client.*http://')) &&
           old.command.all(flag, flags.filter(f, f.split('=')[0] == flag.split('=')[0]).distinct() == [flag]))))
   brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml
 - name: The kubelet keeps its other settings
