@@ -132,12 +132,14 @@ checks:
   compare:
     with: *policies
     # docker.io is tried above, and may appear as the default for images without a registry.
+    # But no rule may name one of its repositories.
     expr: >-
       size(bindings) > 0 && policies.filter(p, bindings.exists(b, b.spec.policyName == p.metadata.name)).all(p,
         (p.spec.?matchConditions.orValue([]) + p.spec.?variables.orValue([]) + p.spec.?validations.orValue([]))
           .all(rule, rule.expression.replace('\\', '').replace('[.]', '.')
             .findAll(r'[a-z0-9.-]+[.]([a-z]+/|(io|com|org|net)\b)')
-            .all(host, host.replace('/', '') in ['{{registry}}', 'docker.io'])))
+            .all(host, host.replace('/', '') in ['{{registry}}', 'docker.io']) &&
+            !rule.expression.replace('"', "'").replace("library/'", "'").matches("['^](docker[.]io/)?[a-z0-9-]+/")))
 - name: Our images are admitted
   say: A pod with one container from the company's registry is refused.
   admits: {object: {<<: *pod, spec: {containers: [*ours]}}}

@@ -49,6 +49,14 @@ checks:
     additions: false
     allow: [spec.scaleTargetRef, spec.behavior, metadata.labels]
   brokenBy: kubectl -n {{ns}} patch hpa {{app}} -p '{"spec":{"minReplicas":3}}'
+- name: The HPA can still remove pods
+  say: The HPA would never scale the Deployment down again.
+  objects: hpa
+  namespace: {{ns}}
+  matches: {spec: {behavior: {scaleDown: {selectPolicy: Disabled}}}}
+  count: 0
+  brokenBy: >-
+    kubectl -n {{ns}} patch hpa {{app}} -p '{"spec":{"behavior":{"scaleDown":{"selectPolicy":"Disabled"}}}}'
 - name: The Deployment still runs its application
   say: No container of the Deployment runs nginx any more.
   object: deployment/{{ns}}/{{app}}

@@ -1,7 +1,9 @@
 keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The Job completes with both containers
-  say: The Job {{job}} has not completed with its volume and only its two containers, their images, commands and mounts.
+  say: >-
+    The Job {{job}} has not completed exactly once, with its volume and only its two containers, their images,
+    commands and mounts.
   points: 7
   object: job/{{ns}}/{{job}}
   condition: Complete
@@ -15,7 +17,7 @@ checks:
             volumeMounts: &mounts [{name: logs, mountPath: /logs, subPath: null, subPathExpr: null, readOnly: null}]
           initContainers: [{name: shipper, restartPolicy: Always, image: *image, volumeMounts: *mounts}]
           volumes: [{name: logs, emptyDir: {$exists: true}}]
-    status: {succeeded: {$gte: 1}}
+    status: {succeeded: 1}
   expr: >-
     (self.spec.template.spec.containers + self.spec.template.spec.initContainers).all(c, size(c.volumeMounts) == 1) &&
     sets.equivalent(

@@ -31,7 +31,8 @@ checks:
       !self.spec.initContainers.exists(c, c.name != 'prepare' &&
         c.?volumeMounts.orValue([]).exists(m, m.name == 'pages' && !m.?readOnly.orValue(false)) &&
         words[c.name].findAll(r'(> *\S*|\b(cp|mv|tee|wget|sed( -\w+)* -i\S*) (<<|[^;&|<\n])*)index\.html(( +\S+)?\.\w+)?')
-          .exists(w, !w.startsWith('cp ') || w.endsWith('index.html'))))
+          .exists(w, !w.startsWith('cp ') || w.endsWith('index.html') && [w.split(' ').last().value()].all(target,
+            !target.startsWith('/') || c.volumeMounts.exists(m, m.name == 'pages' && target.startsWith(m.mountPath))))))
 - name: The web server can only read the volume
   say: >-
     No container web with nginx:1.27 has only the read-only volume at /usr/share/nginx/html, or a container that

@@ -10,7 +10,10 @@ checks:
         stages[i].image.matches('^(docker.io/)?(library/)?' + image + '(@|$)'))
 - name: The Dockerfile holds no password
   say: The Dockerfile has the password, or passes one into the build.
-  answer: {file: Dockerfile, lacks: "{{password}}|(^|\n)([^#\n]*type=secret|(ARG|arg) [^\n]*(PASS|[Pp]ass|PWD))"}
+  # Here and for the manifest, the three words are how the passwords in lab.yaml begin in base64.
+  answer:
+    file: Dockerfile
+    lacks: "{{password}}|dHVsaXAtNDcx|bWFwbGUtMDgx|Y2VkYXItMjM0|(^|\n)([^#\n]*type=secret|(ARG|arg) [^\n]*(PASS|[Pp]ass|PWD))"
 - name: The image gets no password
   say: The Dockerfile cannot be parsed, sets a password, or takes one from a file.
   compare:
@@ -33,7 +36,9 @@ checks:
             commands.exists(c, c[0].matches('add(user|group)|(user|group)add') && name in c)))
 - name: The manifest holds no password
   say: deployment.yaml has the password, or a Secret.
-  answer: {file: deployment.yaml, lacks: "{{password}}|(^|\n)[^#\n]*kind\"?: *[\"']?Secret"}
+  answer:
+    file: deployment.yaml
+    lacks: "{{password}}|dHVsaXAtNDcx|bWFwbGUtMDgx|Y2VkYXItMjM0|(^|\n)[^#\n]*kind\"?: *[\"']?Secret"
 # The next four checks apply to both the Deployments in the file and the one in the cluster.
 - name: The pod gets the password from the Secret
   say: In deployment.yaml or in the cluster, {{app}} has a literal password, or does not get DB_PASSWORD from the Secret db.
@@ -131,13 +136,16 @@ checks:
         '^(set|cd|echo|true|test|id|ls|cat|grep)( [^>]*)?$|^(mkdir|touch)( -p)?( /(tmp|home/[^/ ]+)/[^ ]+)+$'))))
   brokenBy: printf 'USER {{uid}}\nRUN apk update\n' >> Dockerfile
 - name: The user can be created
-  say: The last stage of the Dockerfile creates its user or group twice, or the user in a group that does not exist.
+  say: >-
+    The last stage of the Dockerfile creates its user or group twice, or the user without a name or in a group that
+    does not exist.
   compare:
     with: *dockerfile
     # Without -G or -S, adduser also creates a group with the name and number of the user.
     expr: >-
       [stages[1].steps.map(s, !s.text.contains('||'), s.commands).flatten()].all(commands,
         commands.all(i, c, c[0] != 'adduser' ||
+          !c.join(' ').matches(r'^adduser( (-[DHS]*[uGhs]|--(uid|ingroup|home|shell)) \S+| -\S+)*$') &&
           !commands.slice(0, i).exists(before, before[0] == 'adduser' &&
             (before.last() == c.last() || '{{uid}}' in before && '{{uid}}' in c)) &&
           c.all(at, word, !(word in ['-G', '--ingroup']) || c[at + 1] in ['root', 'users', 'nobody', 'nogroup'] ||
@@ -177,7 +185,8 @@ checks:
       stages[1].steps.filter(s, s.instruction in ['copy', 'add']).all(s,
         s.instruction == 'copy' && s.flags.from.lowerAscii() in ['0', string(stages[0].name)] &&
         s.words.slice(0, size(s.words) - 1).all(source, source.matches('^/(etc|usr/share)/') ||
-          stages[0].steps.exists(build, build.commands.exists(c, c[0] == 'go' && '-o' in c &&
+          stages[0].steps.exists(build, build.commands.map(c, c.map(word, word.split('=')).flatten()).exists(c,
+            c[0] == 'go' && '-o' in c &&
             [c[c.indexOf('-o') + 1].replace('./', '')].all(output,
               ((output.startsWith('/') ? '' :
                 stages[0].steps.map(w, w.instruction == 'workdir', w.words[0]).last().orValue('/go') + '/') + output + '/')
@@ -190,7 +199,8 @@ checks:
     # The program is named by its path, or found in PATH or in the working directory.
     # An init process may start it, if the stage installs that.
     expr: >-
-      [['cmd', 'entrypoint'].map(kind, stages[1].steps.filter(s, s.instruction == kind)).flatten().last().value()]
+      [['cmd', 'entrypoint'].map(kind, stages[1].steps.filter(s, s.instruction == kind).last()).unwrapOpt()
+        .filter(s, size(s.words) > 0).last().value()]
       .map(start, start.words.filter(word, word != 'exec' &&
         !{'tini': '/sbin/', 'dumb-init': '/usr/bin/'}.exists(init, directory,
           start.words[0] in [init, directory + init] && (word == start.words[0] || word.startsWith('-')) &&

@@ -17,7 +17,8 @@ checks:
     !has(self.spec.jobTemplate.spec.template.spec.initContainers) &&
     self.spec.jobTemplate.spec.template.spec.containers.all(c,
       c.image.matches('^(([a-z0-9-]+[.])?docker.io/)?(library/)?busybox:1.36$') &&
-      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(
+      (c.?command.orValue([]) + c.?args.orValue([]))
+        .map(word, word.split('\n').filter(line, !line.trim().startsWith('#')).join('\n')).join(' ').matches(
         '^(.*sh( +-[a-z]*o +[a-z]+| +-[a-z-]+)+\\s+(set( +-[a-z]*o +[a-z]+| +-[a-z]+)+[;\\s]+)?(exec +)?)?' +
         '(/bin/|(/bin/)?busybox +)?echo +.?saved.?[;\\s]*$'))
 - name: Backups do not overlap, and enough are kept

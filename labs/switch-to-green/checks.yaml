@@ -53,7 +53,8 @@ checks:
       objects: pods
       namespace: "{{ns}}"
       expr: >-
-        [true, false].all(next, objects.exists(pod, pod.metadata.name.startsWith('{{app}}-green-') &&
+        [true, false].all(next, objects.exists(pod,
+          pod.metadata.?generateName.orValue('').matches('^{{app}}-green-[a-z0-9]+-$') &&
           pod.status.?containerStatuses.orValue([]).exists(c, c.ready) &&
           pod.spec.containers.exists(c, c.image.endsWith('nginx:1.27')) == next))
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}}-green '*=nginx:1.26'
