@@ -80,6 +80,10 @@ checks:
       /etc/kubernetes/manifests, "/etc/systemd/system/{{unit}}.service", "/etc/systemd/system/{{unit}}.service.d",
       "/etc/systemd/system/multi-user.target.wants/{{unit}}.service"]
   brokenBy: kubeloop ssh node-2 -- sed -i /staticPodPath/d /var/lib/kubelet/config.yaml
+- name: The kubelet keeps its directories
+  say: A directory that the kubelet of node-2 reads was deleted or moved.
+  onNode: {node: node-2, run: test -d /etc/kubernetes/manifests}
+  brokenBy: kubeloop ssh node-2 -- rm -r /etc/kubernetes/manifests
 - name: You left no privileged pod behind
   say: A privileged pod or container that was created during the investigation still runs.
   objects: pods

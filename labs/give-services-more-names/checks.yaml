@@ -48,7 +48,8 @@ checks:
     - sh
     - -c
     - |
-      nslookup {{alias}} > /dev/null && wget -qO- -T 2 {{alias}}
+      ip=$(nslookup web.{{ns}}.svc.cluster.local | awk '/^Address/ {ip = $2} END {print ip}')
+      nslookup {{alias}} | grep -q " $ip$" && wget -qO- -T 2 {{alias}}
     stdout: {equals: web}
 - name: That name survives a restart of CoreDNS
   say: The stored configuration of CoreDNS lacks {{alias}}.
