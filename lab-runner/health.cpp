@@ -68,6 +68,11 @@ constexpr NodeRule kNodeRules[] = {
      "etcd on {} has lost --client-cert-auth", &HealthCheck::is_strict},
     {"! grep -qsE 'name: kubernetes-(super-)?admin$' /etc/kubernetes/{kubelet,scheduler,controller-manager}.conf",
      "a component on {} uses the kubeconfig of an administrator", &HealthCheck::is_strict},
+    {"! find /etc /usr/local /usr/lib/systemd /var/lib/kubelet/{seccomp,pki} /var/log/kubernetes ! -type l -perm -002 "
+     "2> /dev/null | grep -q .",
+     "every user of {} can change a configuration file, program or audit log", &HealthCheck::is_strict},
+    {"! stat -Lc %A /var/lib/etcd 2>&1 | grep -q '^d.*w.$'", "every user of {} can replace the data of etcd",
+     &HealthCheck::is_strict},
 };
 constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
 

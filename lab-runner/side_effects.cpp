@@ -10,6 +10,7 @@
 #include "lab-runner/least_privilege.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/views/apps.hpp"
+#include "libs/base/text.hpp"
 #include "libs/os/kernel/capabilities.hpp"
 #include "scenario-runner/language/object_state.hpp"
 
@@ -129,6 +130,34 @@ std::set<std::string> weaknesses(const json& workload) {
   return found;
 }
 
+// The directories that a static pod mounts, each ending in a slash, and the names of its flags.
+std::set<std::string> mounts_and_flags(const json& pod) {
+  std::set<std::string> found;
+  for (const json& container : member_of(member_of(pod, "spec"), "containers")) {
+    for (const json& mount : member_of(container, "volumeMounts"))
+      found.insert(fmt::format("/{}/", trim(text_at(mount, {"mountPath"}), "/")));
+    for (const char* list : {"command", "args"}) {
+      for (const json& item : member_of(container, list)) {
+        const auto word = item.get<std::string>();
+        if (word.starts_with("--")) found.insert(word.substr(0, word.find('=')));
+      }
+    }
+  }
+  if (found.contains("--authorization-config")) found.insert("--authorization-mode");
+  return found;
+}
+
+// Learners add a flag or a mount by copying a line, and may overwrite the original.
+std::string lost_by_api_server(const json& before, const json& after) {
+  if (text_at(before, {"metadata", "labels", "component"}) != "kube-apiserver") return "";
+  const auto present = mounts_and_flags(after);
+  for (const std::string& old : mounts_and_flags(before)) {
+    const auto covers = [&](const std::string& one) { return one.ends_with('/') ? old.starts_with(one) : one == old; };
+    if (std::ranges::none_of(present, covers)) return "has lost " + old;
+  }
+  return "";
+}
+
 }  // namespace
 
 const std::vector<api::Resource>& configuration_kinds() {
@@ -174,6 +203,7 @@ std::vector<std::string> side_effects(const HealthCheck& check, const ClusterVie
       const json* after = now.find(kind.plural, key);
       const bool is_static = simulator::at(before, {"metadata", "annotations", "kubernetes.io/config.mirror"});
       if (!after || (kind.plural == api::kPods.plural && !is_static)) continue;
+      add(check, kind, *after, lost_by_api_server(before, *after));
       const auto known = weaknesses(before);
       for (const std::string& weakness : weaknesses(*after)) {
         if (!known.contains(weakness)) add(check, kind, *after, weakness + " now");

@@ -178,6 +178,7 @@ constexpr std::pair<NodeProgram*, std::string_view> kNodeTools[] = {
     {run_mkswap, "mkswap"},
     {run_free, "free"},
     {run_whereis, "whereis"},
+    {run_shred, "shred"},
     {run_strings, "strings"},
     {nullptr, "jq hexdump hd xxd uptime dig host ifconfig"},  // as in containers
 };

@@ -76,14 +76,3 @@ checks:
     - spec.template.spec.containers.0.securityContext
   brokenBy: |
     kubectl -n {{ns}} patch daemonset agent -p 'spec: {template: {spec: {nodeSelector: {profiles: loaded}}}}'
-- name: The profiles on node-1 are protected
-  say: On node-1, every user can change or replace a profile.
-  onNode:
-    node: node-1
-    run: &protected |
-      ! find /etc/apparmor.d /var/lib/kubelet/seccomp ! -type l -perm -002 | grep .
-  brokenBy: kubeloop ssh node-1 -- chmod 666 /etc/apparmor.d/agent
-- name: The profiles on node-2 are protected
-  say: On node-2, every user can change or replace a profile.
-  onNode: {node: node-2, run: *protected}
-  brokenBy: kubeloop ssh node-2 -- chmod 777 /var/lib/kubelet/seccomp

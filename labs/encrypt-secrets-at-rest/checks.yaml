@@ -104,16 +104,3 @@ checks:
   say: The kubelet of controlplane finds an extra file among its manifests.
   onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}
   brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp kube-apiserver.yaml kube-apiserver.yaml.bak'
-- name: The API server keeps its other settings
-  say: The API server has lost a flag or a mounted directory, or has another value for a flag.
-  compare:
-    with:
-      before: {objects: pods, namespace: kube-system, selector: component=kube-apiserver, atStart: true}
-      now: {objects: pods, namespace: kube-system, selector: component=kube-apiserver}
-    expr: >-
-      before.map(pod, pod.spec.containers[0]).all(old, now.map(pod, pod.spec.containers[0]).all(c,
-        sets.contains(c.command + c.?args.orValue([]), old.command) &&
-        old.volumeMounts.all(mount, c.volumeMounts.exists(m, (mount.mountPath + '/').startsWith(m.mountPath)))))
-  brokenBy: >-
-    kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; rm -f kube-apiserver.yaml.bak;
-    sed -i /--allow-privileged/d kube-apiserver.yaml'

@@ -52,10 +52,3 @@ checks:
       echo "$pod" | jq -e '.spec | [[.volumes[]?.hostPath.path], [.containers[0].volumeMounts[]?.mountPath]] |
         all(any(. // "" | test("^/etc(/ssl(/certs)?)?/?$")))'
   brokenBy: kubeloop ssh controlplane -- sed -i s,/etc/ssl/certs,/opt, /etc/kubernetes/manifests/kube-apiserver.yaml
-- name: Other users cannot change the settings
-  say: Every user of the node can change a file or directory in /etc/kubernetes.
-  onNode:
-    node: controlplane
-    run: |
-      ! stat -L -c %A $(find /etc/kubernetes) | grep 'w.$'
-  brokenBy: kubeloop ssh controlplane -- chmod 666 /etc/kubernetes/admission/admission.yaml

@@ -130,10 +130,3 @@ checks:
         (now.spec.containers[0].command + now.spec.containers[0].?args.orValue([]))
           .filter(word, word.startsWith('--') && !word.startsWith('--audit-')))
   brokenBy: kubeloop ssh controlplane -- sed -i /--enable-admission-plugins/d /etc/kubernetes/manifests/kube-apiserver.yaml
-- name: The policy and the log are protected
-  say: Every user of the node can change or replace the audit policy or the log.
-  onNode:
-    node: controlplane
-    run: |
-      ! find /etc/kubernetes/audit /var/log/kubernetes ! -type l -perm -002 | grep .
-  brokenBy: kubeloop ssh controlplane -- chmod 777 /etc/kubernetes/audit

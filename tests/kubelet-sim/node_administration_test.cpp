@@ -140,6 +140,25 @@ TEST_CASE("iptables shows the rules of Services") {
   CHECK(node.run("iptables -A INPUT -j DROP") == Contains("not simulated"));
 }
 
+TEST_CASE("systemctl loads kernel settings from their files, and reverts a unit") {
+  SetupWorld world;
+  world.expect("echo vm.swappiness=7 > /etc/sysctl.d/a.conf; systemctl restart systemd-sysctl && sysctl vm.swappiness",
+               "vm.swappiness = 7");
+  world.expect("echo sctp > /etc/modules-load.d/a.conf; systemctl restart systemd-modules-load && lsmod", "\nsctp ");
+  world.expect("echo 'profile mine { file, }' > /etc/apparmor.d/a; systemctl reload apparmor && aa-status", " mine\n");
+  world.expect("systemctl reload kubelet", "is not simulated");
+  world.expect(
+      "cd /etc/systemd/system; mkdir -p kubelet.service.d; echo '# mine' > kubelet.service.d/a.conf;"
+      "systemctl daemon-reload; systemctl revert kubelet && systemctl status kubelet | grep -c /a.conf",
+      "Removed \"/etc/systemd/system/kubelet.service.d\".\n0\n");
+}
+
+TEST_CASE("shred overwrites a file, and can remove it") {
+  SetupWorld world;
+  CHECK(world.on("controlplane", "echo a > f; shred -zx f; xxd -p f; shred -u f; shred f; echo $?") ==
+        "0000\nshred: f: failed to open for writing: No such file or directory\n1\n");
+}
+
 TEST_CASE("update-ca-certificates makes the node's clients trust a CA") {
   SetupWorld world;
   world.run_for(10s);

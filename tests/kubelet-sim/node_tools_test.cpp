@@ -66,7 +66,7 @@ printf '%s\n' '[Service]' Type=oneshot EnvironmentFile=/etc/words ExecStartPre=/
   > /etc/systemd/system/words.service; systemctl daemon-reload)");
   CHECK(node.run("systemctl start words") == Contains("ExecStartPre is not simulated"));
   CHECK(node.run("journalctl -u words") == Contains(": one two three four\n"));
-  CHECK(node.run("systemctl restart apparmor") == Contains("apparmor.service is not simulated"));
+  CHECK(node.run("systemctl status apparmor") == Contains("apparmor.service is not simulated"));
   CHECK(node.run("systemctl mask swap.target") == Contains("the unit swap.target is unknown or not simulated"));
 }
 

@@ -16,8 +16,20 @@ constexpr int kUnitNotActive = 3, kUnitUnknown = 4, kUnitNotInstalled = 5;
 constexpr std::size_t kStatusJournalLines = 10;
 constexpr std::string_view kOtherUnitVerbs =
     "edit get-default halt is-system-running isolate kill link list-dependencies list-jobs list-sockets list-timers "
-    "poweroff preset reboot reenable reload reset-failed revert set-default set-environment set-property "
+    "poweroff preset reboot reenable reset-failed set-default set-environment set-property "
     "show-environment";
+
+// Units that only load files into the kernel, with a script that does the same. They can be restarted, but not shown.
+const std::map<std::string, std::string> kLoaderUnits = {
+    {"apparmor", "find /etc/apparmor.d -maxdepth 1 -type f ! -name '.*' ! -name '*~' | xargs -r apparmor_parser -r"},
+    {"systemd-modules-load", "grep -hs '^ *[^#; ]' /etc/modules /etc/modules-load.d/*.conf | xargs -r modprobe -a"},
+    {"systemd-sysctl", "sysctl --system > /dev/null"}};
+
+int reload_into_kernel(Shell& shell, const std::string& verb, const std::string& name) {
+  if (verb.ends_with("restart") || (verb == "reload" && name == "apparmor"))
+    return std::min(shell.run({"sh", "-c", kLoaderUnits.at(name)}), 1);
+  return shell.fail(fmt::format("kubeloop: {}.service is not simulated, except for `systemctl restart`", name));
+}
 
 // The state, and the detail that systemd shows after it.
 std::pair<std::string, std::string> unit_state(const SystemService& service) {
@@ -95,6 +107,17 @@ struct UnitCommand {
     return start();
   }
   int try_restart() { return service.is_active() ? restart() : 0; }
+  int reload() { return not_simulated(shell); }
+  // The administrator's own unit file stays, unless a package has one too.
+  int revert() {
+    Words paths = {own_file() + ".d"};
+    if (files().find("/usr/lib/systemd/system/" + service.name + ".service")) paths.push_back(own_file());
+    for (const std::string& path : paths) {
+      if (files().find(path, false) && shell.run({"rm", "-r", path}) == 0) shell.fail("Removed \"" + path + "\".");
+    }
+    if (auto unit = read_unit(files(), service.name); !unit.empty()) service.unit = std::move(unit);
+    return 0;
+  }
   int mask() {
     if (!is_masked(files(), service.name)) {
       if (files().find(own_file(), false))
@@ -193,6 +216,8 @@ const std::map<std::string, int (UnitCommand::*)()> kUnitVerbs = {{"status", &Un
                                                                   {"restart", &UnitCommand::restart},
                                                                   {"try-restart", &UnitCommand::try_restart},
                                                                   {"reload-or-restart", &UnitCommand::restart},
+                                                                  {"reload", &UnitCommand::reload},
+                                                                  {"revert", &UnitCommand::revert},
                                                                   {"enable", &UnitCommand::enable},
                                                                   {"disable", &UnitCommand::disable},
                                                                   {"is-active", &UnitCommand::is_active},
@@ -282,8 +307,11 @@ int run_systemctl(Machine& machine, Shell& shell, const Words& line) {
       refuse_unknown(shell, "systemctl", "the unit " + words[i]);
     const std::string name = service_name(words[i]);
     SystemService* service = find_service(machine, name);
-    if (!service && name == "apparmor")
-      return shell.fail("kubeloop: apparmor.service is not simulated; load profiles with apparmor_parser -r");
+    if (!service && kLoaderUnits.contains(name)) {
+      code = std::max(code, reload_into_kernel(shell, words[0], name));
+      continue;
+    }
+    if (!service && name == "ssh") refuse_unknown(shell, "systemctl", "the unit " + words[i]);
     SystemService absent{.name = name, .state = SystemService::State::kInactive};
     if (!service && words[0].ends_with("mask") && !name.contains('/')) {
       shell.fail(fmt::format("Unit {}.service does not exist, proceeding anyway.", name));

@@ -33,6 +33,22 @@ int run_nproc(Machine& machine, Shell& shell, const Words& line) {
   return 0;
 }
 
+// It always writes zeros, as with -z -x.
+int run_shred(Machine&, Shell& shell, const Words& line) {
+  const CommandLine options(shell, line);
+  int code = options.operands.empty() ? shell.fail("shred: missing file operand") : 0;
+  for (const std::string& path : options.operands) {
+    const auto file = shell.find_file(path);
+    if (!file || file->is_folder()) {
+      code = shell.fail(fmt::format("shred: {}: failed to open for writing: {}", path, file ? kIsFolder : kNoSuchFile));
+    } else if (!shell.write_file(path, std::string(file->text().size(), '\0'), Process::Open::kTruncate) ||
+               (options.has('u') && shell.run({"rm", "--", path}) != 0)) {
+      code = 1;
+    }
+  }
+  return code;
+}
+
 int run_strings(Machine&, Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
   const std::size_t least = std::max<std::size_t>(byte_count(options.value('n', "4")), 1);

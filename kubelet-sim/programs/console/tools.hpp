@@ -6,7 +6,7 @@
 namespace kubeloop::kubelet_sim {
 
 // tools.cpp
-NodeProgram run_k, run_whereis, run_nproc, run_strings, run_update_ca_certificates;
+NodeProgram run_k, run_whereis, run_nproc, run_shred, run_strings, run_update_ca_certificates;
 // editors.cpp, pager.cpp
 NodeProgram run_editor, run_pager;
 // logins.cpp

@@ -313,6 +313,7 @@ inline constexpr auto kProgramOptions = std::to_array<std::pair<std::string_view
     {"ssh",
      "+ -l= -p=NUMBER -n ~-q ~-t ~-T ~-C ~-A ~-x ~-4 ~-i= "
      "~-o=StrictHostKeyChecking*|UserKnownHostsFile*|ConnectTimeout*|BatchMode*|LogLevel*|ServerAlive*"},
+    {"shred", "-u,--remove ~-z,--zero ~-x,--exact ~-f,--force ~-v,--verbose ~-n,--iterations=NUMBER"},
     {"strings", "-n,--bytes= ~-a,--all"},
     {"su", "-c,--command= -l,--login -s,--shell="},
     {"sudo",
