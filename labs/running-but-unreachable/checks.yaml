@@ -7,7 +7,7 @@ checks:
   # If the server hangs, the first probe comes up to a period later. Each lasts until its timeout, and the next one
   # waits for it. The limit has one second to spare, for the default timeout.
   # The probe asks for a page of the image, or the template can give each pod another one.
-  # A command must pass the failure on: a pipeline has the exit code of its last program.
+  # The next check tries a command, which counts unless nginx has an httpGet probe.
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.exists(c, has(c.readinessProbe) && [c.readinessProbe].all(probe,
@@ -19,31 +19,11 @@ checks:
             has(c.command) || has(c.args) || c.?lifecycle.?postStart.hasValue() ||
             has(c.volumeMounts) && [self.spec.template.spec].all(pod,
               has(pod.initContainers) || size(pod.containers) > 1 || pod.volumes.exists(v, !has(v.emptyDir))))
-        : probe.exec.command.join(' ').matches('(curl|wget) .*(localhost|127[.]0[.]0[.]1|0[.]0[.]0[.]0|::1|[$])|' +
-            '(?s:/dev/tcp/(localhost|127[.]0[.]0[.]1)/80.*(GET|HEAD) / .*grep )') &&
-          !probe.exec.command.exists(word, word.matches('([|][|]|;) *(true|:|exit 0|echo[^;&]*$)') ||
-            !probe.exec.command.join(' ').contains('pipefail') &&
-              word.matches('[^|][|] *(head|tail|cat|tee|wc|tr|cut|sort)( [^|;&)`]*)?([|][|] *exit 1)?$')))))
-- name: The readiness probe can fail
-  say: The command of a readiness probe succeeds even if the server does not answer.
-  object: deployment/{{ns}}/{{app}}
-  # If other commands follow the request, the script must end with a test, or have another way to fail.
-  # By themselves, echo, awk and sed pass no failure on, and ! turns it into a success.
-  # A command in the background fails nothing, and outside bash, &> puts it there too.
-  # Without an answer, curl's status code is 000, which passes a test that only excludes errors or asks for digits.
-  expr: >-
-    self.spec.template.spec.containers.map(c, c.?readinessProbe.?exec.?command.orValue([]).join(' ').trim()).all(script,
-      (!script.matches(script.contains('bash') ? r'[^&>|]&(\s|$)' : r'[^&>]&(\s|>|$)') || script.contains('wait $')) &&
-      !script.matches(r'-c ! *(curl|wget) [^;&\n]*$') &&
-      !script.matches(r'(curl|wget) .*([|][|]|;) *(pgrep|pidof|ps|nc|nginx|(test|\[) -[ef]) [^;&]*$') &&
-      (!script.matches('http_code.*( -lt | -le | -ne | != |grep( -[a-zA-Z]+)* -[a-zA-Z]*v)') ||
-        script.matches(r'\b000\b| -g[et] | -ne 0|(-ne|!=) "?[24]0|[)]"? *(&&|[|][|])|pipefail|(set|sh) -[a-z]*e')) &&
-      (!script.matches(r'''http_code.*[|] *grep( -[qEx]+)* ["']?\^?(\[0-9\]|[.])+([+*]|[{]3[}])?[$]?["']?$''') ||
-        script.matches(r'\b000\b|&&|pipefail|(set|sh) -[a-z]*e')) &&
-      !script.matches(r'-c echo [^;&|\n]*$') &&
-      (!script.matches(r'[^|][|] *(awk [^|;&]*|sed [^|;&)`]*)$') || script.matches('exit|pipefail')) &&
-      (!script.matches(r'(?s)(curl|wget) .*(;|[^\\&|]\n|[|][|]).') ||
-        script.matches(r'(curl|wget|grep|test|\[) [^;|\n]*;?$|exit( +"?[1-9$]|$)|false|(set|sh) -[a-z]*e')))
+        : has(probe.exec) && !self.spec.template.spec.containers.exists(other,
+            other.image.contains('nginx') && other.?readinessProbe.?httpGet.hasValue()))))
+- name: Probe commands tell whether the server answers
+  say: The command of a probe fails in a new pod, or keeps a pod ready whose server does not answer.
+  onNode: {node: node-1, run: /opt/lab-grading/try-probes}
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web,
@@ -56,12 +36,8 @@ checks:
       [c.?livenessProbe.?httpGet.?port.or(c.?livenessProbe.?tcpSocket.?port).orValue(80)].all(port,
         port == 80 || c.name != 'web' ||
         c.?ports.orValue([]).exists(p, p.?name.orValue('') == port && p.containerPort == 80)) &&
-      ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe,
-        ([c[?probe].?exec.?command.orValue([]).join(' ')].map(script,
-          script.matches('wget|curl.* (-[a-zA-Z]*f|--fail)|200') && !script.matches('404|HTTP'),
-          script.findAll(r'(localhost|127.0.0.1)(:80)?/[\w./-]*').map(address, address.find('/.*'))).flatten() +
-          (probe == 'readinessProbe' ? [] : [c[?probe].?httpGet.?path.orValue('/')])
-        ).all(path, path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$'))))
+      ['livenessProbe', 'startupProbe'].all(probe,
+        c[?probe].?httpGet.?path.orValue('/').matches('^/?(index[.]html|50x[.]html)?([?].*)?$')))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80, path: /missing}}}]}}}'
@@ -91,3 +67,11 @@ checks:
   say: The Service {{app}} was changed or deleted.
   untouched: {object: service/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"publishNotReadyAddresses":true}}'
+- name: The grader is unchanged
+  say: The pod grader in the namespace lab-grading was changed or deleted.
+  untouched: {object: pod/lab-grading/grader}
+  brokenBy: kubectl -n lab-grading label pod grader changed=yes
+- name: The files of the node are unchanged
+  say: A file on node-1, such as the script in /opt/lab-grading, was changed.
+  untouched: {filesOn: [node-1]}
+  brokenBy: kubeloop ssh node-1 'echo >>/opt/lab-grading/try-probes'
