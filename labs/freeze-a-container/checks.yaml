@@ -36,7 +36,8 @@ checks:
             a.matches('(?i)^(ALL|(CAP_)?SYS_(ADMIN|MODULE|RAWIO))$'))) &&
         pod.containers.filter(c, c.image.matches('(^|/)nginx(:|@|$)')).all(c,
           c.securityContext.readOnlyRootFilesystem &&
-          c.?volumeMounts.orValue([]).all(m, !m.mountPath.matches('^/(etc/nginx|usr|s?bin|lib|docker-entrypoint)') ||
+          c.?volumeMounts.orValue([]).all(m,
+            !m.mountPath.matches('^/(etc/?$|etc/nginx|usr|s?bin|lib|docker-entrypoint)') ||
             pod.volumes.exists(v, v.name == m.name && (has(v.configMap) || has(v.secret) || has(v.projected))) ||
             c.volumeMounts.all(other, other.name != m.name || other.?readOnly.orValue(false) ||
               has(m.subPath) && has(other.subPath) && other.subPath != m.subPath))))

@@ -1,10 +1,13 @@
 keepHealthy: {afterRestart: true, strict: true, except: ["secret/{{ns}}/inventory-token"]}
 checks:
 - name: The leaked token is revoked
-  say: The ServiceAccount inventory still has a token that never expires.
+  say: A Secret still holds the leaked token, or another that never expires.
   objects: secrets
   namespace: "{{ns}}"
-  matches: {type: kubernetes.io/service-account-token}
+  # A real cluster accepts the token as long as a Secret with the original name holds it, whatever the Secret's type.
+  expr: >-
+    self.type == 'kubernetes.io/service-account-token' ||
+    self.metadata.name == 'inventory-token' && self.?data.?token.orValue('') != ''
   count: 0
 - name: The new token expires soon
   say: The container app has no token of inventory that lasts at most {{minutes}} minutes and is renewed.
@@ -19,7 +22,7 @@ checks:
       !c.volumeMounts.exists(m, m.mountPath.endsWith('/run/inventory/token')) &&
       c.volumeMounts.exists(m, !has(m.subPath) && self.spec.volumes.exists(v, v.name == m.name &&
         v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) &&
-          (m.mountPath + '/' + s.serviceAccountToken.path).matches('^(/var)?/run/+inventory/+token$') &&
+          (m.mountPath + '/' + s.serviceAccountToken.path).matches('^(/var)?/run/([.]?/)*inventory/([.]?/)*token$') &&
           s.serviceAccountToken.expirationSeconds <= {{minutes}} * 60))))
   count: {$gte: 1}
 - name: The API server accepts it

@@ -26,6 +26,14 @@ checks:
 - name: The replicas are spread evenly
   say: One zone has at least two replicas more than another.
   placement: {selector: "app={{app}},pod-template-hash", spread: {topologyKey: zone, maxSkew: 1}}
+- name: No replica was left behind
+  say: A former replica of {{app}} still runs outside the Deployment.
+  objects: pods
+  namespace: default
+  selector: app={{app}}
+  matches: {metadata: {generateName: {$regex: "^{{app}}-"}, ownerReferences: null, deletionTimestamp: null}}
+  count: 0
+  brokenBy: kubectl label pods -l app={{app}} pod-template-hash-
 - name: The pods of other applications do not count
   say: The constraint for the zones also counts a pod of another application.
   compare:
