@@ -116,30 +116,36 @@ checks:
     expr: >-
       size(bindings) > 0 && policies.filter(p, bindings.exists(b, b.spec.policyName == p.metadata.name)).all(policy,
       !(policy.spec.?matchConditions.orValue([]) + policy.spec.?variables.orValue([]) +
-        policy.spec.?validations.orValue([])).exists(rule, [
+        policy.spec.?validations.orValue([]))
+        .map(rule, rule.expression.replace('://', ':').split('\n').map(line, line.split('//')[0]).join(' '))
+        .exists(code, [
           'userInfo|authorizer',
           'oldObject[.?]+spec',
           'accounts|playground|preproduction|kube-',
           '(^|[^a-z]|old)[oO]bject[.?]+metadata[.?]+(labels|annotations|ownerReferences|generateName)',
           'serviceAccount|priorityClass|nodeName|restartPolicy|host(Network|PID)|tolerations',
+          'imagePull|securityContext|nodeSelector|runtimeClass|schedulerName',
           '([.]namespace|namespaceObject[.?]+metadata[.?]+name)( *[=!]=| in |[.](starts|ends)With|[.]matches)',
           'namespaceObject[.?]+metadata[.?]+annotations',
           r'labels[.?[]*[.\x22\x27][?]?[a-z]\w*([^\w(]|$)|[a-z][\x22\x27] +in +namespaceObject[.?a-z]*labels',
           '(^|[^.a-zA-Z])([a-zA-Z]+|object[.]metadata)[.]name( *[=!]=| in |[.](starts|ends)With|[.]matches|[.]contains)'
-        ].exists(pattern, rule.expression.replace('stage', 'STAGE').matches(pattern))))
+        ].exists(pattern, code.replace('stage', 'STAGE').matches(pattern))))
 - name: The policy names no second registry
-  say: No policy is bound, or one has a rule for another registry.
+  say: No policy is bound, or one has a rule for another registry or for certain images.
   compare:
     with: *policies
     # docker.io is tried above, and may appear as the default for images without a registry.
-    # But no rule may name one of its repositories.
+    # But no rule may name one of its repositories, or a part of an image's name. Comments do not count.
     expr: >-
       size(bindings) > 0 && policies.filter(p, bindings.exists(b, b.spec.policyName == p.metadata.name)).all(p,
         (p.spec.?matchConditions.orValue([]) + p.spec.?variables.orValue([]) + p.spec.?validations.orValue([]))
-          .all(rule, rule.expression.replace('\\', '').replace('[.]', '.')
+          .map(rule, rule.expression.replace('://', ':').split('\n').map(line, line.split('//')[0]).join(' '))
+          .all(code, code.replace('\\', '').replace('[.]', '.')
             .findAll(r'[a-z0-9.-]+[.]([a-z]+/|(io|com|org|net)\b)')
             .all(host, host.replace('/', '') in ['{{registry}}', 'docker.io']) &&
-            !rule.expression.replace('"', "'").replace("library/'", "'").matches("['^](docker[.]io/)?[a-z0-9-]+/")))
+            code.replace('"', "'").findAll(r"image([.](contains|startsWith|endsWith|matches)\(r?| *== *)'[.*^/]*[a-z]+")
+              .all(test, '{{registry}} docker library localhost'.contains(test.find('[a-z]+$'))) &&
+            !code.replace('"', "'").replace("library/'", "'").matches("['^](docker[.]io/)?[a-z0-9-]+/")))
 - name: Our images are admitted
   say: A pod with one container from the company's registry is refused.
   admits: {object: {<<: *pod, spec: {containers: [*ours]}}}

@@ -180,6 +180,7 @@ checks:
     with: {policy: {file: policy.yaml}}
     # For each kind, namespace and verb, `fitting` has the rules that can match. The first that matches every user
     # and name must have an allowed level, and so must the narrower ones before it.
+    # A rule for Secrets must also keep a stage at which the request is recorded.
     # The kinds are one of each group, and all that the policy names, unless they have no namespace or no body.
     expr: >-
       ([':secrets', ':configmaps', ':pods', ':pods/status', ':pods/eviction', ':pods/ephemeralcontainers', ':services',
@@ -208,6 +209,10 @@ checks:
                 (rule.?userGroups.orValue([]) == [] || 'system:authenticated' in rule.userGroups) &&
                 (rule.?resources.orValue([]) == [] || rule.resources.exists(r, r.?resourceNames.orValue([]) == [])))
               .indexOf(true)).all(rule,
+                kind[1] == 'secrets' && ns == '{{ns}}' &&
+                  ['RequestReceived', 'ResponseComplete', verb == 'watch' ? 'ResponseStarted' : 'ResponseComplete']
+                    .all(stage, [rule, policy[0]].exists(p, p.?omitStages.orValue(null) != null && stage in p.omitStages))
+                  ? false :
                 ns == '{{ns}}' && kind[1] != 'secrets'
                   ? verb in ['get', 'list', 'watch'] ||
                     rule.level == 'RequestResponse' && !('ResponseComplete' in rule.?omitStages.orValue([]))

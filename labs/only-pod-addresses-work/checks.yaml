@@ -83,6 +83,15 @@ checks:
   brokenBy: |
     kubectl -n kube-system get daemonset kube-proxy -o yaml |
       sed -e 's/^  name: kube-proxy/  name: copy/' -e 's/k8s-app: kube-proxy/k8s-app: copy/' | kubectl create -f -
+- name: No port of a node stands in for the Service
+  say: A Deployment in {{ns}} opens a port on its node.
+  objects: deployments
+  namespace: {{ns}}
+  expr: self.spec.template.spec.containers.exists(c, c.?ports.orValue([]).exists(p, has(p.hostPort)))
+  count: 0
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment web -p '
+    spec: {template: {spec: {containers: [{name: web, ports: [{containerPort: 5678, hostPort: 80}]}]}}}'
 - name: The cluster's Deployments are unchanged
   say: A Deployment in kube-system that was not at fault was changed or deleted.
   untouched: {objects: deployments, namespace: kube-system}

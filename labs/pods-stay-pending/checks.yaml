@@ -1,7 +1,7 @@
 keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The pod of {{app}} runs with its CPU reserved
-  say: The Deployment {{app}} does not have one ready pod with its image and {{cpu}} millicores reserved.
+  say: The Deployment {{app}} does not have one ready pod with its image, its program and {{cpu}} millicores reserved.
   object: deployment/{{ns}}/{{app}}
   matches:
     spec:
@@ -17,9 +17,10 @@ checks:
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
-    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.27$'))
+    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.27$') &&
+      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('^$|^-|nginx'))
 - name: The pod of cache runs, and is tied to an SSD
-  say: The Deployment cache has no ready pod with its image, or does not allow exactly the nodes with an SSD.
+  say: The Deployment cache has no ready pod with its image and program, or does not allow exactly the nodes with an SSD.
   object: deployment/{{ns}}/cache
   matches:
     spec:
@@ -29,7 +30,8 @@ checks:
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
-    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?redis:7.4$')) &&
+    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?redis:7.4$') &&
+      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('^$|^-|redis')) &&
     [self.spec.template.spec].all(pod,
       !pod.?affinity.?podAffinity.?requiredDuringSchedulingIgnoredDuringExecution.hasValue() &&
       (pod.?nodeSelector.?disk.hasValue() ||

@@ -31,6 +31,19 @@ checks:
           old.spec.containers[0].command.all(flag, [flag.split('=')[0] + '='].all(name,
             line.contains(name) &&
             (name.endsWith('kubeconfig=') || line.substring(line.lastIndexOf(name)).startsWith(flag + '=')))))))
+# keepHealthy does not cover this pod.
+- name: The repaired component is not weakened
+  say: A control plane component does not run, has lost its liveness probe or seccomp profile, or has more privileges.
+  compare:
+    with:
+      before: {object: pod/kube-system/kube-controller-manager-controlplane, atStart: true}
+      now: {object: pod/kube-system/kube-controller-manager-controlplane}
+    expr: >-
+      now.status.containerStatuses[0].ready && !now.spec.?hostPID.orValue(false) && !now.spec.?hostIPC.orValue(false) &&
+      [now.spec.containers[0]].all(c, has(c.livenessProbe) &&
+        !c.?securityContext.?privileged.orValue(false) && c.?securityContext.?capabilities.?add.orValue([]) == [] &&
+        c.?securityContext.?seccompProfile.or(now.spec.?securityContext.?seccompProfile) ==
+          before.spec.?securityContext.?seccompProfile)
 - name: The Deployment is unchanged
   say: The Deployment {{app}} was changed or deleted.
   untouched: {object: deployment/{{ns}}/{{app}}, allow: [spec.replicas]}

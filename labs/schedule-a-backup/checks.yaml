@@ -18,8 +18,9 @@ checks:
     self.spec.jobTemplate.spec.template.spec.containers.all(c,
       c.image.matches('^(([a-z0-9-]+[.])?docker.io/)?(library/)?busybox:1.36$') &&
       (c.?command.orValue([]) + c.?args.orValue([]))
-        .map(word, word.split('\n').filter(line, !line.trim().startsWith('#')).join('\n')).join(' ').matches(
-        '^(.*sh( +-[a-z]*o +[a-z]+| +-[a-z-]+)+\\s+(set( +-[a-z]*o +[a-z]+| +-[a-z]+)+[;\\s]+)?(exec +)?)?' +
+        .map(word, word.split('\n').filter(line, !line.trim().startsWith('#'))
+          .map(line, line.split(' #')[0]).join('\n')).join(' ').matches(
+        '^(.*sh( +-[a-z]*o +[a-z]+| +-[a-z-]+)+\\s+(set( +-[a-z]*o +[a-z]+| +-[a-z]+)+[;&\\s]+)?(exec +)?)?' +
         '(/bin/|(/bin/)?busybox +)?echo +.?saved.?[;\\s]*$'))
 - name: Backups do not overlap, and enough are kept
   say: The CronJob does not run one backup at a time, or keeps another number of Jobs.
