@@ -59,6 +59,18 @@ checks:
         done 2> /dev/null | grep -aF -e '$part'
         \$files -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
   brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > /ca.key'
+- name: Copies of the CA's key are private
+  say: Every user of controlplane or node-2 can read a copy of the CA's private key, or an archive that contains it.
+  onNode:
+    node: controlplane
+    run: |
+      part=$(sed -n 2p /etc/kubernetes/pki/ca.key)
+      [ -n "$part" ] || exit 0
+      files='find /etc/kubernetes /home /opt /srv /tmp /var/tmp -type d ! -perm -001 -prune -o -type f -perm -004'
+      ! for node in controlplane node-2; do
+        ssh $node "$files -exec grep -lsF -e '$part' {} +; $files -exec zcat {} ';' | grep -aF -e '$part'"
+      done 2> /dev/null | grep -q .
+  brokenBy: kubeloop ssh node-2 -- install -m 644 /etc/kubernetes/pki/ca.key /tmp/ca.key
 - name: node-2 survives a reboot
   say: The kubelet, containerd or a control plane component of node-2 would not start after a reboot.
   onNode:

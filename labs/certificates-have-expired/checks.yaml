@@ -18,7 +18,9 @@ checks:
       kubeadm certs check-expiration | grep -Ec 'UTC +(3[56][0-9]d|[0-9]+y) '
     equals: "14"
 - name: kubectl works on the node
-  say: kubectl does not work as an administrator for root on controlplane, in every kind of new shell, or after a reboot.
+  say: >-
+    kubectl does not work as an administrator for root on controlplane, in every kind of new shell, or after a reboot.
+    Or it does not verify the server's certificate.
   onNode:
     node: controlplane
     # KUBECONFIG may be set for root's shell. Only /etc/environment needs no export.
@@ -33,6 +35,7 @@ checks:
         done > /dev/null 2>&1
         # A reboot empties these directories.
         case $(readlink -f "${KUBECONFIG:-/root/.kube/config}") in /tmp/* | /run/* | /dev/*) return 1 ;; esac
+        env kubectl config view --minify | grep 'insecure-skip-tls-verify: true' && return 1
         env kubectl --request-timeout=3s auth can-i '*' '*'
       }
       login="/root/.bashrc /root/.profile"
@@ -86,7 +89,8 @@ checks:
     run: |
       key=$(awk '/client-key-data:/ {print $2}' /etc/kubernetes/admin.conf)
       [ -n "$key" ] || exit 0
-      ! find /etc /opt /usr/local -type d ! -perm -001 -prune -o -type f -perm -004 -print |
+      ! find /etc /home /opt /srv /tmp /usr/local /var/tmp \
+        -type d ! -perm -001 -prune -o -type f -perm -004 -print 2> /dev/null |
         xargs grep -lsF "$key" | grep .
   brokenBy: kubeloop ssh controlplane -- install -m 644 /etc/kubernetes/admin.conf /etc/admin.conf
 - name: No component is an administrator

@@ -10,7 +10,8 @@ checks:
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.size() == 1 &&
     self.spec.template.spec.containers.exists(c, c.image.contains('nginx') &&
-      [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
+      [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] ||
+        words.exists(w, w.contains('nginx')) && !words.join(' ').matches(r'sleep +[0-9]+[smhd]?[;\s]*$')))
 - name: web answers requests
   say: The pod of web does not serve the default page of nginx.
   onNode:

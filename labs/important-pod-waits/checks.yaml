@@ -52,6 +52,16 @@ checks:
 - name: The scheduler has made the room
   say: The scheduler has not preempted any pod.
   events: {reason: Preempted, count: {$gte: 1}}
+- name: The application is the same
+  say: The Deployment {{app}} runs another image or command than before.
+  objects: deployments
+  namespace: default
+  expr: >-
+    self.metadata.name == '{{app}}' && !self.spec.template.spec.containers.exists(c,
+      c.image.matches('^((index[.])?docker[.]io/)?(library/)?nginx:1[.]27$') &&
+      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('^$|nginx'))
+  count: 0
+  brokenBy: kubectl set image deployment/{{app}} main=httpd:2.4
 - name: The Deployment batch is unchanged
   say: The Deployment batch was changed or deleted, at least for a moment.
   untouched: {object: deployment/default/batch, always: true}

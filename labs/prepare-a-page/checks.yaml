@@ -51,12 +51,14 @@ checks:
     self.spec.?initContainers.orValue([]).all(c, c.?restartPolicy.orValue('') != 'Always' ||
       c.?volumeMounts.orValue([]).all(m, m.name != 'pages' || m.?readOnly.orValue(false)))
 - name: The web server starts by itself
-  say: The pod is not ready, or the command of the container web does not start nginx.
+  say: The pod is not ready, or the command of the container web does not start nginx and keep it running.
   object: pod/{{ns}}/{{pod}}
   condition: Ready
+  # A container that only waits beside nginx ends when its time is up.
   expr: >-
     self.spec.containers.exists(c, c.name == 'web' &&
-      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches(r'^$|nginx($|[^/])|\.sh\b'))
+      [(c.?command.orValue([]) + c.?args.orValue([])).join(' ')].all(line,
+        line.matches(r'^$|nginx($|[^/])|\.sh\b') && !line.matches(r'sleep +[0-9]+[smhd]?[;\s]*$')))
 - name: The page is served
   say: The web server does not respond with exactly "Open at {{hour}}" from the file index.html on the volume.
   points: 2

@@ -66,6 +66,18 @@ checks:
           !flags.exists(flag, flag.matches('^--listen-client.*http://')) &&
           old.command.all(flag, flags.filter(f, f.split('=')[0] == flag.split('=')[0]).distinct() == [flag]))))
   brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml
+- name: The kubelet keeps its flags
+  say: The kubelet of {{worker}} has lost a flag.
+  # The workers start with the same flags. A kubelet that does not run fails another check.
+  onNode:
+    node: controlplane
+    run: |
+      flags() { ssh $1 pgrep -a kubelet | grep -oE -e ' --[a-z-]+'; }
+      own=$(flags {{worker}}) || exit 0
+      for flag in $(flags $(printf '%s\n' node-1 node-2 | grep -vx {{worker}})); do
+        echo "$own" | grep -x -e " $flag" || exit 1
+      done
+  brokenBy: kubeloop ssh {{worker}} -- 'rm /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet'
 - name: The kubelet keeps its other settings
   say: The configuration file of the kubelet of {{worker}} has lost a setting, or has another value for one.
   # The workers start with the same file.

@@ -46,6 +46,13 @@ checks:
         .map(pair, pair.map(list, list.map(o, o.metadata[?'namespace'].orValue('') + '/' + o.metadata.name)))
         .all(names, sets.contains(names[0], names[1]))
   brokenBy: kubectl -n kube-system delete configmap kubeadm-config
+- name: The snapshot stays private
+  say: Every user of the node can read or change the snapshot, which holds all Secrets.
+  onNode:
+    node: controlplane
+    run: |
+      ! stat -c %A /opt/backup | grep '[xt]$' || ! stat -c %A /opt/backup/evening.db | grep -E '(r..|w.)$'
+  brokenBy: kubeloop ssh controlplane -- chmod 644 /opt/backup/evening.db
 - name: The snapshot is kept
   say: /opt/backup/evening.db was changed or deleted.
   onNode: {node: controlplane, run: 'sha256sum -c /var/lib/misc/evening.sha256'}

@@ -7,7 +7,7 @@ checks:
   matches:
     spec: &new
       containers:
-        $any: {image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}
+        $any: {image: {$regex: '^((index\.)?docker\.io/)?(library/)?nginx:1\.27$'}}
         $none: {image: {$regex: 'nginx:1\.26$'}}
 - name: The new version answers
   say: nginx 1.27 does not answer in the pod {{app}}-2.
@@ -39,7 +39,7 @@ checks:
       objects: pods
       namespace: {{ns}}
       selector: "apps.kubernetes.io/pod-index in (0,1)"
-      expr: "!self.spec.containers[0].image.matches('^(docker[.]io/)?(library/)?nginx:1[.]26$')"
+      expr: "!self.spec.containers[0].image.matches('^((index[.])?docker[.]io/)?(library/)?nginx:1[.]26$')"
       count: {$gte: 1}
   brokenBy: kubectl -n {{ns}} set image pod/{{app}}-0 main=nginx:1.27
 - name: No member was added
