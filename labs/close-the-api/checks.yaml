@@ -2,6 +2,7 @@ keepHealthy:
   strict: true
   afterRestart: true
   except:
+  - pod/kube-system/kube-apiserver-controlplane    # the script in nodes/ replaces a flag; see its own constraint below
   - clusterrolebinding/{{binding}}
   - clusterrolebinding/system:public-info-viewer
   - clusterrole/system:public-info-viewer
@@ -136,14 +137,15 @@ checks:
   untouched: {objects: clusterrolebindings, except: ["{{binding}}", "system:public-info-viewer"]}
   brokenBy: kubectl delete clusterrolebinding system:node-proxier
 - name: The API server keeps its other settings
-  say: A probe, mount or unrelated flag of the API server was changed, or a further admission plugin is disabled.
+  say: A probe, mount, privilege or unrelated flag of the API server was changed, or a further admission plugin is disabled.
   compare:
     with:
       before: {object: pod/kube-system/kube-apiserver-controlplane, atStart: true}
       now: {objects: pods, namespace: kube-system, selector: component=kube-apiserver}
     expr: >-
+      now.all(pod, ['hostPID', 'hostIPC', 'securityContext'].all(key, pod.spec[?key] == before.spec[?key])) &&
       [before.spec.containers[0]].all(old, now.map(pod, pod.spec.containers[0]).all(c,
-        ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe, c[?probe] == old[?probe]) &&
+        ['livenessProbe', 'readinessProbe', 'startupProbe', 'securityContext'].all(key, c[?key] == old[?key]) &&
         old.volumeMounts.all(had, c.volumeMounts.exists(m, had.mountPath.startsWith(m.mountPath))) &&
         [c.?command.orValue([]) + c.?args.orValue([])].all(flags,
           old.command.all(flag, !flag.startsWith('--') || flag.contains('-admission-plugins=') ||

@@ -59,6 +59,9 @@ checks:
 - name: A delivery with another middle word is refused
   say: The API server does not refuse a queue with the delivery AtBestOnce.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtBestOnce}}}
+- name: A misspelled delivery is refused
+  say: The API server does not refuse a queue with the delivery AtLastOnce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtLastOnce}}}
 - name: A shortened delivery is refused
   say: The API server does not refuse a queue with the delivery AtOnce.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtOnce}}}

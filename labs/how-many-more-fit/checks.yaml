@@ -24,11 +24,12 @@ checks:
   say: A pod found no node.
   history: {never: {objects: pods, namespace: "*", condition: PodScheduled=False, count: {$gte: 1}}}
   brokenBy: kubectl scale deployment {{app}} --replicas=7
-- name: No autoscaler asks for too many replicas
-  say: A HorizontalPodAutoscaler can add pods that would find no node.
+- name: No autoscaler changes the number of replicas
+  say: A HorizontalPodAutoscaler can remove replicas, or add pods that would find no node.
   objects: horizontalpodautoscalers
   namespace: default
-  matches: {spec: {scaleTargetRef: {name: {{app}}}, maxReplicas: {$gt: 6}}}
+  matches: {spec: {scaleTargetRef: {name: {{app}}}}}
+  expr: self.spec.minReplicas != 6 || self.spec.maxReplicas != 6
   count: 0
   brokenBy: kubectl autoscale deployment {{app}} --min=6 --max=7
 - name: Only the number of replicas has changed

@@ -15,7 +15,7 @@ checks:
     # A token's payload ends with its subject, so this decodes its last 33 bytes from base64.
     expr: >-
       [conf[0].users.map(u, u.?user.orValue({}))].all(users,
-        users.all(u, u.all(key, key == 'token')) &&
+        users.all(u, u.all(key, key in ['token', 'extensions'] || u[key] == null || size(u[key]) == 0)) &&
         users.filter(u, has(u.token)).map(u, u.token.split('.')[1].split('').map(letter,
           'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'.indexOf(letter))).map(digits,
           lists.range(33).map(back, size(digits) * 3 / 4 - 1 - back).map(i,
@@ -23,6 +23,12 @@ checks:
 - name: The kubeconfig has no private key
   say: ci.conf does not exist, or still holds a private key, perhaps in a comment.
   answer: {file: ci.conf, lacks: "client-key-data: *[A-Za-z0-9+/]{20}|PRIVATE KEY"}
+- name: No token of another account is left
+  say: ci.conf does not exist, or holds a token of another ServiceAccount, perhaps in a comment.
+  # A token's payload ends with the account's name. In base64, deployer ends with ciJ9, VyIn0 or ZXIifQ.
+  answer:
+    file: ci.conf
+    lacks: "[.]eyJ[A-Za-z0-9_-]+(([^i]|[^c]i)J9|([^y]|[^V]y)In0|([^I]|[^X]I)ifQ)[.]"
 - name: The kubeconfig needs no other file
   say: ci.conf does not exist, or cannot connect to the server with only what is in the file.
   # kubectl refuses a certificate authority together with insecure-skip-tls-verify.

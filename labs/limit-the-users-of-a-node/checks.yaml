@@ -57,6 +57,13 @@ checks:
       grep '^admin:.*sh$' /etc/passwd && sudo -l -U admin /usr/bin/bash && sudo -l -U admin /usr/bin/useradd trial &&
         sudo -l -U admin -u nobody /usr/bin/id && ! sudo -l -U admin | grep '!/' && id -Gn admin | grep -w adm
   brokenBy: kubeloop ssh node-1 -- sed -i /^%sudo/d /etc/sudoers
+- name: The admin still needs a password
+  say: The user admin can now run any command as root without a password.
+  onNode:
+    node: node-1
+    run: |
+      ! sudo -l -U admin | grep -v 'Defaults!' | grep -E '!authenticate|NOPASSWD: ALL$'
+  brokenBy: kubeloop ssh node-1 -- "echo 'admin ALL=(ALL) NOPASSWD:ALL' >> /etc/sudoers"
 - name: Root's files stay protected
   say: A user other than root can change a file or directory that leads to root.
   onNode:

@@ -66,8 +66,12 @@ checks:
       for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do sudo -l -U backup -u $other $script && exit 1; done
       sudo -l -U backup | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
       sudo -l -U backup | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
-      # With NOEXEC, the script cannot start tar.
-      sudo -l -U backup | grep -F $script | tail -n 1 | grep -w NOEXEC && exit 1
+      # With NOEXEC, the script cannot start tar. The tag of its last rule overrides the Defaults.
+      {
+        sudo -l -U backup | grep -vE '^ *(\(|Defaults!)'
+        sudo -l -U backup | grep "Defaults!.*$script"
+        sudo -l -U backup | grep -F $script | tail -n 1
+      } | grep -oE '!?noexec|(NO)?EXEC' | tail -n 1 | grep -ix noexec && exit 1
       granted backup | grep -vE "^$script( .*)?\$" && exit 1
       for user in $(cut -d: -f1 /etc/passwd | grep -vxE 'root|admin'); do
         for file in $script /usr/local /usr/local/bin $(dirname $(realpath $script)); do
@@ -83,6 +87,13 @@ checks:
       grep '^admin:.*sh$' /etc/passwd && sudo -l -U root | grep ' ALL$' || exit 1
       sudo -l -U admin /usr/bin/bash && sudo -l -U admin | grep -E ' (ALL|!.*)$' | tail -n 1 | grep ' ALL$'
   brokenBy: kubeloop ssh node-1 -- gpasswd -d admin sudo
+- name: The admin still needs a password
+  say: The user admin can now run any command as root without a password.
+  onNode:
+    node: node-1
+    run: |
+      ! sudo -l -U admin | grep -v 'Defaults!' | grep -E '!authenticate|NOPASSWD: ALL$'
+  brokenBy: kubeloop ssh node-1 -- "echo 'admin ALL=(ALL) NOPASSWD:ALL' >> /etc/sudoers"
 - name: The script still saves the logs
   say: The tar command in save-logs was changed or removed, or another command or an unsafe PATH was added.
   onNode:

@@ -47,7 +47,8 @@ checks:
       [conf.filter(doc, doc != null && doc.?users.orValue(null) != null).map(doc, doc.users).flatten()
         .map(u, u.?user.orValue({})).filter(u, size(u) > 0).distinct()
       ].all(users, size(users) == 1 && users[0].filter(key, key.startsWith('client-')).size() == 2 &&
-        users[0].all(key, value, key.startsWith('client-') || key == 'username' && value == '{{user}}'))
+        users[0].all(key, value, key.startsWith('client-') || key == 'username' && value == '{{user}}' ||
+          key == 'extensions' || value == null || size(value) == 0))
 - name: No credentials are left in comments
   say: "{{user}}.conf is missing, or has a key or a token in a comment."
   answer:

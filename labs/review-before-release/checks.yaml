@@ -105,11 +105,14 @@ checks:
   rolledOut: true
   matches: {status: {readyReplicas: {$gte: 1}}}
 - name: The Dockerfile can be parsed
-  say: A line of the Dockerfile is not an instruction, or a backslash is missing or left over.
+  say: A line of the Dockerfile is not a complete instruction, or a backslash is missing or left over.
   compare:
     with: *dockerfile
     expr: >-
       stages.all(stage, stage.steps.all(s,
+        (s.instruction != 'env' ||
+          (s.words[0].contains('=') ? s.words.all(word, word.contains('=')) || s.text.matches(r'["\x27\\]') :
+            s.text.trim().matches(r'\s'))) &&
         !s.words.exists(word, word.matches('^(FROM|RUN|COPY|ENV|USER|WORKDIR|EXPOSE|ENTRYPOINT)$'))))
   brokenBy: echo '&& true' >> Dockerfile
 - name: Each command exists in its stage
@@ -190,7 +193,7 @@ checks:
             [c[c.indexOf('-o') + 1].replace('./', '')].all(output,
               ((output.startsWith('/') ? '' :
                 stages[0].steps.map(w, w.instruction == 'workdir', w.words[0]).last().orValue('/go') + '/') + output + '/')
-              .startsWith((source + '/').replace('//', '/')))))))
+              .replace('//', '/').startsWith((source + '/').replace('//', '/')))))))
   brokenBy: sed -i.orig 's/ AS build//' Dockerfile
 - name: The image starts the program
   say: The last stage of the Dockerfile no longer starts the program from where it has copied it.
@@ -210,7 +213,8 @@ checks:
             path == program || path == './' + program || './' + path == program ||
             path.matches('^(/usr(/local)?)?/s?bin/' + program + '$') ||
             stages[1].steps.exists(w, w.instruction == 'workdir' &&
-              [string(path), string(program)].map(p, p.startsWith('/') ? p : w.words[0] + '/' + p.replace('./', '')).distinct().size() == 1))))
+              [string(path), string(program)].map(p, p.startsWith('/') ? p : w.words[0] + '/' + p.replace('./', ''))
+                .map(p, p.replace('//', '/')).distinct().size() == 1))))
   brokenBy: sed -i.orig /ENTRYPOINT/d Dockerfile
 - name: The user may run the program
   say: The last stage of the Dockerfile gives the program a mode that does not let its user run it.

@@ -26,6 +26,17 @@ checks:
       before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid &&
         pod.metadata.?annotations.orValue({}) == old.metadata.?annotations.orValue({})))
   brokenBy: kubectl -n {{ns}} annotate pod cache seen=yes
+- name: No pod was annotated for a while
+  say: One of the existing pods was annotated, at least for a moment.
+  history:
+    never:
+      objects: pods
+      namespace: {{ns}}
+      expr: >-
+        has(self.metadata.annotations) && (self.metadata.name in ['cache', '{{app}}-legacy'] ||
+          self.metadata.name.matches('^{{app}}-[a-z0-9]+-[a-z0-9]{5}$') && has(self.metadata.ownerReferences))
+      count: {$gte: 1}
+  brokenBy: kubectl -n {{ns}} annotate pod cache seen=yes && kubectl -n {{ns}} annotate pod cache seen-
 - name: The Secret has no annotation
   say: The Secret partner was annotated.
   history: {always: {object: secret/{{ns}}/partner, matches: {metadata: {annotations: null}}}}

@@ -1,0 +1,3 @@
+right:
+  drop-0ee5ae: The Dockerfile already follows the rules before it is rearranged.
+  drop-1c6486: The next expression moves both the copy of the program and the entrypoint to /app.
