@@ -28,7 +28,9 @@ checks:
       tr '\0=' '  ' < /proc/$(pidof -s kube-apiserver)/cmdline | sed 's/ $//; s/ --/\n--/g' |
         grep -e ^-- | grep -v '^--etcd-servers ' | sort -u | cmp -s - /var/lib/misc/apiserver.flags || exit 1
       yq -o json . "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
-        jq -S '.spec | del(.containers[0].command, .containers[0].args)' | cmp -s - /var/lib/misc/apiserver.json
+        jq -S '(.spec | del(.containers[0].command, .containers[0].args)), (.metadata | .name, .namespace,
+          .labels.component, .labels.tier, .annotations["kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint"])' |
+        cmp -s - /var/lib/misc/apiserver.json
 - name: The faulty setting is gone
   say: The API server does not respond, or still has a faulty value beside a working one.
   onNode:

@@ -62,7 +62,14 @@ checks:
     node: controlplane
     run: |
       mounted=$(grep -oE 'path"?: *[^ ,}]+' /etc/kubernetes/manifests/kube-apiserver.yaml | grep -oE "/[^\"']*")
-      files=$(grep -rls EncryptionConfiguration $mounted)
+      pid=$(pidof -s kube-apiserver)
+      loaded=$(tr '\0' '\n' < /proc/$pid/cmdline | grep -A 1 -E -e '^--encryption-provider-config(=|$)' |
+        sed 's/^--encryption-provider-config=//' | grep ^/ | tail -n 1)
+      keys=$(yq -o json . "/proc/$pid/root$loaded" | jq -r '.resources[].providers[][].keys[]?.secret')
+      # A template or a draft without any of these keys needs no protection.
+      files=$(for file in $(grep -rls EncryptionConfiguration $mounted); do
+        for key in $keys; do grep -lF -e "$key" $file; done
+      done | sort -u)
       [ -n "$files" ] || exit 1
       for file in $files; do
         # From the top down, as far as another user gets.
@@ -92,6 +99,9 @@ checks:
         for key in $(yq -o json . $file | jq -r '.resources[].providers[] | (.aescbc // .aesgcm).keys[0].secret // empty'); do
           for copy in $(grep -rlsF -e "$key" $places); do
             if is_readable $copy; then exit 1; fi
+          done
+          for copy in $(find $places -type f -name '*gz*'); do
+            if zcat < $copy 2> /dev/null | grep -qF -e "$key" && is_readable $copy; then exit 1; fi
           done
           # A copy may also have the key's bytes, without base64, and a line break.
           size=$(echo "$key" | base64 -d | wc -c)

@@ -47,6 +47,16 @@ checks:
       grep -q '^[^#]*clusterDNS' /var/lib/kubelet/config.yaml || exit 1
       kubeloop-next-start kubelet; test $? != 2
   brokenBy: kubeloop ssh {{node}} -- systemctl disable kubelet
+- name: The kubelet keeps its functions
+  say: The kubelet of {{node}} has other settings for certificates, DNS or static pods than the other kubelets.
+  onNode:
+    node: "{{node}}"
+    run: |
+      other=node-1
+      [ {{node}} != node-1 ] || other=node-2
+      { yq -o json . /var/lib/kubelet/config.yaml; ssh $other yq -o json . /var/lib/kubelet/config.yaml; } | jq -se '
+        map([.rotateCertificates, .authentication.x509, .clusterDNS, .clusterDomain, .staticPodPath]) | .[0] == .[1]'
+  brokenBy: kubeloop ssh {{node}} -- sed -i /staticPodPath/d /var/lib/kubelet/config.yaml
 - name: The kubelet still refuses strangers
   say: The kubelet of {{node}} does not check credentials or permissions.
   onNode:

@@ -8,9 +8,12 @@ checks:
   say: A request to port 80 of the Service orders gets no answer.
   points: 2
   reaches: {namespace: {{ns}}, to: "orders:80"}
-- name: The application reaches orders
-  say: A request from a pod of {{app}} to the Service orders gets no answer.
-  reaches: {namespace: {{ns}}, selector: "app={{app}},pod-template-hash", to: "orders:80"}
+- name: The applications reach {{app}}
+  say: A request from a pod of one of the Deployments to the Service {{app}} gets no answer.
+  reaches: {namespace: {{ns}}, selector: "app in ({{app}},orders),pod-template-hash", to: "{{app}}:80"}
+- name: The applications reach orders
+  say: A request from a pod of one of the Deployments to the Service orders gets no answer.
+  reaches: {namespace: {{ns}}, selector: "app in ({{app}},orders),pod-template-hash", to: "orders:80"}
 - name: Other namespaces reach {{app}}
   say: A request from another namespace to the Service {{app}} gets no answer.
   reaches: {namespace: default, to: "{{app}}.{{ns}}:80"}

@@ -41,6 +41,15 @@ checks:
   expr: >-
     self.spec.template.spec.containers.all(c,
       c.?volumeMounts.orValue([]).all(m, m.name == 'data' || !m.mountPath.matches('^/data(/|$)')))
+- name: The application keeps its own files
+  say: A mount hides the pages or the configuration of the application.
+  object: deployment/{{ns}}/{{app}}
+  expr: >-
+    self.spec.template.spec.containers[0].?volumeMounts.orValue([]).all(m,
+      ['/usr/share/nginx/html/', '/etc/nginx/conf.d/'].all(own, !own.startsWith((m.mountPath + '/').replace('//', '/'))))
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment {{app}} --type=json -p '
+    - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: data, mountPath: /usr/share/nginx}}'
 - name: The existing class is kept
   say: The StorageClass standard was deleted or replaced by a different one.
   untouched: {object: storageclass/standard, allow: [metadata.labels]}

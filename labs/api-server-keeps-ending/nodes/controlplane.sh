@@ -3,7 +3,9 @@ sha256sum /etc/kubernetes/manifests/{etcd,kube-scheduler,kube-controller-manager
 sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/kube-apiserver.yaml |
   grep -v etcd-servers | tr '=' ' ' | sort -u > /var/lib/misc/apiserver.flags
 yq -o json . /etc/kubernetes/manifests/kube-apiserver.yaml |
-  jq -S '.spec | del(.containers[0].command, .containers[0].args)' > /var/lib/misc/apiserver.json
+  jq -S '(.spec | del(.containers[0].command, .containers[0].args)), (.metadata | .name, .namespace,
+    .labels.component, .labels.tier, .annotations["kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint"])' \
+    > /var/lib/misc/apiserver.json
 find /etc/kubernetes -type f ! -path '*/manifests/*' -exec sha256sum {} + > /var/lib/misc/files.sha256
 {
   find /etc/kubernetes ! -path '*/manifests/*' -exec stat -c '%a %u %g %n' {} +

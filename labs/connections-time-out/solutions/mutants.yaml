@@ -1,0 +1,5 @@
+right:
+  drop-c84396: The leftover policy selects no pod, and is no part of the repair.
+  value-264bda: The leftover policy selects no pod, and is no part of the repair.
+  widen-4f7717: The leftover policy selects no pod, and is no part of the repair.
+  value-431587: The leftover policy selects no pod, and is no part of the repair.
