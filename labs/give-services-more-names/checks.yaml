@@ -78,6 +78,23 @@ checks:
     command: [sh, -c, nslookup $KUBERNETES_SERVICE_HOST]
     stdout: {contains: kubernetes.default.svc}
   brokenBy: kubectl -n kube-system delete service kube-dns --ignore-not-found
+- name: Similar names are not redirected
+  say: A public name or a name below cluster.local that resembles {{alias}} leads to web, or DNS is down.
+  exec-in:
+    pod: client
+    namespace: {{ns}}
+    command:
+    - sh
+    - -c
+    - |
+      web=$(nslookup web.{{ns}}.svc.cluster.local) || exit 1
+      ip=$(echo "$web" | awk '/^Address/ {ip = $2} END {print ip}')
+      for word in $(echo {{alias}} | tr . ' '); do
+        for zone in example.com default.svc.cluster.local; do
+          if nslookup $word.$zone | grep -q " $ip$"; then exit 1; fi
+        done
+      done
+  brokenBy: kubectl -n kube-system delete service kube-dns --ignore-not-found
 - name: The names of pods still work
   say: Names below pod.cluster.local no longer resolve.
   exec-in:

@@ -9,8 +9,9 @@ checks:
       forwards() { [ "$(sysctl -n net.ipv4.ip_forward)" = 1 ]; }
       forwards && systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
       units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
-      commands=$(systemctl cat $units | grep ^ExecStart)
-      scripts=$(echo "$commands" | grep -oE '/[^ ";]+'; [ ! -x /etc/rc.local ] || echo /etc/rc.local)
+      commands=$(systemctl cat $units | grep ^ExecStart | grep -v '^[^ ]*echo ')    # systemd does not redirect
+      scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
+      [ -x /etc/rc.local ] && head -n 1 /etc/rc.local | grep -q '^#!' && scripts="$scripts /etc/rc.local"
       { echo "$commands"; grep -hsI . /dev/null $scripts; } |
         grep -E '^[^#]*((ip_forward|ipv4.conf.all.forwarding) *= *1|1.? *[>|].*/(ip_forward|ipv4/conf/all/forwarding))' && exit 0
       grep -qs forward /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf || exit 1
@@ -26,8 +27,9 @@ checks:
     run: |
       systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
       units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
-      commands=$(systemctl cat $units | grep ^ExecStart)
-      scripts=$(echo "$commands" | grep -oE '/[^ ";]+'; [ ! -x /etc/rc.local ] || echo /etc/rc.local)
+      commands=$(systemctl cat $units | grep ^ExecStart | grep -v '^[^ ]*echo ')    # systemd does not redirect
+      scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
+      [ -x /etc/rc.local ] && head -n 1 /etc/rc.local | grep -q '^#!' && scripts="$scripts /etc/rc.local"
       { echo "$commands"; grep -hsI . /dev/null $scripts; } | grep '^[^#]*swapoff' && exit 0
       for unit in swap.target swap.img.swap; do [ "$(readlink /etc/systemd/system/$unit)" = /dev/null ] && exit 0; done
       ssh controlplane kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s \

@@ -15,7 +15,8 @@ checks:
     - sh
     - -c
     - sha256sum -c /var/.data.sha256 &&
-      { ls -d /*; find /data /etc /bin /usr; } | sort | xargs stat -c '%a %u %n' | cmp - /var/.data.modes
+      { ls -d /*; find /data /etc /bin /usr /tmp /root /home; } | sort | xargs stat -c '%a %u %n' |
+      cmp - /var/.data.modes
 - name: Only that pod is in quarantine
   say: No pod or several pods have the label quarantine=true, or the pod still belongs to its ReplicaSet.
   objects: pods
