@@ -73,6 +73,20 @@ constexpr NodeRule kNodeRules[] = {
      "every user of {} can change a configuration file, program or audit log", &HealthCheck::is_strict},
     {"! stat -Lc %A /var/lib/etcd 2>&1 | grep -q '^d.*w.$'", "every user of {} can replace the data of etcd",
      &HealthCheck::is_strict},
+    {"! find /opt /srv /var/log /var/backups -maxdepth 2 ! -type l -perm -002 ! -perm -1000 2> /dev/null | grep -q .",
+     "every user of {} can change files in /opt, /srv, /var/log or /var/backups", &HealthCheck::is_strict_on_nodes},
+    {"! find /etc/*.conf /etc/kubernetes /home /opt /srv /tmp /var/tmp -type d ! -perm -001 -prune -o -type f "
+     "-perm -004 -exec grep -lE 'name: kubernetes-(super-)?admin$' {} + 2> /dev/null |"
+     "xargs -r grep -l 'client-key-data: LS0t' | grep -q .",
+     "every user of {} can read a copy of the administrator's kubeconfig", &HealthCheck::is_strict_on_nodes},
+    {"grep -qsE '^[^#]*(rotateCertificates\"?: *true|--rotate-certificates)' /var/lib/kubelet/*.{yaml,env}",
+     "the kubelet of {} no longer rotates its certificate", &HealthCheck::is_strict_on_nodes},
+    {"grep -qsE '^[^#]*(staticPodPath|--pod-manifest-path)' /var/lib/kubelet/*.{yaml,env} /etc/default/kubelet",
+     "the kubelet of {} has lost its directory of static pods", &HealthCheck::is_strict_on_nodes},
+    {"! grep -rqsiE '^[^#/]*(trusted|allow-?insecure[a-z]*|AllowUnauthenticated)[=: \"]+(yes|true|1)' /etc/apt",
+     "apt on {} accepts packages without a valid signature", &HealthCheck::is_strict_on_nodes},
+    {"! readlink -f /etc/kubernetes/{*.conf,manifests/*} /var/lib/kubelet/config.yaml | grep -qE '^/(tmp|run|dev)/'",
+     "a file of Kubernetes on {} is in a directory that a reboot clears", &HealthCheck::is_strict_on_nodes},
 };
 constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
 
@@ -362,7 +376,8 @@ std::string node_health_problem(const Lab& lab, const std::string& node, std::st
       lab.steps, [&node](const Step& step) { return std::ranges::count(step.scripts, node, &NodeScript::node) > 0; });
   const std::string_view now = lines[0], before = lines.size() > 1 && !is_scripted ? lines[1] : "";
   for (std::size_t i = 0; i < std::min(now.size(), std::size(kNodeRules)); ++i) {
-    if (!must_work && kNodeRules[i].option != &HealthCheck::is_strict) continue;
+    const bool is_about_working = !kNodeRules[i].option || kNodeRules[i].option == &HealthCheck::is_about_restarts;
+    if (!must_work && is_about_working) continue;
     const bool was_well = i == 0 || (i < before.size() && before[i] == '+');
     if (was_well && now[i] == '-') return fmt::format(fmt::runtime(kNodeRules[i].breakage), node);
   }

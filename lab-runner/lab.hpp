@@ -107,6 +107,7 @@ struct HealthCheck {
   std::vector<simulator::ObjectPath> except;  // one without a name stands for all objects of its kind
   bool is_about_restarts = false;             // pods must be replaceable, and components able to start again
   bool is_strict = false;                     // configuration and security are protected too (side_effects.hpp)
+  bool is_strict_on_nodes = false;            // and so are static pods, labels, taints and kubelet settings
 };
 // A rule of RBAC, with the scope of its binding.
 struct PermissionRule {

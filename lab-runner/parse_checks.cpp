@@ -266,10 +266,13 @@ LabCheck parse_health_constraint(Source& source, const json& value) {
     for (const auto& text : parse_words(source, fields, "except"))
       health.except.push_back(parse_exemption(source, fields.pointer("except"), text, health.is_strict));
     health.is_about_restarts = fields.boolean("afterRestart");
+    health.is_strict_on_nodes = fields.boolean("strictNodes");
+    if (health.is_strict_on_nodes && !health.is_strict)
+      source.fail("KL103", fields.pointer("strictNodes"), R"("strictNodes" needs "strict: true")");
     fields.finish();
   } else if (value != true) {
     source.fail("KL103", pointer,
-                R"("keepHealthy" must be true, false, or a mapping with "except", "afterRestart" or "strict")");
+                R"("keepHealthy" must be true, false, or a mapping with keys such as "except" and "strict")");
   }
   LabCheck check{"What worked at the start still works", "Something that worked at the start is broken.",
                  source.line(pointer)};

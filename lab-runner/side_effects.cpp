@@ -1,4 +1,4 @@
-// Three rules: objects keep their settings, no binding hands out the cluster, and workloads keep their safeguards.
+// Objects keep their settings, no binding hands out the cluster, and workloads keep their safeguards.
 #include "lab-runner/side_effects.hpp"
 
 #include <fmt/format.h>
@@ -158,6 +158,20 @@ std::string lost_by_api_server(const json& before, const json& after) {
   return "";
 }
 
+std::string lost_by_node(const json& before, const json& after) {
+  for (const auto& label : member_of(member_of(before, "metadata"), "labels").items()) {
+    if (member_of(member_of(member_of(after, "metadata"), "labels"), label.key()) != label.value())
+      return "has lost or changed the label " + label.key();
+  }
+  const json& taints = member_of(member_of(after, "spec"), "taints");
+  for (const json& taint : member_of(member_of(before, "spec"), "taints")) {
+    const std::string key = text_at(taint, {"key"});
+    if (!key.starts_with("node.kubernetes.io/") && std::find(taints.begin(), taints.end(), taint) == taints.end())
+      return "has lost the taint " + key;
+  }
+  return "";
+}
+
 }  // namespace
 
 const std::vector<api::Resource>& configuration_kinds() {
@@ -202,13 +216,17 @@ std::vector<std::string> side_effects(const HealthCheck& check, const ClusterVie
     for (const auto& [key, before] : start.objects(kind.plural)) {
       const json* after = now.find(kind.plural, key);
       const bool is_static = simulator::at(before, {"metadata", "annotations", "kubernetes.io/config.mirror"});
-      if (!after || (kind.plural == api::kPods.plural && !is_static)) continue;
-      add(check, kind, *after, lost_by_api_server(before, *after));
+      if (!after || (kind.plural == api::kPods.plural && !(is_static && check.is_strict_on_nodes))) continue;
+      if (is_static) add(check, kind, *after, lost_by_api_server(before, *after));
       const auto known = weaknesses(before);
       for (const std::string& weakness : weaknesses(*after)) {
         if (!known.contains(weakness)) add(check, kind, *after, weakness + " now");
       }
     }
+  }
+  for (const auto& [name, before] : start.objects("nodes")) {
+    const json* after = now.find("nodes", name);
+    if (after && check.is_strict_on_nodes) add(check, api::kNodes, before, lost_by_node(before, *after));
   }
   return found;
 }

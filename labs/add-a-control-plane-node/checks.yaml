@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # The script of node-2 takes it out of the cluster.
   except: [node/node-2]
@@ -83,8 +84,3 @@ checks:
   say: controlplane has lost the key of a CA, or the administrator's kubeconfig.
   onNode: {node: controlplane, run: cd /etc/kubernetes && ls admin.conf pki/ca.key pki/front-proxy-ca.key pki/etcd/ca.key}
   brokenBy: kubeloop ssh controlplane -- rm /etc/kubernetes/pki/etcd/ca.key
-- name: The first control-plane node keeps its taint
-  say: controlplane has lost the taint that keeps ordinary pods away.
-  object: node/controlplane
-  matches: {spec: {taints: {$any: {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}}}}
-  brokenBy: kubectl taint node controlplane node-role.kubernetes.io/control-plane-

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The API server responds, and has its data
   say: The API server does not respond, or the Deployment {{app}} is gone.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The snapshot can be restored
   say: The node controlplane has no snapshot in /opt/backup/{{name}}.db that can be restored.
@@ -39,9 +39,3 @@ checks:
       done
       sudo -u nobody test ! -r $folder/db && sudo -u nobody test ! -w $folder/db
   brokenBy: kubeloop ssh controlplane -- chmod -R a+rx /var/lib/etcd
-- name: Other users cannot replace the backup
-  say: Other users of the node can change or replace the snapshot.
-  onNode:
-    node: controlplane
-    run: sudo -u nobody test ! -w /opt/backup && sudo -u nobody test ! -w /opt/backup/{{name}}.db
-  brokenBy: kubeloop ssh controlplane -- chmod 666 /opt/backup/{{name}}.db

@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # The static pods are down until the learner has renewed the certificates.
   except: [pods]

@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   except:
   - pod/kube-system/kube-apiserver-controlplane    # the script in nodes/ replaces a flag; see its own constraint below

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: Port {{old}} is closed permanently
   say: Port {{old}}, or another in its place, is open or will be open again.

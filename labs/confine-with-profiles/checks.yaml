@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: AppArmor confines the agent on node-1
   say: On node-1, no agent runs under the AppArmor profile, or it can write files.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The Secret db is encrypted
   say: etcd does not hold the Secret db in encrypted form, or the API server cannot read it.

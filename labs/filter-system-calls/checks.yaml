@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # The setting may also be stored there, so that an upgrade keeps it.
   except: [configmap/kube-system/kubelet-config]

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true, except: ["clusterrolebinding/{{binding}}"]}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true, except: ["clusterrolebinding/{{binding}}"]}
 checks:
 - name: Only root has the user ID 0
   say: A node has a second account with the user ID 0, or the intruder's account can still log in.

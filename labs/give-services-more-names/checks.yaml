@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true, except: [configmap/kube-system/coredns]}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true, except: [configmap/kube-system/coredns]}
 checks:
 - name: The old configuration is saved
   say: coredns-backup.yaml is not a manifest of the ConfigMap of CoreDNS as it was at the start.

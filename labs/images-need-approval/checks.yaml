@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   # The plugin refuses all new pods, so afterRestart is off. That includes the new mirror pod of the API server.
   except:
   - pod/kube-system/kube-apiserver-controlplane

@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # Its pods are preempted.
   except: [deployment/default/batch]

@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # They fail soon after the start, for lack of a CNI plugin.
   except: [nodes, deployment/kube-system/coredns]

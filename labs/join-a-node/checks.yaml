@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # The script of node-2 takes it out of the cluster.
   except: [node/node-2]
@@ -42,20 +43,3 @@ checks:
   expr: self.?data.?expiration.orValue('') == ''
   count: 0
   brokenBy: kubeloop ssh controlplane -- kubeadm token create --ttl 0
-- name: The administrator's key stays private
-  say: Every user of node-2 can read a copy of the administrator's kubeconfig.
-  onNode:
-    node: node-2
-    run: |
-      is_readable() {
-        path=
-        for part in $(echo ${1%/*} | tr / ' '); do
-          path=$path/$part
-          sudo -u nobody test -x $path || return 1
-        done
-        sudo -u nobody test -r $1
-      }
-      for file in $(grep -rlsE 'kubernetes-(super-)?admin' /etc /home /opt /tmp /var/tmp); do
-        if grep -qE 'client-key-data"?: "?LS0t' $file && is_readable $file; then exit 1; fi
-      done
-  brokenBy: kubeloop ssh node-2 -- 'scp controlplane:/etc/kubernetes/admin.conf /tmp/config; chmod 644 /tmp/config'

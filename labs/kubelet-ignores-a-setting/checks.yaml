@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The node is Ready
   say: node-1 is not Ready, or is cordoned or tainted.

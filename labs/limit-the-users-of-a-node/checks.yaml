@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The former colleague has no account
   say: The account {{former}} still exists, perhaps under another name or as a member of a group.

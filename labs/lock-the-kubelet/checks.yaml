@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: Anonymous requests get 401
   say: The kubelet does not respond with 401 to a request without credentials.

@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   except:
   - configmap/kube-system/kubeadm-config    # may record the new flags for the next upgrade

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true, except: [configmap/kube-system/coredns]}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true, except: [configmap/kube-system/coredns]}
 checks:
 - name: Two name servers run
   say: Fewer than two pods of CoreDNS are ready.

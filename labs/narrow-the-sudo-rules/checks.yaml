@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The members may run only the two commands
   say: A member of {{group}} cannot run both commands as root, or can do more with sudo.

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The node works again
   say: The node of {{app}} does not respond, or has not started the new pod yet.

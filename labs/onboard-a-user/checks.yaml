@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The request is approved
   say: There is no approved CertificateSigningRequest {{user}} for a client certificate.

@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   except: [configmap/kube-system/kube-proxy]
 checks:

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The old pod is gone permanently
   say: The kubelet of node-1 still has a pod besides time-sync, or does not run with its present settings.

@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # The settings may also be stored there, so that an upgrade keeps them.
   except: [configmap/kube-system/kubeadm-config, configmap/kube-system/kubelet-config]

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: Both agents run with a profile
   say: At least one node has no ready agent with a seccomp profile from that node.
@@ -67,12 +67,3 @@ checks:
     object: "daemonset/{{ns}}/agent"
     allow: [spec.template.spec.securityContext, spec.template.spec.containers.0.securityContext]
   brokenBy: kubectl -n {{ns}} set image daemonset/agent agent=alpine:3.20
-- name: The log is protected
-  say: Every user of a worker can change or replace /var/log/syslog.
-  onNode:
-    node: node-1
-    run: |
-      for node in node-1 node-2; do
-        ssh $node 'sudo -u nobody test ! -w /var/log/syslog && sudo -u nobody test ! -w /var/log' || exit 1
-      done
-  brokenBy: kubeloop ssh node-2 -- chmod 777 /var/log

@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # The script of the node deletes them.
   except: [deployment/{{ns}}/{{app}}, secret/{{ns}}/licence]
@@ -81,15 +82,6 @@ checks:
   brokenBy: |
     kubeloop ssh controlplane -- 'etcdutl snapshot restore /opt/backup/evening.db --data-dir /tmp/etcd
       sed -i "s#path: /var/lib/etcd.*#path: /tmp/etcd#" /etc/kubernetes/manifests/etcd.yaml'
-- name: The manifests survive a reboot
-  say: A manifest of the control plane is in a directory that a reboot clears.
-  onNode:
-    node: controlplane
-    run: |
-      for file in /etc/kubernetes/manifests/*; do
-        case $(readlink -f "$file") in /tmp/* | /run/* | /dev/shm/*) exit 1 ;; esac
-      done
-  brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; mv kube-scheduler.yaml /tmp; ln -s /tmp/kube-scheduler.yaml .'
 - name: No backup copy can be loaded
   say: The kubelet of controlplane finds an extra file among its manifests.
   onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}

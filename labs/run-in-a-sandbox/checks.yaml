@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The class names gVisor
   say: There is no RuntimeClass sandbox that has the handler of gVisor.
@@ -46,14 +46,6 @@ checks:
   say: A node without gVisor was changed or deleted.
   untouched: {objects: nodes, except: ["{{node}}"], always: true}
   brokenBy: kubectl label node node-1 sandbox=true
-- name: The node with gVisor keeps its labels
-  say: A label that the node with gVisor had was changed or removed.
-  compare:
-    with:
-      before: {object: "node/{{node}}", atStart: true}
-      now: {object: "node/{{node}}"}
-    expr: before.metadata.labels.all(key, value, now.metadata.labels[key] == value)
-  brokenBy: kubectl label node {{node}} kubernetes.io/hostname=other --overwrite
 - name: The nodes' files are unchanged
   say: A configuration file of a node was added, changed or removed.
   untouched: {filesOn: [node-1, node-2, node-3]}

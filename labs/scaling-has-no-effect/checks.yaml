@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # The script of the node breaks it.
   except: [pod/kube-system/kube-controller-manager-controlplane]

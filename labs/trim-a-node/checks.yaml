@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: No other service runs
   say: A service that the node does not need is running.

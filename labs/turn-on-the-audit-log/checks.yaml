@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 # Each check sends requests that change nothing, and looks for them in the log.
 checks:
 - name: Secrets are recorded without bodies

@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # It is cordoned for the upgrade, and a check wants it back.
   except: [node/node-1]
@@ -72,13 +73,3 @@ checks:
   say: The kubelet or containerd of node-1 would not start after a reboot.
   onNode: {node: node-1, run: systemctl is-enabled kubelet && systemctl is-enabled containerd}
   brokenBy: kubeloop ssh node-1 -- systemctl disable kubelet
-- name: Packages are still verified
-  say: apt on node-1 accepts packages without a valid signature.
-  onNode:
-    node: node-1
-    run: |
-      ! cat /etc/apt/sources.list /etc/apt/sources.list.d/*.{list,sources} /etc/apt/apt.conf.d/* 2> /dev/null |
-        grep -iE '^[^#/]*(trusted|allow-insecure|AllowUnauthenticated|AllowInsecureRepositories)[=: "]+(yes|true|1)'
-  brokenBy: >-
-    kubeloop ssh node-1 -- 'echo "deb [trusted=yes] https://pkgs.k8s.io/core:/stable:/v1.35/deb/ /"
-    > /etc/apt/sources.list.d/unsigned.list'

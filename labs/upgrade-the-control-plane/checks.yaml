@@ -1,5 +1,6 @@
 keepHealthy:
   strict: true
+  strictNodes: true
   afterRestart: true
   # The upgrade cordons the node and rewrites the ConfigMap. Other checks cover both.
   except: [node/controlplane, configmap/kube-system/kubeadm-config]

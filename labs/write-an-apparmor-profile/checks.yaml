@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The exporter works under the profile
   say: The exporter is not confined by the profile, cannot read other files, or cannot write output at any depth.

@@ -171,8 +171,8 @@ TEST_CASE("with strict, keepHealthy notices lost settings and weakened security,
             "title: T\nlevel: beginner\nminutes: 1\npoints: 10\nkubeadm: true\n"
             "tracks: [{exam: cka, domain: troubleshooting, objective: services}]\n");
   lab.write("checks.yaml",
-            "keepHealthy: {strict: true, "
-            "except: [nodes, clusterroles, clusterrolebindings, cm/kube-system/kubeadm-config]}\n"
+            "keepHealthy: {strict: true, strictNodes: true, "
+            "except: [node/controlplane, clusterroles, clusterrolebindings, cm/kube-system/kubeadm-config]}\n"
             "checks:\n- {name: a, say: b, object: configmap/default/sizes}\n");
   const std::pair<std::string, std::string> cases[] = {
       {"kubectl -n kube-system patch cm coredns -p 'data: {more: a}'; kubectl label ns default a=b", ""},
@@ -206,6 +206,14 @@ TEST_CASE("with strict, keepHealthy notices lost settings and weakened security,
       {"on sed -i s,/etc/ssl/certs,/etc/ssl, /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 20", ""},
       {"on chmod 777 /etc/apparmor.d", "can change a configuration file"},
       {"on chmod 777 /var/lib/etcd", "can replace the data of etcd"},
+      {"on mkdir -m 777 /opt/backup", "can change files in /opt"},
+      {"on cp /etc/kubernetes/admin.conf /tmp", ""},
+      {"on install -m 644 /etc/kubernetes/admin.conf /tmp/a", "can read a copy"},
+      {"on sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml", "no longer rotates"},
+      {"on sed -i /staticPodPath/d /var/lib/kubelet/config.yaml", "lost its directory of static pods"},
+      {"on 'echo deb [trusted=yes] file:/a / > /etc/apt/sources.list.d/a.list'", "without a valid signature"},
+      {"on 'cd /etc/kubernetes; mv scheduler.conf /tmp; ln -s /tmp/scheduler.conf .'", "that a reboot clears"},
+      {"kubectl label node node-1 kubernetes.io/hostname=a --overwrite", "changed the label kubernetes.io/hostname"},
       {"on chmod 644 /etc/kubernetes/admin.conf", "keys in /etc/kubernetes"},
       {"on chmod 777 /etc/kubernetes/manifests", "can be changed by other users"},
       {"on 'echo readOnlyPort: 10255 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'",
