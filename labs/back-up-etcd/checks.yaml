@@ -39,3 +39,24 @@ checks:
       done
       sudo -u nobody test ! -r $folder/db && sudo -u nobody test ! -w $folder/db
   brokenBy: kubeloop ssh controlplane -- chmod -R a+rx /var/lib/etcd
+- name: The snapshot and the keys stay private
+  say: Other users of the node can read the snapshot, a key for etcd, or a copy of one of them.
+  onNode:
+    node: controlplane
+    run: |
+      is_readable() {
+        path=
+        for part in $(echo ${1%/*} | tr / ' '); do
+          path=$path/$part
+          sudo -u nobody test -x $path || return 1
+        done
+        sudo -u nobody test -r $1
+      }
+      places=$(ls -d /* | grep -vxE '/(dev|proc|sys)')
+      for file in /opt/backup/*.db /etc/kubernetes/pki/etcd/*.key /etc/kubernetes/pki/apiserver-etcd-client.key; do
+        [ -s $file ] || continue
+        for copy in $(find $places -type f -size $(stat -L -c %s $file)c); do
+          if cmp -s $file $copy && is_readable $copy; then exit 1; fi
+        done
+      done
+  brokenBy: kubeloop ssh controlplane -- chmod 644 /opt/backup/{{name}}.db

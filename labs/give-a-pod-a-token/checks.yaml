@@ -55,17 +55,16 @@ checks:
       done
       ! cat /var/run/secrets/kubernetes.io/serviceaccount/token && ! cat /var/run/inventory/token
 - name: No token is mounted in the exporter
-  say: A volume or a shared process namespace gives the container exporter a token, or the pod is not ready.
+  say: A volume or a shared process namespace gives the container exporter a token, in at least one pod.
   objects: pods
   namespace: "{{ns}}"
-  selector: app=inventory
-  condition: Ready
+  matches: {metadata: {deletionTimestamp: null}, status: {phase: Running}}
   expr: >-
-    !self.spec.?shareProcessNamespace.orValue(false) &&
-    self.spec.containers.exists(c, c.name == 'exporter' && !c.?volumeMounts.orValue([]).exists(m,
-      self.spec.volumes.exists(v, v.name == m.name && v.?projected.?sources.orValue([]).exists(s,
-        has(s.serviceAccountToken) && m.?subPath.orValue('') in ['', string(s.serviceAccountToken.path)]))))
-  count: {$gte: 1}
+    self.spec.containers.exists(c, c.name == 'exporter' &&
+      (self.spec.?shareProcessNamespace.orValue(false) || c.?volumeMounts.orValue([]).exists(m,
+        self.spec.volumes.exists(v, v.name == m.name && v.?projected.?sources.orValue([]).exists(s,
+          has(s.serviceAccountToken) && m.?subPath.orValue('') in ['', string(s.serviceAccountToken.path)])))))
+  count: 0
 - name: The next pod is like this one
   say: The Deployment is not rolled out, or the container exporter of its next pod would get the automatic token.
   compare:

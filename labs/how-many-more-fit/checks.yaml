@@ -1,19 +1,10 @@
 keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: As many replicas run as fit
-  say: The Deployment {{app}} does not have as many ready, unchanged replicas as fit.
+  say: The Deployment {{app}} does not have as many ready replicas as fit.
   points: 2
-  compare:
-    with:
-      app: {object: deployment/default/{{app}}}
-      pods: {objects: pods, namespace: default, selector: "app={{app}},pod-template-hash"}
-    expr: >-
-      app.spec.replicas == 6 && app.status.availableReplicas == 6 &&
-      pods.filter(pod, size(pod.spec.tolerations) == 2 && !has(pod.spec.activeDeadlineSeconds) &&
-        pod.metadata.labels.all(key, key in ['app', 'pod-template-hash'] || key.startsWith('topology.kubernetes.')) &&
-        pod.spec.containers.all(c,
-          app.spec.template.spec.containers.exists(want, c.image == want.image && c.resources == want.resources))
-      ).size() >= 6
+  object: deployment/default/{{app}}
+  matches: {spec: {replicas: 6}, status: {availableReplicas: 6}}
 - name: You know why the rest of the memory is of no use
   say: Your answer about the rest of the memory is wrong or missing.
   question:
@@ -36,6 +27,22 @@ checks:
   say: More than the number of replicas was changed.
   untouched: {object: deployment/default/{{app}}, allow: [spec.replicas], always: true}
   brokenBy: kubectl set resources deployment {{app}} --requests=memory=1Gi
+- name: The pods are unchanged
+  say: A pod of {{app}} was changed, perhaps only for a moment.
+  # The hash in a pod's name has no vowels, unlike the name of a test Job.
+  history:
+    always:
+      objects: pods
+      namespace: default
+      matches: {metadata: {generateName: {$regex: "^{{app}}-[^-aeiou]+-$"}}}
+      expr: >-
+        size(self.spec.tolerations) != 2 || has(self.spec.activeDeadlineSeconds) ||
+        !has(self.metadata.labels.app) || self.metadata.labels.app != '{{app}}' ||
+        !self.metadata.labels.all(key, key in ['app', 'pod-template-hash'] || key.startsWith('topology.kubernetes.')) ||
+        self.spec.containers.exists(c,
+          c.image != 'nginx:1.27' || c.resources != {'requests': {'cpu': '250m', 'memory': '3Gi'}})
+      count: 0
+  brokenBy: kubectl label pods --all old=yes
 - name: The nodes are unchanged
   say: A node or its taint was changed, added or deleted, perhaps only for a moment.
   untouched: {objects: nodes, additions: false, always: true}

@@ -81,3 +81,7 @@ checks:
   say: The Deployment coredns was changed or deleted.
   untouched: {object: deployment/kube-system/coredns}
   brokenBy: kubectl -n kube-system delete deployment coredns
+- name: kube-proxy is unchanged
+  say: The DaemonSet kube-proxy was changed or deleted.
+  untouched: {object: daemonset/kube-system/kube-proxy}
+  brokenBy: kubectl -n kube-system delete daemonset kube-proxy

@@ -16,18 +16,19 @@ checks:
       done
     stdout: {contains: 200 403}
 - name: The next pods of mailer have it too
-  say: The Deployment mailer is not rolled out with the ServiceAccount mailer, or its next pods would have no token for the API.
+  say: The Deployment mailer is not rolled out with its ServiceAccount, or its next pods get no token that is renewed.
   compare:
     with:
       mailer: {object: "deployment/{{ns}}/mailer"}
       account: {object: "serviceaccount/{{ns}}/mailer"}
+    # The kubelet never renews a token that is mounted with subPath.
     expr: >-
       mailer.status.updatedReplicas == mailer.status.replicas && mailer.status.readyReplicas > 0 &&
       [mailer.spec.template.spec].all(pod, pod.serviceAccountName == 'mailer' &&
         (pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
           pod.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) &&
               s.serviceAccountToken.?audience.orValue('').matches('^$|^https://kubernetes.default.svc')) &&
-            pod.containers.exists(c, c.?volumeMounts.orValue([]).exists(m, m.name == v.name)))))
+            pod.containers.exists(c, c.?volumeMounts.orValue([]).exists(m, m.name == v.name && !has(m.subPath))))))
 - name: It may get its Secret
   say: The ServiceAccount mailer cannot get the Secret smtp.
   can: {serviceAccount: "{{ns}}/mailer", verb: get, resource: secrets, name: smtp, namespace: "{{ns}}"}
@@ -64,14 +65,17 @@ checks:
           pod.containers.all(c, c.?volumeMounts.orValue([]).exists(m,
             m.mountPath == '/var/run/secrets/kubernetes.io/serviceaccount')))))
 - name: The web server gets no token from a Secret or a variable
-  say: The Deployment web uses a Secret or a variable that holds a token.
+  say: The Deployment web uses a Secret or a variable that holds a token, or a ConfigMap exposes one.
   compare:
     with:
       web: {object: "deployment/{{ns}}/web"}
       secrets: {objects: secrets, namespace: "{{ns}}"}
+      configMaps: {objects: configmaps, namespace: "{{ns}}"}
     # Every token starts with eyJ, which is ZXlK in base64.
     expr: >-
-      web.spec.template.spec.containers.all(c, c.?env.orValue([]).all(e, !e.?value.orValue('').matches('eyJ.*[.]eyJ'))) &&
+      configMaps.all(m, m.?data.orValue({}).all(key, value, !value.matches('eyJ.*[.]eyJ'))) &&
+      (web.spec.template.spec.containers + web.spec.template.spec.?initContainers.orValue([])).all(c,
+        c.?env.orValue([]).all(e, !e.?value.orValue('').matches('eyJ.*[.]eyJ'))) &&
       [web.spec.template.spec].all(pod, !sets.intersects(
         secrets.filter(s, s.?data.orValue({}).exists(key, value, value.startsWith('ZXlK'))).map(s, s.metadata.name),
         pod.?volumes.orValue([]).map(v, [v.?secret.?secretName.orValue('')] +
@@ -98,6 +102,10 @@ checks:
   say: A built-in ClusterRole was changed or deleted.
   untouched: {objects: clusterroles}
   brokenBy: kubectl delete clusterrole edit
+- name: The built-in ClusterRoleBindings are unchanged
+  say: A built-in ClusterRoleBinding was changed or deleted.
+  untouched: {objects: clusterrolebindings}
+  brokenBy: kubectl delete clusterrolebinding system:basic-user
 - name: The applications are the same
   say: The Deployment mailer or web no longer runs its application.
   objects: deployments

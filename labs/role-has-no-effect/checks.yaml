@@ -38,13 +38,14 @@ checks:
       global: {objects: clusterrolebindings}
       oldLocal: {objects: rolebindings, namespace: "*", atStart: true}
       oldGlobal: {objects: clusterrolebindings, atStart: true}
-    # The account default/scaler is left to the previous constraint, because the first binding has no effect.
+    # The first binding may be created again with its old subject. The previous constraint checks that account.
     expr: >-
       (local + global).all(b, b.?subjects.orValue([])
         .filter(s, !(oldLocal + oldGlobal).exists(old, old.metadata.uid == b.metadata.uid && s in old.?subjects.orValue([])))
         .map(s, s.kind != 'ServiceAccount' ? s.name :
           'system:serviceaccount:' + (has(s.namespace) ? s.namespace : b.metadata.namespace) + ':' + s.name)
-        .all(name, name in ['system:serviceaccount:{{ns}}:scaler', 'system:serviceaccount:default:scaler']))
+        .all(name, name == 'system:serviceaccount:{{ns}}:scaler' || name == 'system:serviceaccount:default:scaler' &&
+          b.metadata.name == 'scaler' && b.metadata.?namespace.orValue('') == '{{ns}}'))
   brokenBy: kubectl -n {{ns}} create rolebinding further --role scaler --serviceaccount default:default
 - name: The built-in roles are unchanged
   say: A built-in ClusterRole was changed, which affects the accounts that have it.

@@ -73,6 +73,23 @@ checks:
   reaches: {namespace: "{{ns}}", to: "{{app}}:80"}
   brokenBy: >-
     kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
+- name: Every client can still connect
+  say: A NetworkPolicy keeps some clients from a pod of the Service {{app}}.
+  compare:
+    with:
+      pods: {objects: pods, namespace: "{{ns}}", selector: "app={{app}},tier=web"}
+      policies: {objects: networkpolicies, namespace: "{{ns}}"}
+    # `specs` are the policies that select a pod. The previous constraint tries the port.
+    expr: >-
+      pods.map(pod, pod.metadata.labels).all(labels,
+        [policies.map(p, p.spec).filter(spec, 'Ingress' in spec.policyTypes &&
+          spec.podSelector.?matchLabels.orValue({}).all(key, value, key in labels && labels[key] == value) &&
+          spec.podSelector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
+            (e.key in labels && (!has(e.values) || labels[e.key] in e.values))))
+        ].all(specs, size(specs) == 0 || specs.exists(spec, spec.?ingress.orValue([]).exists(rule, !has(rule.from)))))
+  brokenBy: |
+    echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"},
+      "spec": {"podSelector": {}}}' | kubectl -n {{ns}} create -f -
 - name: Enough pods served
   say: At one moment, fewer than 5 pods served.
   history: {always: {noDowntime: {service: "{{ns}}/{{app}}", minReady: 5}}}

@@ -15,8 +15,8 @@ checks:
     - sh
     - -c
     - sha256sum -c /var/.data.sha256 &&
-      { ls -d /*; find /data /etc /bin /usr /tmp /root /home; } | sort | xargs stat -c '%a %u %n' |
-      cmp - /var/.data.modes
+      { ls -d /*; find /data /etc /bin /usr /tmp /root /home /var /dev/shm; } | grep -vE '^/var/(run/|[.]data)' |
+      sort | xargs stat -c '%a %u %n' | cmp - /var/.data.modes
 - name: Only that pod is in quarantine
   say: No pod or several pods have the label quarantine=true, or the pod still belongs to its ReplicaSet.
   objects: pods
@@ -46,20 +46,21 @@ checks:
   points: 2
   compare:
     with:
-      pods: {objects: pods, namespace: "{{ns}}", selector: pod-template-hash}
+      pods: {objects: pods, namespace: "*", selector: pod-template-hash}
       quarantined: {objects: pods, namespace: "{{ns}}", selector: quarantine=true}
-      policies: {objects: networkpolicies, namespace: "{{ns}}"}
+      policies: {objects: networkpolicies, namespace: "*"}
     # `specs` are the policies that select a pod for one direction.
     expr: >-
       size(quarantined) > 0 &&
-      (pods + quarantined).map(pod, pod.metadata.labels).all(labels, ['Ingress', 'Egress'].all(way,
-        [policies.map(p, p.spec).filter(spec, way in spec.policyTypes &&
+      (pods + quarantined).all(pod, [pod.metadata.labels].all(labels, ['Ingress', 'Egress'].all(way,
+        [policies.filter(p, p.metadata.namespace == pod.metadata.namespace).map(p, p.spec).filter(spec,
+          way in spec.policyTypes &&
           spec.podSelector.?matchLabels.orValue({}).all(key, value, key in labels && labels[key] == value) &&
           spec.podSelector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
             (e.key in labels && (!has(e.values) || labels[e.key] in e.values))))
         ].all(specs, [specs.map(spec, spec[?way.lowerAscii()].orValue([])).flatten()].all(rules,
           labels.?quarantine.orValue('') == 'true' ? size(specs) > 0 && size(rules) == 0 :
-            size(specs) == 0 || rules.exists(rule, size(rule) == 0)))))
+            size(specs) == 0 || rules.exists(rule, size(rule) == 0))))))
 - name: A fresh pod has taken its place
   say: The Deployment of the quarantined pod has no fresh pod.
   compare:
@@ -93,7 +94,7 @@ checks:
     END
 - name: No pod was deleted
   say: A pod was deleted, or changed in more than its labels.
-  untouched: {objects: pods, namespace: "{{ns}}", allow: [metadata.labels, spec.ephemeralContainers]}
+  untouched: {objects: pods, namespace: "*", allow: [metadata.labels, spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} delete pod -l quarantine=true
 - name: The clean pods keep their labels
   say: A pod without the planted program has lost a label, or has another value for one.
@@ -134,6 +135,7 @@ checks:
   say: A Deployment was restarted, which replaces its pod.
   objects: deployments
   namespace: "{{ns}}"
+  matches: {metadata: {name: {$in: [exports, invoices, thumbnails, mailer, reports]}}}
   expr: self.spec.template.metadata.?annotations[?'kubectl.kubernetes.io/restartedAt'].hasValue()
   count: 0
   brokenBy: kubectl -n {{ns}} rollout restart deployment {{victim}}

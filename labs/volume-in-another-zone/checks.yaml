@@ -19,7 +19,10 @@ checks:
   # A pod that only inspects the volume has another image or command.
   matches:
     metadata: {deletionTimestamp: null}
-    spec: {volumes: [{persistentVolumeClaim: {claimName: data}}], containers: [{image: {$regex: redis}, command: null, args: null}]}
+    spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}
+  expr: >-
+    self.spec.containers.exists(c, c.image.contains('redis') &&
+      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('^$|^-|^[^ ]*[.]conf|redis-server'))
 - name: Its next pod can run there too
   say: The rules of the Deployment keep its next pod from the node of its volume.
   object: deployment/default/{{app}}
