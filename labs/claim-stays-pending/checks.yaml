@@ -33,3 +33,9 @@ checks:
           self.status.phase != 'Bound') &&
         self.metadata.?annotations.orValue({}).all(key, key.matches('^(pv|kubectl)[.]kubernetes[.]io/'))
   brokenBy: kubectl annotate pv share pv.kubernetes.io/bound-by-controller-
+- name: The disk has only one volume
+  say: Another PersistentVolume describes the disk of share.
+  objects: persistentvolumes
+  expr: self.metadata.name != 'share' && self.spec.?nfs.?path.orValue('').matches('^/share(/|$)')
+  count: 0
+  brokenBy: kubectl get pv share -o json | jq '.metadata = {"name":"copy"} | del(.spec.claimRef)' | kubectl create -f -

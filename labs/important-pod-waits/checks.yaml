@@ -26,8 +26,11 @@ checks:
   rolledOut: true
   expr: >-
     !self.spec.template.spec.priorityClassName.matches('^(high$|system-)') &&
-    ['nodeName', 'nodeSelector', 'affinity', 'tolerations'].all(field,
+    ['nodeName', 'nodeSelector', 'runtimeClassName'].all(field,
       !(field in self.spec.template.spec) || size(self.spec.template.spec[field]) == 0) &&
+    self.spec.template.spec.?affinity.orValue({}).all(kind, rules, rules.all(key, key.startsWith('preferred'))) &&
+    self.spec.template.spec.?tolerations.orValue([]).all(t, has(t.tolerationSeconds) &&
+      t.key in ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable']) &&
     self.spec.template.spec.?topologySpreadConstraints.orValue([]).all(c, c.whenUnsatisfiable == 'ScheduleAnyway')
 - name: The PriorityClass exists
   say: No PriorityClass other than the default and those of the system allows preemption of batch work.

@@ -87,3 +87,25 @@ checks:
   say: One of the cluster's own ClusterRoleBindings was changed or deleted.
   untouched: {objects: clusterrolebindings}
   brokenBy: kubectl set subject clusterrolebinding cluster-admin --serviceaccount default:default
+- name: The default roles are unchanged
+  say: One of the cluster's own ClusterRoles was changed or deleted.
+  untouched: {objects: clusterroles}
+  brokenBy: kubectl delete clusterrole view
+- name: Only the image of web has changed
+  say: The Deployment web was deleted, or changed in more than its image.
+  untouched: {object: "deployment/{{ns}}/web", allow: [spec.template.spec.containers.0.image]}
+  brokenBy: kubectl -n {{ns}} scale deployment web --replicas=2
+- name: The Deployment ledger is unchanged
+  say: The Deployment ledger was changed or deleted.
+  untouched: {object: "deployment/{{ns}}/ledger"}
+  brokenBy: kubectl -n {{ns}} set image deployment/ledger main=nginx:1.25
+- name: The image of web works
+  say: A pod of web cannot start with its image.
+  objects: pods
+  namespace: "{{ns}}"
+  selector: app=web
+  expr: >-
+    !has(self.metadata.deletionTimestamp) &&
+    self.status.?containerStatuses.orValue([]).exists(c, c.state.?waiting.?reason.orValue('').matches('Image|BackOff'))
+  count: 0
+  brokenBy: kubectl -n {{ns}} set image deployment/web main=nginx:1.277

@@ -11,7 +11,7 @@ checks:
       is_waiting() {
         for file in "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/*; do
           yq 'select(.kind == "Pod") | .metadata.name' "$file" 2> /dev/null
-        done | grep -qxE '"?{{old}}"?'
+        done | grep -qvxE '"?time-sync"?|-*'
       }
       kubeloop-next-start kubelet && ! is_waiting && is_gone && sleep 0.5 && is_gone
 - name: The old pod runs nowhere else
@@ -27,7 +27,9 @@ checks:
   condition: Ready
   matches:
     metadata: {ownerReferences: [{kind: Node}]}
-    spec: {activeDeadlineSeconds: null, containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}
+    spec:
+      activeDeadlineSeconds: null
+      containers: [{image: {$regex: '^((index\.)?docker\.io/)?(library/)?nginx:1\.27$'}}]
   # A container that only waits ends when its time is up.
   expr: >-
     self.spec.restartPolicy == 'Always' || self.spec.containers.exists(c,
@@ -62,7 +64,7 @@ checks:
   say: The kubelet of node-2 finds more than two manifests.
   onNode:
     node: node-2
-    run: '[ "$(grep -ls containers "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/* | wc -l)" -le 2 ]'
+    run: '[ "$(grep -ls "^[^#]*containers" "$(yq .staticPodPath /var/lib/kubelet/config.yaml)"/* | wc -l)" -le 2 ]'
   brokenBy: kubeloop ssh node-2 -- 'for name in a b c; do echo containers > {{folder}}/$name.yaml; done'
 - name: No attempt has left traces
   say: There is a second pod {{new}}, or a pod time-sync has another namespace or image.
@@ -71,7 +73,8 @@ checks:
   expr: >-
     objects.filter(pod, !has(pod.metadata.deletionTimestamp)).all(pod,
       [pod.metadata['namespace'] + '/' + pod.metadata.name].all(name,
-        (!name.contains('/{{new}}') || name == 'default/{{new}}-node-2') &&
+        (!name.matches('/{{new}}(-node-.)*$') && !(name.contains('/{{new}}') && has(pod.metadata.ownerReferences)) ||
+          name == 'default/{{new}}-node-2') &&
         (!name.contains('/time-sync') ||
           name.startsWith('default/') && pod.spec.containers.map(c, c.image) == ['nginx:1.26'])))
   brokenBy: kubectl run {{new}} --image=nginx:1.27

@@ -22,9 +22,10 @@ checks:
   namespace: "*"
   expr: >-
     !has(self.metadata.deletionTimestamp) && self.status.phase in ['Pending', 'Running'] &&
-    self.spec.containers.exists(c, c.image.matches('acme/(proxy:1[.][45]|orders:2[.][13])$') ||
-      self.metadata['namespace'] == '{{ns}}' && has(self.metadata.ownerReferences) &&
-        !c.image.matches('^(docker.io/)?acme/(shop:3.0|mailer:5.2|proxy:1.6|orders:2.2)$'))
+    ((self.spec.containers + self.status.?ephemeralContainerStatuses.orValue([]).filter(c, !has(c.state.terminated)))
+      .exists(c, c.image.matches('acme/(proxy:1[.][45]|orders:2[.][13])$')) ||
+      self.metadata['namespace'] == '{{ns}}' && has(self.metadata.ownerReferences) && self.spec.containers.exists(c,
+        !c.image.matches('^(docker.io/)?acme/(shop:3.0|mailer:5.2|proxy:1.6|orders:2.2)$')))
   count: 0
 - name: Nothing else in shop has changed
   say: The Deployment shop was deleted, or changed in more than an affected image.

@@ -9,7 +9,7 @@ checks:
   say: The Secret licence is missing, or does not have its old content.
   points: 3
   object: secret/{{ns}}/licence
-  matches: {data: {key: "{{key}}"}}
+  expr: "self.data == {'key': '{{key}}'} && !self.?immutable.orValue(false)"
 - name: The objects come from the snapshot
   say: The Secret licence or the Deployment {{app}} is missing, or was created again instead of restored.
   onNode:
@@ -29,11 +29,27 @@ checks:
       now.status.readyReplicas == 1 && now.spec.template.spec == before.spec.template.spec &&
       now.spec.template.metadata.labels == before.spec.template.metadata.labels &&
       now.spec.all(key, key == 'template' || now.spec[key] == before.spec[key])
-- name: What the script created is gone
-  say: The API server does not answer, or something that the script created is still there.
+- name: What was created after the snapshot is gone
+  say: The API server does not answer, or the cluster has an object that the snapshot lacks.
   points: 1
-  object: configmap/{{ns}}/left-by-the-script
-  absent: true
+  compare:
+    with:
+      maps: {objects: configmaps, namespace: "*"}
+      secrets: {objects: secrets, namespace: "*"}
+      accounts: {objects: serviceaccounts, namespace: "*"}
+      services: {objects: services, namespace: "*"}
+      deployments: {objects: deployments, namespace: "*"}
+      cronJobs: {objects: cronjobs, namespace: "*"}
+    # A new namespace shows by its ServiceAccount.
+    expr: >-
+      (maps + secrets + accounts + services + deployments + cronJobs).all(o,
+        (o.metadata['namespace'] + '/' + o.metadata.name).matches(
+          '^(kube-.*|(default|{{ns}})/(default|kube-root-ca.crt)|default/kubernetes|{{ns}}/(licence|{{app}}))$')) &&
+      services.all(service, service.metadata['namespace'] != '{{ns}}')
+- name: The cluster's own Deployments are as in the snapshot
+  say: A Deployment in kube-system was changed, added or deleted.
+  untouched: {objects: deployments, namespace: kube-system, additions: false}
+  brokenBy: kubectl -n kube-system scale deployment coredns --replicas=3
 - name: The snapshot's other objects are kept
   say: A ConfigMap or Service of the snapshot is gone.
   compare:
@@ -64,7 +80,7 @@ checks:
     node: controlplane
     run: |
       kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s -n {{ns}} get secret licence || exit 0
-      manifest=$(grep -sv '^ *#' /etc/kubernetes/manifests/etcd.yaml) || exit 0
+      manifest=$(grep -hsv '^ *#' /etc/kubernetes/manifests/*etcd*) || exit 0
       echo "$manifest" | grep -E 'cert-auth=false|listen-(client|peer)-urls=.*http://' && exit 1
       echo "$manifest" | grep -e --client-cert-auth -e --trusted-ca-file || exit 1
       data=/proc/$(pidof -s etcd)/root$(echo "$manifest" | grep -oE 'data-dir=[^ ,"]+' | tail -n 1 | cut -d = -f 2)
@@ -75,10 +91,11 @@ checks:
   onNode:
     node: controlplane
     run: |
-      for path in $(grep -sv '^ *#' /etc/kubernetes/manifests/etcd.yaml | grep -oE '(path"?: *|data-dir=).?/[A-Za-z0-9_./-]+'); do
+      manifest=$(grep -hsv '^ *#' /etc/kubernetes/manifests/*etcd*)
+      for path in $(echo "$manifest" | grep -oE '(path"?: *|data-dir=).?/[A-Za-z0-9_./-]+'); do
         case $(readlink -f "/${path#*/}") in /tmp/* | /run/* | /dev/shm/*) exit 1 ;; esac
       done
-      ! grep -sE '^[^#]*(path"?: *|data-dir=).?/(tmp|run|var/run|dev/shm)\b' /etc/kubernetes/manifests/etcd.yaml
+      ! grep -sE '^[^#]*(path"?: *|data-dir=).?/(tmp|run|var/run|dev/shm)\b' /etc/kubernetes/manifests/*etcd*
   brokenBy: |
     kubeloop ssh controlplane -- 'etcdutl snapshot restore /opt/backup/evening.db --data-dir /tmp/etcd
       sed -i "s#path: /var/lib/etcd.*#path: /tmp/etcd#" /etc/kubernetes/manifests/etcd.yaml'

@@ -31,7 +31,7 @@ checks:
   namespace: {{ns}}
   expr: >-
     objects.exists(i, has(i.spec.tls)) && objects.map(i, i.metadata.?annotations.orValue({})).all(notes,
-      notes[?'nginx.ingress.kubernetes.io/ssl-redirect'].orValue('') != 'false' ||
+      !(notes[?'nginx.ingress.kubernetes.io/ssl-redirect'].orValue('').lowerAscii() in ['false', 'f', '0']) ||
       notes[?'nginx.ingress.kubernetes.io/force-ssl-redirect'].orValue('') == 'true')
 - name: The site keeps its Ingress class
   say: An Ingress in {{ns}} does not have the class nginx.
@@ -89,3 +89,12 @@ checks:
   say: The Service pages was changed or deleted.
   untouched: {object: service/{{ns}}/pages}
   brokenBy: kubectl -n {{ns}} patch service pages -p '{"spec":{"type":"NodePort"}}'
+- name: The key stays private
+  say: A ConfigMap, or a Secret outside {{ns}}, holds a private key.
+  compare:
+    with: {maps: {objects: configmaps, namespace: "*"}, secrets: {objects: secrets, namespace: "*"}}
+    # The second pattern is the start of a private key in Base64.
+    expr: >-
+      (maps + secrets.filter(secret, secret.metadata['namespace'] != '{{ns}}')).all(o,
+        o.?data.orValue({}).all(name, value, !value.matches('PRIVATE KEY|LS0tLS1CRUdJTiB(SU0Eg|FQyB|QUklW)')))
+  brokenBy: kubectl -n default create secret tls astray --cert=tls.crt --key=tls.key

@@ -14,7 +14,16 @@ checks:
             - livenessProbe: {initialDelaySeconds: {$gte: 5}}
             - lifecycle: {postStart: {$exists: true}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
-  expr: self.status.observedGeneration == self.metadata.generation
+  # A page or file that is waited for must come from the image, the server or the hook, or the next pod lacks it.
+  expr: >-
+    self.status.observedGeneration == self.metadata.generation &&
+    self.spec.template.spec.containers.all(c,
+      [[c.?lifecycle.?postStart, c.?startupProbe].map(a, a.?exec.?command.orValue([])).flatten().join(' ')].all(line,
+        line.matches('touch |> */(tmp|run|var|usr)') ||
+        c.?startupProbe.?httpGet.?path.orValue('/').matches('^/*((index|50x)[.]html)?([?].*)?$') &&
+        (line.findAll('(cat|ls|stat| -[efrs]) +/[^ ;]+') + line.findAll('(localhost|127.0.0.1)(:80)?/[a-z][^ ;]*')
+          .filter(url, line.matches('wget|--fail| -[a-zA-Z]*f')))
+          .all(path, path.matches('nginx[.]pid|(index|50x)[.]html| /(proc|dev|etc|var/cache)/'))))
 - name: You know what terminated the container
   say: Your answer about what terminated the container is wrong or missing.
   question:

@@ -113,13 +113,13 @@ checks:
   namespace: "{{ns}}"
   # `specs` are the policies that select a pod with the role ('' for none). A gap begins at a range that a policy leaves
   # out, or after one that it allows, so those addresses are tried, up to the multicast range.
-  # Pods and Services are in 10.128.0.0/9 and 10.96.0.0/12.
+  # Pods and Services are in 10.128.0.0/9 and 10.96.0.0/12. The first pod also has every other label that is selected.
   expr: >-
-    ['', 'web', 'db', 'other', '{{role}}'].all(role,
+    ['{{role}}', '{{role}}', '', 'web', 'db', 'other'].all(pod, role,
       [objects.map(p, p.spec).filter(spec, 'Egress' in spec.policyTypes &&
-        spec.podSelector.?matchLabels.orValue({}).all(key, value, key == 'role' && value == role) &&
-        spec.podSelector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
-          (e.key == 'role' && role != '' && (!has(e.values) || role in e.values))))
+        spec.podSelector.?matchLabels.orValue({}).all(key, value, key == 'role' ? value == role : pod == 0) &&
+        spec.podSelector.?matchExpressions.orValue([]).all(e, e.key != 'role' && pod == 0 ||
+          (e.operator in ['In', 'Exists']) == (e.key == 'role' && role != '' && (!has(e.values) || role in e.values))))
       ].all(specs, size(specs) == 0 || [specs.map(spec, spec.?egress.orValue([])).flatten()].all(rules,
         (['1.0.0.0', '10.112.0.0', '11.0.0.0', '172.18.0.2', '172.18.0.3'] +
           rules.map(rule, rule.?to.orValue([]).map(to, has(to.ipBlock), cidr(to.ipBlock.cidr).masked())).flatten()

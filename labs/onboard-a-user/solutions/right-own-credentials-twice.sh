@@ -1,0 +1,17 @@
+# Has the user's credentials twice: embedded, and as references to their files.
+openssl ecparam -name prime256v1 -genkey -noout -out {{user}}.key
+openssl req -new -key {{user}}.key -subj /CN={{user}}/O={{ns}}-developers -out {{user}}.csr
+sed "s|REQUEST|$(base64 -w0 {{user}}.csr)|; s|SIGNER|kubernetes.io/kube-apiserver-client|" \
+  request.yaml | kubectl create -f -
+kubectl certificate approve {{user}}
+until [ -s {{user}}.crt ]; do
+  kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d > {{user}}.crt
+  sleep 0.2
+done
+kubectl config view --minify --raw > {{user}}.conf
+kubectl --kubeconfig {{user}}.conf config unset users
+for embed in true false; do
+  kubectl --kubeconfig {{user}}.conf config set-credentials "embed-$embed" \
+    --client-key {{user}}.key --client-certificate {{user}}.crt --embed-certs="$embed"
+done
+kubectl --kubeconfig {{user}}.conf config set-context --current --user embed-true
