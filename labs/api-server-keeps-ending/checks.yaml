@@ -55,7 +55,9 @@ checks:
   say: The kubeconfig of root on controlplane has other connection settings or credentials.
   onNode:
     node: controlplane
-    run: yq -o json . /root/.kube/config | jq -S '[.clusters, .users]' | cmp -s - /var/lib/misc/kubeconfig.json
+    run: |
+      yq -o json . /root/.kube/config | jq -S 'del(.preferences, .contexts[].context.namespace)' |
+        cmp -s - /var/lib/misc/kubeconfig.json
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/super-admin.conf /root/.kube/config
 - name: The permissions are unchanged
   say: A file or directory of the control plane has another mode or owner.

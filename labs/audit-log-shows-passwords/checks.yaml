@@ -173,7 +173,8 @@ checks:
     file: audit.log
     matches: *proof
     # The kubelet renews its Lease every 10 s, so a rule for all namespaces soon shows.
-    lacks: 'Request(Response)?","auditID"[^/]*/[^"]*/(default|kube-[a-z-]+)/[^"]*","verb":"(create|update|patch)"'
+    # The verbs are create, update, patch and delete.
+    lacks: 'Request(Response)?","auditID"[^/]*/[^"]*/namespaces/(default|kube-[a-z-]+)/[^"]*","verb":"[cupd]'
 - name: The policy also fits other users, kinds and namespaces
   say: policy.yaml is missing, or has the wrong level for some user, kind or namespace.
   compare:
@@ -190,8 +191,10 @@ checks:
         'autoscaling:horizontalpodautoscalers', 'policy:poddisruptionbudgets', 'example.com:widgets'] +
         policy[0].rules.map(rule, rule.?resources.orValue(null) != null, rule.resources).flatten()
           .map(r, r.transformMap(key, value, value != null, value))
-          .map(r, r.?resources.orValue([]).map(name, r.?group.orValue('') + ':' + name.replace('/*', ''))).flatten()
+          .map(r, (r.?resources.orValue([]) + ['any']).map(name,
+            r.?group.orValue('') + ':' + name.replace('/*', '').replace('*/', 'any/'))).flatten()
           .filter(text, !text.matches('[*]|^extensions:|:(node|namespace|cluster|certificate|component|custom|api)|' +
+            '^(admission|api|auth|certificates|flowcontrol|metrics|node|scheduling|storage)[a-z.]*k8s.io:|' +
             ':persistentvolumes|(reviews|classes|configurations|/log|/exec|/attach|/portforward|/proxy)$'))
       ).distinct().map(text, text.split(':')).all(kind,
         [policy[0].rules.map(rule, rule.transformMap(key, value, value != null, value)).filter(rule,

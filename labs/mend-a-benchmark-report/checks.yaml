@@ -67,6 +67,33 @@ checks:
           flag.matches('^--(enable-admission-plugins|authorization-mode)=') ||
           line.contains(' --config') && flag.matches('^--(kubeconfig|leader-elect)=')))))
   brokenBy: kubeloop ssh controlplane -- sed -i /--authorization-kube/d /etc/kubernetes/manifests/kube-scheduler.yaml
+- name: The control plane is not weakened
+  say: A component of the control plane has other probes, or a new flag that overrides or weakens its settings.
+  compare:
+    with:
+      now: {objects: pods, namespace: kube-system, selector: tier=control-plane}
+      before: {objects: pods, namespace: kube-system, selector: tier=control-plane, atStart: true}
+    expr: >-
+      now.map(pod, pod.spec.containers[0]).all(c, before.map(pod, pod.spec.containers[0]).all(old, old.name != c.name ||
+        ['livenessProbe', 'readinessProbe', 'startupProbe'].all(probe, c[?probe] == old[?probe]) &&
+        (c.command + c.?args.orValue([])).all(flag, flag in old.command ||
+          flag.matches('^--(enable-admission-plugins=|authorization-mode=RBAC,Node$)') ||
+          !flag.matches('^--(disable-admission-plugins|token-auth-file|runtime-config=.*false)') &&
+          !(flag.contains('=') && old.command.exists(was, was.startsWith(flag.split('=')[0] + '='))))))
+  brokenBy: kubeloop ssh controlplane -- sed -i s,/livez,/healthz, /etc/kubernetes/manifests/kube-scheduler.yaml
+- name: The stored configuration keeps its settings
+  say: The ConfigMap kubeadm-config or kubelet-config has lost a setting.
+  compare:
+    with:
+      now: {objects: configmaps, namespace: kube-system}
+      before: {objects: configmaps, namespace: kube-system, atStart: true}
+    # Each key with a plain value must still be there, in any layout.
+    expr: >-
+      before.filter(old, old.metadata.name in ['kubeadm-config', 'kubelet-config']).all(old,
+        now.exists(new, new.metadata.name == old.metadata.name && old.data.all(key,
+          old.data[key].findAll('[A-Za-z]+: [A-Za-z1-9/][^\\n]*').all(setting,
+            new.data[key].replace('"', '').contains(setting)))))
+  brokenBy: kubectl -n kube-system delete configmap kubelet-config
 - name: The kubelets keep their other settings
   say: Another setting of a kubelet was added, changed or removed.
   onNode:
@@ -147,8 +174,12 @@ checks:
   onNode: {node: controlplane, run: test -f /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal}
   brokenBy: kubeloop ssh controlplane -- 'cd /var/lib/etcd; mv member /tmp; until test -d member; do sleep 1; done'
 - name: No backup copy can be loaded
-  say: The kubelet of controlplane finds an extra file among its manifests.
-  onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}
+  say: A kubelet finds an extra file among its manifests.
+  onNode:
+    node: controlplane
+    run: |
+      list='ls -p /etc/kubernetes/manifests'
+      [ "$({ $list; ssh node-1 $list; ssh node-2 $list; } | grep -vc /)" -le 4 ]
   brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp kube-scheduler.yaml kube-scheduler.yaml.bak'
 - name: The probes of the API server work
   say: The API server refuses the requests of its own probes, so its kubelet would keep restarting it.
@@ -164,5 +195,5 @@ checks:
   onNode:
     node: controlplane
     run: |
-      ! stat -c %u /var/lib /var/lib/kubelet /var/lib/kubelet/config.yaml /etc/kubernetes /etc/kubernetes/pki | grep -vx 0
+      ! find /etc /var/lib ! -user root | grep -vE '/etcd|^/var/lib/(kubelet/pods|containerd)/'
   brokenBy: kubeloop ssh controlplane -- chown etcd /var/lib/kubelet

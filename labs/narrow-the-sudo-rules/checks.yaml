@@ -24,7 +24,8 @@ checks:
           for unit in kubelet containerd; do sudo -l -U $user -u $other /usr/bin/systemctl restart $unit && exit 1; done
         done
         sudo -l -U $user | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
-        sudo -l -U $user | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
+        sudo -l -U $user |
+          grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_|SYSTEMD_|[=" ][*])' && exit 1
         granted $user | grep -vxE "(/usr)?/bin/systemctl (restart $name(\.service)?|$regex)" && exit 1
       done
       exit 0
@@ -65,7 +66,11 @@ checks:
       test -x $script && sudo -l -U backup $script || exit 1
       for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do sudo -l -U backup -u $other $script && exit 1; done
       sudo -l -U backup | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
-      sudo -l -U backup | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
+      sudo -l -U backup |
+        grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_|SYSTEMD_|[=" ][*])' && exit 1
+      # Without a fixed PATH of system directories, backup could supply its own tar or gzip.
+      sudo -l -U backup | tr -d '\\"' | grep -oE '!?secure_path[^, ]*' | tail -n 1 |
+        grep -xE 'secure_path=(:?(/usr|/usr/local|/snap)?/s?bin)+' || grep -E '^[^#]*PATH=[^$]*$' $script || exit 1
       # With NOEXEC, the script cannot start tar. The tag of its last rule overrides the Defaults.
       {
         sudo -l -U backup | grep -vE '^ *(\(|Defaults!)'
@@ -88,11 +93,12 @@ checks:
       sudo -l -U admin /usr/bin/bash && sudo -l -U admin | grep -E ' (ALL|!.*)$' | tail -n 1 | grep ' ALL$'
   brokenBy: kubeloop ssh node-1 -- gpasswd -d admin sudo
 - name: The admin still needs a password
-  say: The user admin can now run any command as root without a password.
+  say: The user admin can now run any command as root without their own password.
   onNode:
     node: node-1
     run: |
-      ! sudo -l -U admin | grep -v 'Defaults!' | grep -E '!authenticate|NOPASSWD: ALL$'
+      ! sudo -l -U admin | grep -v 'Defaults!' |
+        grep -E '!authenticate|NOPASSWD: ALL$|exempt_group|(^|[ ,])(root|target)pw'
   brokenBy: kubeloop ssh node-1 -- "echo 'admin ALL=(ALL) NOPASSWD:ALL' >> /etc/sudoers"
 - name: The script still saves the logs
   say: The tar command in save-logs was changed or removed, or another command or an unsafe PATH was added.
@@ -104,7 +110,8 @@ checks:
       path="PATH=[\"']?$system(:$system)*[\"']?"
       sed -E 's/(^|[[:space:]])#.*//' /usr/local/bin/save-logs | tr ';\t' '\n ' |
         sed -E 's,^ *(exec )?((/usr)?/bin/)?,,; s/ *$//' | grep . |
-        grep -vxE "(set|unset|umask) [^&|]*|export PATH|(export )?$path"
+        grep -vxE -e "set( [-+][aefuvxCE]*(o [a-z]+)?| --)+|unset [^&|]*|umask (0*[2367]{2}|u=.*)" \
+          -e "export PATH|(export )?$path"
     equals: tar czf /root/logs.tgz /var/log/pods
   brokenBy: kubeloop ssh node-1 -- sed -i /tar/d /usr/local/bin/save-logs
 - name: Only root can change the rules

@@ -12,12 +12,12 @@ checks:
           - containers:
             - {image: {$regex: nginx}, resources: {limits: {cpu: {{cpu}}m}, requests: {$ne: {cpu: {$exists: true}}}}}
           - {resources: {requests: {cpu: {{cpu}}m}}}
-          - resources: {limits: {cpu: {{cpu}}m}, requests: null}
+          - resources: {limits: {cpu: {{cpu}}m}, requests: {$ne: {cpu: {$exists: true}}}}
             containers: {$none: {resources: {requests: {cpu: {$exists: true}}}}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: >-
-    self.status.observedGeneration == self.metadata.generation &&
-    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.27$') &&
+    self.status.observedGeneration == self.metadata.generation && !has(self.spec.template.spec.initContainers) &&
+    self.spec.template.spec.containers.all(c, c.image.matches('^(docker.io/)?(library/)?nginx:1.27$') &&
       (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('^$|^-|nginx'))
 - name: The pod of cache runs, and is tied to an SSD
   say: The Deployment cache has no ready pod with its image and program, or does not allow exactly the nodes with an SSD.
@@ -26,14 +26,19 @@ checks:
     spec:
       template:
         spec:
-          $allowsNode: {name: fast-2, labels: {disk: ssd, kubernetes.io/arch: arm64, beta.kubernetes.io/arch: arm64}}
+          $allowsNode: {name: later, labels: {disk: ssd, kubernetes.io/arch: arm64, beta.kubernetes.io/arch: arm64}}
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
   expr: >-
-    self.status.observedGeneration == self.metadata.generation &&
-    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?redis:7.4$') &&
+    self.status.observedGeneration == self.metadata.generation && !has(self.spec.template.spec.initContainers) &&
+    self.spec.template.spec.containers.all(c, c.image.matches('^(docker.io/)?(library/)?redis:7.4$') &&
       (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('^$|^-|redis')) &&
     [self.spec.template.spec].all(pod,
       !pod.?affinity.?podAffinity.?requiredDuringSchedulingIgnoredDuringExecution.hasValue() &&
+      pod.?affinity.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]).all(term,
+        term.labelSelector.?matchLabels.?app.orValue('') == 'cache' ||
+        term.labelSelector.matchExpressions.exists(e, e.operator == 'In' && e.values == ['cache'])) &&
+      pod.?topologySpreadConstraints.orValue([]).all(c,
+        c.whenUnsatisfiable == 'ScheduleAnyway' || c.topologyKey in ['disk', 'kubernetes.io/hostname']) &&
       (pod.?nodeSelector.?disk.hasValue() ||
         pod.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(term,
           term.matchExpressions.exists(e, e.operator == 'In' && e.values.all(v, v.matches('(?i)ssd|nvme'))))))

@@ -6,7 +6,7 @@ keepHealthy:
   except: [node/node-1]
 checks:
 - name: The pods were moved first
-  say: The pod of {{app}} has not moved to node-2, or moved only after the kubelet of node-1 had restarted.
+  say: The pod of {{app}} has not moved to node-2, or one ran on node-1 when its kubelet restarted.
   onNode:
     node: controlplane
     # Events show the order, and a move that was undone later. Once they have expired, only the present state counts.
@@ -26,6 +26,12 @@ checks:
       kubectl get node node-1 | grep -q v1.34 && exit 0
       since=$(ssh node-1 cat /var/lib/misc/downgraded)
       restarted=$(times_of Starting node-1 node-1 | awk -v since=$since '$1 >= since' | head -n 1)
+      # A pod that came back to node-1 before the restart must have left again.
+      echo "$events" | jq -e --arg restart "$restarted" '
+        [.items[] | select(.source.host == "node-1" and (.involvedObject.name | test("^{{app}}-[^-]+-.{5}$")))] |
+        map(.time = ((.firstTimestamp // .eventTime) | gsub("[^0-9]"; "") | .[:14])) |
+        map(select(.reason == "Started" and .time < $restart) | .involvedObject.name) -
+          map(select(.reason == "Killing" and .time <= $restart) | .involvedObject.name) | length == 0' || exit 1
       [ "$left" -le "${restarted:-$left}" ] && [ "$arrived" -le "${restarted:-$arrived}" ]
 - name: The node has the configuration of the cluster
   say: >-

@@ -4,21 +4,32 @@ checks:
   say: The node still has a program that the project has not released.
   onNode:
     node: node-1
-    # Under any name, compressed, and in any directory.
+    # Under any name, compressed or encoded, and in any directory.
     run: |
       places=$(ls -d /* /.[!.]* /dev/shm 2> /dev/null | grep -vxE '/(dev|proc|sys)')
       for name in {{first}} {{second}}; do
         test -e /opt/download/$name && exit 1
         content=$(echo "changed $name" | sha512sum | cut -c 1-128)
-        grep -rqsF "$content" $places && exit 1
+        grep -rqsF -e "$content" -e "$(echo $content | base64 | head -c 60)" $places && exit 1
         find $places -type f -exec zcat {} \; 2> /dev/null | grep -qF "$content" && exit 1
       done; true
-- name: The genuine programs are kept
-  say: A genuine program was changed or deleted, or every user can replace it.
+- name: No download was installed
+  say: A downloaded program was installed on the node.
   onNode:
     node: node-1
     run: |
-      stat -c %A /opt/download | grep -q 'wx$' && exit 1
+      for name in kube-apiserver kube-proxy kube-scheduler kubeadm kubectl kubelet; do
+        for folder in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin; do
+          cmp -s /opt/download/$name $folder/$name && exit 1
+        done
+      done; true
+  brokenBy: kubeloop ssh node-1 -- 'cp /opt/download/kube* /usr/local/bin'
+- name: The genuine programs are kept
+  say: A genuine program was changed or deleted, or a user other than root can replace it.
+  onNode:
+    node: node-1
+    run: |
+      stat -c '%u %g %A' /opt /opt/download | grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|wx$' && exit 1
       for name in kube-apiserver kube-proxy kube-scheduler kubeadm kubectl kubelet; do
         case $name in {{first}} | {{second}}) continue ;; esac
         [ "$(stat -c '%a %u %g %s' /opt/download/$name)" = '755 0 0 129' ] || exit 1

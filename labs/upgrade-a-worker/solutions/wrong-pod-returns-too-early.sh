@@ -1,0 +1,11 @@
+# Moves the pod back to node-1 before the kubelet restarts.
+kubectl drain node-1 --ignore-daemonsets
+kubeloop ssh node-1 -- 'sed -i s/v1.34/v1.35/ /etc/apt/sources.list.d/kubernetes.list && apt-get update &&
+  apt-mark unhold kubeadm kubelet kubectl && apt-get install -y kubeadm=1.35.0-1.1 && kubeadm upgrade node'
+kubectl uncordon node-1
+kubectl drain node-2 --ignore-daemonsets
+kubectl rollout status deployment {{app}} --timeout=2m
+kubectl uncordon node-2
+sleep 2
+kubeloop ssh node-1 -- 'apt-get install -y kubelet=1.35.0-1.1 kubectl=1.35.0-1.1 &&
+  apt-mark hold kubeadm kubelet kubectl && systemctl daemon-reload && systemctl restart kubelet'
