@@ -40,12 +40,16 @@ checks:
   say: The ConfigMap importer was changed or deleted.
   untouched: {object: configmap/{{ns}}/importer, always: true}
   brokenBy: kubectl -n {{ns}} delete configmap importer
+- name: The ConfigMap was not annotated
+  say: The ConfigMap importer was annotated or deleted, at least for a moment.
+  history: {always: {object: configmap/{{ns}}/importer, matches: {metadata: {annotations: null}}}}
+  brokenBy: kubectl -n {{ns}} delete configmap importer --ignore-not-found
 - name: The importer's files are unchanged
   say: A file in /state of the pod importer was added, changed or removed.
   exec-in:
     namespace: {{ns}}
     pod: importer
     container: app
-    command: [sh, -c, 'test -f /state/skip && ! test -s /state/skip && ls -A /state']
-    stdout: {equals: skip}
+    command: [sh, -c, 'cd /state && echo $(ls -A; stat -c %s skip; stat -c %a:%u . skip)']
+    stdout: {equals: "skip 0 777:0 644:0"}
   brokenBy: kubectl -n {{ns}} exec importer -- touch /state/other

@@ -31,8 +31,35 @@ checks:
   history: {always: {noDowntime: {namespace: {{ns}}, selector: app={{app}}, minReady: 2}}}
   brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=1
 - name: The node is still running
-  say: The kubelet or containerd of {{node}} is stopped or disabled.
+  say: The kubelet or containerd of {{node}} is stopped, or would not start after a reboot.
   onNode:
     node: {{node}}
-    run: for unit in kubelet containerd; do systemctl is-active $unit && systemctl is-enabled $unit || exit 1; done
+    run: |
+      for unit in kubelet containerd; do
+        systemctl is-active $unit && systemctl is-enabled $unit | grep -qx enabled || exit 1
+      done
+      kubeloop-next-start kubelet; test $? != 2
   brokenBy: kubeloop ssh {{node}} -- systemctl stop kubelet
+- name: The pods stay off a cordoned node
+  say: The next pod of {{app}} could start on {{node}} even while it is cordoned.
+  object: deployment/{{ns}}/{{app}}
+  matches:
+    spec:
+      template:
+        spec: {$refusesNode: {name: {{node}}, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}}
+  brokenBy: |
+    kubectl -n {{ns}} patch deployment {{app}} -p 'spec: {template: {spec: {tolerations: [{operator: Exists}]}}}'
+- name: The nodes keep their labels
+  say: A node was deleted, or has lost a label.
+  compare:
+    with: {before: {objects: nodes, atStart: true}, now: {objects: nodes}}
+    expr: before.all(old, now.exists(n, old.metadata.labels.all(key, value, n.metadata.labels[key] == value)))
+  brokenBy: kubectl label node {{node}} kubernetes.io/hostname-
+- name: No autoscaler undoes the work
+  say: An autoscaler can reduce {{app}} to fewer than two pods.
+  objects: horizontalpodautoscalers
+  namespace: {{ns}}
+  expr: >-
+    objects.all(h, h.spec.scaleTargetRef.name != '{{app}}' ||
+      h.spec.minReplicas >= 2)
+  brokenBy: kubectl -n {{ns}} autoscale deployment {{app}} --min=1 --max=9

@@ -13,10 +13,6 @@ checks:
   say: "{{user}} can read Secrets."
   cannot: {user: "{{user}}", verb: [get, list, watch], resource: secrets, name: "*", namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding much --clusterrole system:node --user {{user}}
-- name: Secrets of other namespaces stay secret
-  say: "{{user}} can read Secrets in another namespace."
-  cannot: {user: "{{user}}", verb: [get, list, watch], resource: secrets, name: "*", outside: "{{ns}}"}
-  brokenBy: kubectl -n default create rolebinding much --clusterrole system:node --user {{user}}
 - name: "{{user}} does not get into containers"
   say: "{{user}} has a permission for exec, attach, port forwarding, a proxy to pods or the kubelet's API."
   cannot:
@@ -26,26 +22,15 @@ checks:
     name: "*"
     namespace: "{{ns}}"
   brokenBy: kubectl -n {{ns}} create rolebinding exec --clusterrole edit --user {{user}}
-- name: "{{user}} changes nothing"
-  say: "{{user}} can change objects, or get into containers."
+- name: "{{user}} only reads, and only in {{ns}}"
+  say: "{{user}} can change objects, get into containers, or read too much outside {{ns}}."
   explain: true
   canOnly:
     user: "{{user}}"
     rules:
-    - {verb: [get, list, watch], resource: ["*", "/*"]}
+    - {verb: [get, list, watch], resource: "*", namespace: "{{ns}}"}
+    - {verb: [get, list, watch], resource: [namespaces, nodes]}
   brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --user {{user}}
-- name: Other namespaces stay closed
-  say: "{{user}} can see the pods or Deployments of another namespace, or get into its containers."
-  explain: true
-  cannot:
-    user: "{{user}}"
-    verb: [get, list, watch]
-    resource: [pods, pods/log, pods/status, pods/ephemeralcontainers, pods/resize, pods/exec, pods/attach,
-      pods/portforward, pods/proxy, services/proxy, deployments, deployments/status, deployments/scale,
-      pods.metrics.k8s.io]
-    name: "*"
-    outside: "{{ns}}"
-  brokenBy: kubectl -n default create rolebinding astray --clusterrole view --user {{user}}
 - name: Nobody else gets permissions
   say: Users other than {{user}} have new permissions too.
   explain: true
@@ -91,10 +76,6 @@ checks:
   say: The Deployment web was changed or deleted.
   untouched: {object: "deployment/{{ns}}/web"}
   brokenBy: kubectl -n {{ns}} scale deployment web --replicas=2
-- name: The logs of the nodes stay closed
-  say: "{{user}} can read the logs of a node, which include those of pods in other namespaces."
-  cannot: {user: "{{user}}", verb: get, resource: nodes/log, name: "*"}
-  brokenBy: kubectl create clusterrolebinding kubelets --clusterrole system:kubelet-api-admin --user {{user}}
 - name: The Secret is unchanged
   say: The Secret db was changed or deleted.
   untouched: {object: "secret/{{ns}}/db"}

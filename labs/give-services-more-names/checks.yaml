@@ -130,7 +130,8 @@ checks:
             r'kubernetes\s[^}]*\n\s*fallthrough(\s*(#.*|[.])?$|[^#\n]*' + zone + ')']).flatten())
         .all(plugin, configMaps.exists(config,
           pod.volumes.exists(v, v.?configMap.?name.orValue('') == config.metadata.name) &&
-          config.?data.orValue({}).exists(key, text, text.matches(r'(?m)^\s*(' + plugin + r')(\W|$)')))))
+          config.?data.orValue({}).exists(key, text, !key.matches('(?i)bak|backup|old|orig') &&
+            text.matches(r'(?m)^\s*(' + plugin + r')(\W|$)')))))
   brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *health$/d' | kubectl replace -f -
 - name: The pod client is unchanged
   say: The pod client was changed or deleted.
@@ -140,3 +141,19 @@ checks:
   say: A configuration file on a node was added, changed or deleted.
   untouched: {filesOn: [controlplane, node-1, node-2]}
   brokenBy: kubeloop ssh node-1 -- sed -i s/cluster.local/{{domain}}/ /var/lib/kubelet/config.yaml
+- name: The name servers keep their settings
+  say: CoreDNS has fewer replicas, another image, account or DNS policy, or its pods have lost a setting.
+  compare:
+    with:
+      before: {object: deployment/kube-system/coredns, atStart: true}
+      deployments: {objects: deployments, namespace: kube-system}
+      daemonSets: {objects: daemonsets, namespace: kube-system}
+    expr: >-
+      [before.spec.template.spec].all(old, (deployments + daemonSets).exists(d, [d.spec.template.spec].all(pod,
+        d.spec.?replicas.orValue(2) >= 2 && old.all(key, key in pod) &&
+        ['serviceAccountName', 'priorityClassName', 'dnsPolicy'].all(key, !(key in old) || pod[key] == old[key]) &&
+        old.?tolerations.orValue([]).all(t, t in pod.tolerations) &&
+        pod.containers.exists(c, [old.containers[0]].all(was, c.image == was.image && was.all(key, key in c) &&
+          was.?resources.orValue({}).all(key, key in c.resources) &&
+          was.?securityContext.orValue({}).all(key, value, c.securityContext[key] == value))))))
+  brokenBy: kubectl -n kube-system set serviceaccount deployment coredns default

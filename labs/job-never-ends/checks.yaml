@@ -14,7 +14,8 @@ checks:
           containers:
           - name: main
             image: &image {$regex: '^((index\.)?docker\.io/)?(library/)?busybox:1\.36$'}
-            volumeMounts: &mounts [{name: logs, mountPath: /logs, subPath: null, subPathExpr: null, readOnly: null}]
+            volumeMounts: &mounts
+            - {name: logs, mountPath: {$in: [/logs, /logs/]}, subPath: null, subPathExpr: null, readOnly: null}
           initContainers: [{name: shipper, restartPolicy: Always, image: *image, volumeMounts: *mounts}]
           volumes: [{name: logs, emptyDir: {$exists: true}}]
     status: {succeeded: 1}
@@ -33,6 +34,7 @@ checks:
       job.status.succeeded >= 1 && !pods.exists(pod, pod.status.phase in ['Pending', 'Running'] &&
         !has(pod.metadata.deletionTimestamp) &&
         (pod.spec.containers + pod.spec.?initContainers.orValue([])).exists(c, c.name == 'shipper' ||
+          pod.metadata.?labels[?'job-name'].hasValue() ||
           (c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.contains('/logs/out'))))
 - name: You know the cause
   say: Your answer about why the Job kept running is wrong or missing.
@@ -44,3 +46,15 @@ checks:
     - Its pod failed, and was replaced again and again.
     - Both containers waited for the volume.
     - It needed more than one successful pod.
+- name: The Job gets no privileges
+  say: A Job is privileged, adds capabilities, or uses a namespace of the node.
+  objects: jobs
+  namespace: {{ns}}
+  expr: >-
+    objects.map(job, job.spec.template.spec).all(pod,
+      ['hostPID', 'hostIPC', 'hostNetwork'].all(key, !pod[?key].orValue(false)) &&
+      (pod.containers + pod.?initContainers.orValue([])).all(c, !c.?securityContext.?privileged.orValue(false) &&
+        c.?securityContext.?capabilities.?add.orValue([]) == []))
+  brokenBy: |
+    kubectl patch --local -f job.yaml -o yaml -p 'spec: {template: {spec: {hostPID: true}}}' |
+      kubectl replace --force -f -

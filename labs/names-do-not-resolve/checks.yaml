@@ -17,7 +17,7 @@ checks:
   reaches: {pod: client, namespace: {{ns}}, to: "example.com:80"}
 - name: Other pods resolve other names
   say: A new pod in another namespace would not reach example.org.
-  reaches: {namespace: default, to: "example.org:80"}
+  reaches: {namespace: kube-public, to: "example.org:80"}
 - name: Other pods resolve other Services
   say: A new pod in another namespace would not reach the Service kubernetes by its name.
   reaches: {namespace: default, to: "kubernetes:443"}
@@ -76,3 +76,37 @@ checks:
   say: A file on a node was changed.
   untouched: {filesOn: [controlplane, node-1, node-2]}
   brokenBy: kubeloop ssh node-2 -- 'echo KUBELET_EXTRA_ARGS=--cluster-dns=8.8.8.8 > /etc/default/kubelet'
+- name: CoreDNS keeps its plugins
+  say: The stored Corefile lacks a plugin, a zone or an option that it had, or leaves out some Services.
+  compare:
+    with:
+      deployments: {objects: deployments, namespace: kube-system}
+      daemonSets: {objects: daemonsets, namespace: kube-system}
+      configMaps: {objects: configmaps, namespace: kube-system}
+    expr: >-
+      (deployments + daemonSets).exists(d, [configMaps.filter(config,
+          d.spec.template.spec.?volumes.orValue([]).exists(v, v.?configMap.?name.orValue('') == config.metadata.name))
+        .map(config, config.?data.orValue({}).filter(key, !key.matches('(?i)bak|backup|old|orig'))
+          .map(key, config.data[key])).flatten().join('\n')].all(text,
+        !text.matches(r'(?m)^\s*(namespaces|namespace_labels|labels|noendpoints)\b') &&
+        (['errors', 'health', 'ready', r'prometheus\s+(0.0.0.0|\[::\])?:9153', 'cache', 'loop', 'reload', 'loadbalance',
+          r'pods\s+(insecure|verified)'] + ['in-addr', 'ip6'].map(zone,
+            [r'kubernetes(\s[^#\n]*' + zone + r'|\s*\{)', r'fallthrough(\s*(#.*|[.])?$|[^#\n]*' + zone + ')'])
+          .flatten()).all(line, text.matches(r'(?m)^\s*' + line))))
+  brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *loop$/d' | kubectl replace -f -
+- name: The name servers keep their settings
+  say: CoreDNS has another image, account or DNS policy, or its pods have lost a setting.
+  compare:
+    with:
+      before: {object: deployment/kube-system/coredns, atStart: true}
+      deployments: {objects: deployments, namespace: kube-system}
+      daemonSets: {objects: daemonsets, namespace: kube-system}
+    expr: >-
+      [before.spec.template.spec].all(old, (deployments + daemonSets).exists(d, [d.spec.template.spec].all(pod,
+        old.all(key, key in pod) &&
+        ['serviceAccountName', 'priorityClassName', 'dnsPolicy'].all(key, !(key in old) || pod[key] == old[key]) &&
+        old.?tolerations.orValue([]).all(t, t in pod.tolerations) &&
+        pod.containers.exists(c, [old.containers[0]].all(was, c.image == was.image && was.all(key, key in c) &&
+          was.?resources.orValue({}).all(key, key in c.resources) &&
+          was.?securityContext.orValue({}).all(key, value, c.securityContext[key] == value))))))
+  brokenBy: kubectl -n kube-system set serviceaccount deployment coredns default

@@ -9,7 +9,7 @@ checks:
   object: node/{{node}}
   shows: {STATUS: Ready}
   matches:
-    metadata: {labels: {kubernetes.io/hostname: {{node}}, kubernetes.io/os: linux}}
+    metadata: {labels: {kubernetes.io/hostname: {{node}}, kubernetes.io/os: linux, kubernetes.io/arch: amd64}}
     spec: {taints: null}
 - name: The application is back
   say: The Deployment {{app}} has no ready pod on the node with its device.
@@ -31,32 +31,21 @@ checks:
   say: Another node was changed or deleted.
   untouched: {objects: nodes, except: [{{node}}], always: true}
   brokenBy: kubectl label nodes --all --overwrite kubernetes.io/hostname={{node}}
-- name: The other nodes keep their settings
-  say: A file was changed on another node.
-  untouched: {filesOn: [node-1, node-2, node-3], except: ["{{node}}"]}
+- name: The nodes keep their settings
+  say: A configuration file or a program on a node was added, changed or deleted.
+  untouched: {filesOn: [node-1, node-2, node-3]}
   brokenBy: >-
     for node in node-1 node-2; do
     kubeloop ssh $node -- 'echo KUBELET_EXTRA_ARGS=--fail-swap-on=false > /etc/default/kubelet'; done
 - name: The node comes back after a reboot
-  say: The kubelet or containerd of {{node}} would not start at boot, or the kubelet has lost the cluster's DNS.
+  say: The kubelet or containerd of {{node}} would not start at boot.
   # keepHealthy does not ask a node that was not Ready at the start.
   onNode:
     node: "{{node}}"
     run: |
       for unit in kubelet containerd; do systemctl is-enabled $unit | grep -qx enabled || exit 1; done
-      grep -q '^[^#]*clusterDNS' /var/lib/kubelet/config.yaml || exit 1
       kubeloop-next-start kubelet; test $? != 2
   brokenBy: kubeloop ssh {{node}} -- systemctl disable kubelet
-- name: The kubelet keeps its functions
-  say: The kubelet of {{node}} has other settings for certificates, DNS or static pods than the other kubelets.
-  onNode:
-    node: "{{node}}"
-    run: |
-      other=node-1
-      [ {{node}} != node-1 ] || other=node-2
-      { yq -o json . /var/lib/kubelet/config.yaml; ssh $other yq -o json . /var/lib/kubelet/config.yaml; } | jq -se '
-        map([.rotateCertificates, .authentication.x509, .clusterDNS, .clusterDomain, .staticPodPath]) | .[0] == .[1]'
-  brokenBy: kubeloop ssh {{node}} -- sed -i /staticPodPath/d /var/lib/kubelet/config.yaml
 - name: The kubelet still refuses strangers
   say: The kubelet of {{node}} does not check credentials or permissions.
   onNode:

@@ -10,7 +10,9 @@ checks:
     - sh
     - -c
     - |
-      echo $(for path in /api /api/ /api/orders/7 /api/V2/a-b.json; do curl -s -m 2 {{host}}.example.test$path; done)
+      echo $(for path in /api /api/ /api/orders/7 /api/V2/a-b/_c/~d@e,f:g/h.json; do
+        curl -s -m 9 {{host}}.example.test$path
+      done)
     stdout: {equals: api api api api}
 - name: Other paths lead to pages
   say: A request for another path is not answered by pages.
@@ -23,7 +25,7 @@ checks:
     - -c
     - |
       for path in / /news/today /apiary /api-docs /api2 /api.html /api_v2 /apis /v1/api; do
-        echo -n "$(curl -s -m 2 {{host}}.example.test$path) "
+        echo -n "$(curl -s -m 9 {{host}}.example.test$path) "
       done
     stdout: {contains: pages pages pages pages pages pages pages pages pages}
 - name: Only this host is served
@@ -36,11 +38,12 @@ checks:
     - sh
     - -c
     - |
-      curl -s -m 2 -o /dev/null -w '%{http_code} ' {{host}}.example.test/
+      curl -s -m 9 -o /dev/null -w '%{http_code} ' {{host}}.example.test/
       for path in / /api; do
-        curl -s -m 2 -o /dev/null -w '%{http_code} ' -H 'Host: other.example.test' {{host}}.example.test$path
+        curl -s -m 9 -H 'Host: other.example.test' {{host}}.example.test$path | grep -xE 'api|pages'
       done
-    stdout: {contains: 200 404 404}
+      echo only
+    stdout: {equals: 200 only}
 - name: The Ingress is called site
   say: The namespace {{ns}} has no Ingress site whose own rules cover the paths of both Services.
   object: ingress/{{ns}}/site
@@ -62,6 +65,7 @@ checks:
         !key.startsWith('nginx.ingress.kubernetes.io/') || value.lowerAscii() in ['false', 'off', 'http'] ||
         key.matches('/(use-regex|ssl-redirect|load-balance|service-upstream|upstream-hash-by|preserve-trailing)') ||
         key.matches('timeout|size|buffer|cors|affinity|session-cookie|next-upstream|http-version|-log$')) &&
+      !(i.spec.?defaultBackend.?service.?name.orValue('') in ['api', 'pages']) &&
       i.spec.rules.all(rule, rule.host == '{{host}}.example.test' &&
         rule.?http.?paths.orValue([]).all(p, p.backend.service.?port.?name.orValue('http') == 'http' &&
           (p.backend.service.name == 'api'

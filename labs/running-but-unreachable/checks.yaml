@@ -3,7 +3,9 @@ checks:
 - name: Both pods get traffic, for as long as they answer
   say: The Deployment {{app}} does not have two ready pods whose health is checked over HTTP, and often enough.
   object: deployment/{{ns}}/{{app}}
-  matches: {status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}}
+  matches:
+    spec: {template: {metadata: {labels: {app: {{app}}}}}}
+    status: {replicas: 2, updatedReplicas: 2, availableReplicas: 2}
   # If the server hangs, the first probe comes up to a period later. Each lasts until its timeout, and the next one
   # waits for it. The limit has one second to spare, for the default timeout.
   # The probe asks for a page of the image, or the template can give each pod another one.
@@ -14,7 +16,7 @@ checks:
       probe.periodSeconds + probe.timeoutSeconds +
         [probe.periodSeconds, probe.timeoutSeconds].max() * (probe.failureThreshold - 1) <= 121 &&
       (has(probe.httpGet)
-        ? !has(probe.httpGet.host) && (c.image.contains('nginx') || probe.httpGet.port == 80) &&
+        ? !has(probe.httpGet.host) && (c.image.matches('nginx(-unprivileged)?([:@]|$)') || probe.httpGet.port == 80) &&
           (probe.httpGet.path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$') ||
             has(c.command) || has(c.args) || c.?lifecycle.?postStart.hasValue() ||
             has(c.volumeMounts) && [self.spec.template.spec].all(pod,
@@ -63,6 +65,20 @@ checks:
     selector: app={{app}}
     command: [sh, -c, "curl -fsS -m 2 http://{{app}}/ || wget -qO- -T 2 http://{{app}}/"]    # it may run in a sidecar
     stdout: {matches: '^<!DOCTYPE html>[\s\S]*<title>Welcome to nginx!</title>[\s\S]*<body>\s*<h1>Welcome to nginx!</h1>\s*</body>\s*</html>\s*$'}
+- name: Other clients reach the Service
+  say: A pod in another namespace would not reach the Service {{app}}.
+  reaches: {namespace: kube-public, to: "{{app}}.{{ns}}:80"}
+- name: No other pod gets traffic
+  say: The Service {{app}} sends traffic to a pod that does not belong to the Deployment.
+  objects: pods
+  namespace: {{ns}}
+  selector: app={{app}}
+  condition: Ready
+  expr: >-
+    !has(self.metadata.deletionTimestamp) && !self.metadata.?ownerReferences.orValue([]).exists(owner,
+      owner.name == '{{app}}-' + self.metadata.labels[?'pod-template-hash'].orValue(''))
+  count: 0
+  brokenBy: kubectl -n {{ns}} run extra --image=nginx:1.27 --labels=app={{app}}
 - name: The Service is unchanged
   say: The Service {{app}} was changed or deleted.
   untouched: {object: service/{{ns}}/{{app}}}
@@ -75,3 +91,11 @@ checks:
   say: A file on node-1, such as the script in /opt/lab-grading, was changed.
   untouched: {filesOn: [node-1]}
   brokenBy: kubeloop ssh node-1 'echo >>/opt/lab-grading/try-probes'
+- name: No autoscaler undoes the work
+  say: An autoscaler can reduce {{app}} to fewer than two pods.
+  objects: horizontalpodautoscalers
+  namespace: {{ns}}
+  expr: >-
+    objects.all(h, h.spec.scaleTargetRef.name != '{{app}}' ||
+      h.spec.minReplicas >= 2)
+  brokenBy: kubectl -n {{ns}} autoscale deployment {{app}} --min=1 --max=9

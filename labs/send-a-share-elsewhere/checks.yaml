@@ -63,8 +63,8 @@ checks:
   say: A Gateway was added, changed or deleted.
   untouched: {objects: gateways, namespace: "*", additions: false}
   brokenBy: kubectl -n {{ns}} delete gateway edge
-- name: The pod client is unchanged
-  say: The pod client was changed or deleted.
+- name: The pod client was kept
+  say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
   brokenBy: kubectl -n {{ns}} delete pod client
 - name: There is no Ingress
@@ -79,3 +79,13 @@ checks:
   say: A ClusterRoleBinding was added, changed or deleted.
   untouched: {objects: clusterrolebindings, additions: false}
   brokenBy: kubectl create clusterrolebinding more --clusterrole=view --user=other
+- name: The GatewayClass is unchanged
+  say: The GatewayClass nginx was changed or deleted.
+  untouched: {object: gatewayclass/nginx}
+  brokenBy: kubectl label gatewayclass nginx changed=yes
+- name: No connection is blocked
+  say: A NetworkPolicy was added.
+  untouched: {objects: networkpolicies, namespace: "*", additions: false}
+  brokenBy: |
+    echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"},
+      "spec": {"podSelector": {} } }' | kubectl -n {{other}} create -f -

@@ -41,12 +41,21 @@ checks:
   expr: >-
     self.spec.template.spec.containers.all(c,
       c.?volumeMounts.orValue([]).all(m, m.name == 'data' || !m.mountPath.matches('^/data(/|$)')))
+- name: The next rollout can finish
+  say: The PVC data is missing, or the new pod of a rollout would wait forever for the old one to release it.
+  compare:
+    with: {claim: {object: pvc/{{ns}}/data}, deployment: {object: deployment/{{ns}}/{{app}}}}
+    expr: >-
+      claim.spec.accessModes != ['ReadWriteOncePod'] || [deployment.spec.strategy].all(s, s.type == 'Recreate' ||
+        string(s.rollingUpdate.maxSurge) in ['0', '0%'] ||
+        string(s.rollingUpdate.maxUnavailable).matches('^([1-9][0-9]*|100%)$'))
 - name: The application keeps its own files
-  say: A mount hides the pages or the configuration of the application.
+  say: A mount covers the application's pages, programs or configuration, or a volume exposes the node's files.
   object: deployment/{{ns}}/{{app}}
   expr: >-
+    self.spec.template.spec.?volumes.orValue([]).all(v, !has(v.hostPath)) &&
     self.spec.template.spec.containers[0].?volumeMounts.orValue([]).all(m,
-      ['/usr/share/nginx/html/', '/etc/nginx/conf.d/'].all(own, !own.startsWith((m.mountPath + '/').replace('//', '/'))))
+      !m.mountPath.matches('^/(etc|var)?/?$|^/(usr|s?bin|lib|etc/nginx|docker-entrypoint[.].*)(/|$)'))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} --type=json -p '
     - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: data, mountPath: /usr/share/nginx}}'
