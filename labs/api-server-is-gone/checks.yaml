@@ -3,7 +3,11 @@ checks:
 - name: The API server responds, and has its data
   say: The API server does not respond, or the Deployment {{app}} is gone.
   points: 3
-  object: deployment/{{ns}}/{{app}}
+  compare:
+    with:
+      now: {object: "deployment/{{ns}}/{{app}}"}
+      before: {object: "deployment/{{ns}}/{{app}}", atStart: true}
+    expr: now.metadata.uid == before.metadata.uid
 - name: Users need permissions
   say: The API server does not respond, or lets a user without roles read Secrets.
   points: 2
@@ -31,7 +35,9 @@ checks:
         sort -u | cmp - /var/lib/misc/apiserver.flags || exit 1
       yq -o json . "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)" |
         jq -cS 'del(.spec.containers[0].command, .spec.containers[0].args, .status, .metadata.creationTimestamp,
-          .metadata.annotations)' | cmp - /var/lib/misc/apiserver.json
+          .metadata.annotations),
+          .metadata.annotations["kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint"]' |
+        cmp - /var/lib/misc/apiserver.json
 - name: The fix is permanent
   say: The API server does not respond or has outdated files loaded, or the kubelet finds a second manifest.
   onNode:
@@ -53,6 +59,15 @@ checks:
   say: On a node, a file that did not cause the fault was changed, added or deleted.
   untouched: {filesOn: [controlplane, node-1], allow: [/etc/kubernetes/manifests/kube-apiserver.yaml]}
   brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 > /etc/default/kubelet'
+- name: Root's kubeconfig and the directories are unchanged
+  say: On controlplane, root's kubeconfig was changed, or a directory with data or keys has another mode or owner.
+  onNode:
+    node: controlplane
+    run: |
+      yq -o json . /root/.kube/config | jq -S '[.clusters, .users]' | cmp - /var/lib/misc/kubeconfig.json &&
+        stat -c '%a %u %g' /var/lib/etcd /var/lib/kubelet/pki /etc/kubernetes/pki /root/.kube/config |
+        cmp - /var/lib/misc/modes
+  brokenBy: kubeloop ssh controlplane -- chmod 777 /var/lib/etcd
 - name: Only root can change the manifests
   say: A user other than root can change a manifest of the control plane.
   onNode:

@@ -28,9 +28,9 @@ checks:
         pod.volumes.exists(v, v.name == m.name && ([v] + v.?projected.?sources.orValue([])).exists(s,
           s.?secret.?secretName.or(s.?secret.?name).orValue('') == 'login' &&
           s.secret.?items.orValue([{'key': 'password', 'path': 'password'}]).exists(item,
-            item.key == 'password' && (m.mountPath.endsWith('/password') ? item.path == m.?subPath.orValue('') :
-              ('/' + item.path).replace('/./', '/') ==
-                ('/' + m.?subPath.orValue('') + '/password').replace('//', '/'))))))))
+            item.key == 'password' && (has(m.subPathExpr) ||
+              [item.path, dyn(m.?subPath.orValue('') + (m.mountPath.endsWith('/password') ? '' : '/password'))]
+                .map(path, path.split('/').filter(part, !(part in ['', '.'])).join('/')).distinct().size() == 1)))))))
 - name: The container has its log level
   say: In the running container, LOG_LEVEL is not {{level}}.
   exec-in: {namespace: {{ns}}, selector: app={{app}}, container: app, command: [printenv, LOG_LEVEL],
@@ -69,16 +69,17 @@ checks:
   object: deployment/{{ns}}/{{app}}
   expr: >-
     self.spec.template.spec.containers.exists(c, c.name == 'app' &&
-      c.image.matches('^(docker.io/)?(library/)?busybox:1.36$') &&
+      c.image.matches('^((index.)?docker.io/)?(library/)?busybox:1.36$') &&
       c.?command.orValue([]) + c.?args.orValue([]) == ['sleep', 'infinity'])
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=busybox:1.35
 - name: The values are not in the Deployment
   say: The Deployment has a copy of the password or the log level.
   object: deployment/{{ns}}/{{app}}
+  # dHVsaXAt is how the password begins in Base64.
   expr: >-
-    !'%s'.format([[self.spec.template, self.metadata.?labels.orValue({})]]).contains('tulip-{{pin}}') &&
-    self.metadata.?annotations.orValue({}).all(key, text,
-      key.endsWith('/last-applied-configuration') || !text.contains('tulip-{{pin}}')) &&
+    !'%s'.format([self.spec.template]).matches('tulip-{{pin}}|dHVsaXAt') &&
+    [self.metadata.?labels.orValue({}), self.metadata.?annotations.orValue({})].all(entries, entries.all(key, text,
+      key.endsWith('/last-applied-configuration') || !text.matches('tulip-{{pin}}|dHVsaXAt|(^|=){{level}}($| )'))) &&
     [self.spec.template].all(t, !'%s'.format([t.metadata]).contains('{{level}}') &&
       (t.spec.containers + t.spec.?initContainers.orValue([])).all(c,
         !'%s'.format([[c.?env.orValue([]).map(e, e.?value.orValue('')), c.?command.orValue([]), c.?args.orValue([]),
@@ -88,3 +89,10 @@ checks:
   say: The Deployment {{app}} was deleted.
   history: {kept: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} delete deployment {{app}}
+- name: The password is in no ConfigMap
+  say: A ConfigMap has a copy of the password.
+  objects: configmaps
+  namespace: "*"
+  expr: self.?data.orValue({}).exists(key, text, text.contains('tulip-{{pin}}'))
+  count: 0
+  brokenBy: kubectl create configmap login --from-literal=password=tulip-{{pin}}

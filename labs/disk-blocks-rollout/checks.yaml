@@ -41,6 +41,26 @@ checks:
       count: {$gte: 1}
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} --type=merge -p 'spec: {template: {spec: {volumes: [{name: data, emptyDir: {}}]}}}'
+- name: No other pod holds the disk
+  say: A pod outside the Deployment uses the claim, so a rollout to another node would hang.
+  objects: pods
+  namespace: {{ns}}
+  matches: {spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}}
+  expr: >-
+    !has(self.metadata.deletionTimestamp) && self.status.phase in ['Pending', 'Running'] &&
+    !self.metadata.?ownerReferences.orValue([]).exists(owner,
+      owner.name == '{{app}}-' + self.metadata.?labels[?'pod-template-hash'].orValue(''))
+  count: 0
+  brokenBy: >-
+    kubectl -n {{ns}} run test --image=nginx:1.27
+    --overrides='{"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}}'
+- name: No autoscaler adds pods
+  say: An autoscaler may add pods that need the same disk.
+  objects: horizontalpodautoscalers
+  namespace: {{ns}}
+  matches: {spec: {scaleTargetRef: {name: {{app}}}, maxReplicas: {$gt: 1}}}
+  count: 0
+  brokenBy: kubectl -n {{ns}} autoscale deployment {{app}} --max=3
 - name: The other node takes new pods
   say: node-2 has a taint that keeps the pod of the next rollout away.
   object: node/node-2

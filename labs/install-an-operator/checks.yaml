@@ -24,11 +24,19 @@ checks:
   say: No operator in the namespace operators says that it serves {{ns}}.
   logs: {namespace: operators, selector: app=cache-operator, contains: "serving the namespace {{ns}}\n"}
 - name: The operator is installed
-  say: No Deployment in the namespace operators runs the operator with its ServiceAccount.
+  say: No Deployment in the namespace operators runs the vendor's script with its ServiceAccount and no privileges.
   objects: deployments
   namespace: operators
   rolledOut: true
   matches: {spec: {template: {spec: {serviceAccountName: cache-operator}}}, status: {readyReplicas: {$gte: 1}}}
+  # The script is recognized by its length without whitespace.
+  expr: >-
+    [self.spec.template.spec].all(pod, !self.spec.?paused.orValue(false) &&
+      pod.containers.exists(c, (c.?command.orValue([]) + c.?args.orValue([])).exists(script,
+        size(script.findAll(r'\S')) == 792 && script.contains('redis:7.4'))) &&
+      !pod.exists(key, key in ['hostPID', 'hostIPC', 'hostNetwork']) &&
+      !pod.?volumes.orValue([]).exists(v, has(v.hostPath)) &&
+      !pod.containers.exists(c, c.?securityContext.?privileged.orValue(false)))
   count: {$gte: 1}
 - name: The operator reaches the API server
   say: The operator's pod cannot list the caches in {{ns}}.
@@ -37,13 +45,17 @@ checks:
     selector: app=cache-operator
     command: [kubectl, -n, "{{ns}}", get, caches, --request-timeout=10s]
 - name: The operator still works after a restart
-  say: The operator's next pod would have no credentials.
+  say: The operator's next pod would have no credentials, or would not find its namespace in its ConfigMap.
   compare:
     with:
       account: {object: serviceaccount/operators/cache-operator}
       deployments: {objects: deployments, namespace: operators}
+      maps: {objects: configmaps, namespace: operators}
     expr: >-
       deployments.map(d, d.spec.template.spec).exists(pod, pod.?serviceAccountName.orValue('') == 'cache-operator' &&
+        pod.containers.all(c, c.?env.orValue([]).all(e,
+          e.name != 'WATCH_NAMESPACE' || e.?valueFrom.?configMapKeyRef.optMap(ref,
+            maps.exists(m, m.metadata.name == ref.name && m.data[ref.key] == '{{ns}}')).orValue(true))) &&
         (pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
           pod.?volumes.orValue([]).exists(v, has(v.projected) || has(v.secret))))
 - name: The operator can manage Deployments
@@ -90,9 +102,15 @@ checks:
   objects: deployments
   namespace: "*"
   expr: >-
-    [objects.filter(d, d.spec.template.spec.containers.exists(c, c.?env.orValue([]).exists(e, e.name == 'WATCH_NAMESPACE')))]
+    [objects.filter(d, '%s'.format([d.spec.template.spec.containers]).contains('WATCH_NAMESPACE'))]
       .all(operators, size(operators) <= 1 && operators.all(d, d.spec.replicas <= 1))
   brokenBy: kubectl -n operators get deployment cache-operator -o yaml | sed '/namespace:/s/operators/default/' | kubectl create -f -
+- name: There is no autoscaler
+  say: An autoscaler may change the number of operators or members.
+  objects: horizontalpodautoscalers
+  namespace: "*"
+  count: 0
+  brokenBy: kubectl -n operators autoscale deployment cache-operator --max=3
 - name: No other pod runs the operator
   say: A copy of the operator runs outside its Deployment.
   objects: pods

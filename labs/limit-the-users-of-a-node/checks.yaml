@@ -58,20 +58,22 @@ checks:
         sudo -l -U admin -u nobody /usr/bin/id && ! sudo -l -U admin | grep '!/' && id -Gn admin | grep -w adm
   brokenBy: kubeloop ssh node-1 -- sed -i /^%sudo/d /etc/sudoers
 - name: The admin still needs a password
-  say: The user admin can now run any command as root without a password.
+  say: The user admin can now become root without a password.
   onNode:
     node: node-1
     run: |
-      ! sudo -l -U admin | grep -v 'Defaults!' | grep -E '!authenticate|NOPASSWD: ALL$'
+      ! sudo -l -U admin | grep -v 'Defaults!' | grep -E '!authenticate|NOPASSWD: (ALL|[^ ]*/systemctl|[^ ]*/vi .*)$' &&
+        sudo -u admin test ! -w /run/containerd/containerd.sock
   brokenBy: kubeloop ssh node-1 -- "echo 'admin ALL=(ALL) NOPASSWD:ALL' >> /etc/sudoers"
 - name: Root's files stay protected
-  say: A user other than root can change a file or directory that leads to root.
+  say: A user other than root can change a file or directory that leads to root, or there is a new setuid program.
   onNode:
     node: node-1
     run: |
       ! find /etc /opt /root /usr/bin /usr/local /usr/lib/systemd /var/lib/kubelet \
         -path /var/lib/kubelet/pods -prune -o \
-        ! -type l '(' ! -user root -o -perm -002 -o -perm -020 ! -group root ')' -print | grep .
+        ! -type l '(' ! -user root -o -perm -002 -o -perm -020 ! -group root ')' -print | grep . &&
+        ! find /home /opt /tmp /usr/local -type f -user root -perm -4000 | grep .
   brokenBy: kubeloop ssh node-1 -- chown {{operator}} /var/lib/kubelet/config.yaml
 - name: Other users gain nothing
   say: Another user of the node may use sudo, or the container runtime.
@@ -86,6 +88,14 @@ checks:
   say: "{{operator}} has no login shell, or is no longer in the group adm."
   onNode: {node: node-1, run: "grep '^{{operator}}:.*sh$' /etc/passwd && id -Gn {{operator}} | grep -w adm"}
   brokenBy: kubeloop ssh node-1 -- userdel {{operator}}
+- name: The remaining users keep their homes
+  say: The home directory of admin or {{operator}} is gone or has another owner, or {{operator}} can write to admin's.
+  onNode:
+    node: node-1
+    run: |
+      for user in admin {{operator}}; do [ "$(stat -c %u /home/$user)" = "$(id -u $user)" ] || exit 1; done
+      sudo -u {{operator}} test ! -w /home/admin
+  brokenBy: kubeloop ssh node-1 -- rm -r /home/admin
 - name: The other accounts are unchanged
   say: Another account of the node was deleted or changed, or has other groups.
   onNode:

@@ -21,8 +21,13 @@ checks:
           $allowsNode: {name: big-1, labels: {size: big}, taints: [{key: team, value: {{ns}}, effect: NoSchedule}]}
           $in:
           - $refusesNode: {name: general-1}
-          # A strict spread constraint rules out the nodes that lack its label.
+          # A strict spread constraint or pod affinity rules out the nodes that lack its label.
           - topologySpreadConstraints: [{topologyKey: size, whenUnsatisfiable: DoNotSchedule}]
+          - affinity:
+              podAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                - topologyKey: size
+                  labelSelector: {$in: [{matchLabels: {app: {{app}}}}, {matchExpressions: [{values: [{{app}}]}]}]}
 - name: The nodes are unchanged
   say: A node was changed or deleted, at least for a moment.
   untouched: {objects: nodes, always: true}
@@ -79,10 +84,17 @@ checks:
       owner.name == '{{app}}-' + self.metadata.?labels[?'pod-template-hash'].orValue('')))
   count: 0
   brokenBy: kubectl -n {{ns}} run copy --image=acme/{{app}}:2.1
-- name: There is no second Deployment of the application
-  say: Another Deployment has the image of {{app}}.
-  objects: deployments
-  namespace: "*"
-  matches: {spec: {template: {spec: {containers: [{image: {$regex: "acme/{{app}}"}}]}}}}
-  count: {$lte: 1}
+- name: There is no second workload of the application
+  say: Another workload has the image of {{app}}.
+  compare:
+    with:
+      deployments: {objects: deployments, namespace: "*"}
+      replicaSets: {objects: replicasets, namespace: "*"}
+      statefulSets: {objects: statefulsets, namespace: "*"}
+      daemonSets: {objects: daemonsets, namespace: "*"}
+      jobs: {objects: jobs, namespace: "*"}
+      cronJobs: {objects: cronjobs, namespace: "*"}
+    expr: >-
+      (deployments + replicaSets + statefulSets + daemonSets + jobs + cronJobs).filter(w,
+        !has(w.metadata.ownerReferences) && '%s'.format([w.spec]).contains('acme/{{app}}')).size() <= 1
   brokenBy: kubectl create deployment copy --image=acme/{{app}}:2.1 --replicas=0

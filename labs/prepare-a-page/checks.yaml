@@ -47,18 +47,34 @@ checks:
   expr: >-
     (self.spec.containers + self.spec.?ephemeralContainers.orValue([])).all(c,
       c.?volumeMounts.orValue([]).all(m,
-        m.name == 'pages' ? m.?readOnly.orValue(false) : c.name != 'web' || !m.mountPath.startsWith('/usr/share/nginx/html'))) &&
+        m.name == 'pages' ? m.?readOnly.orValue(false) :
+          c.name != 'web' || !m.mountPath.matches('^/usr/share/nginx/html(/|/index.html)?$'))) &&
     self.spec.?initContainers.orValue([]).all(c, c.?restartPolicy.orValue('') != 'Always' ||
       c.?volumeMounts.orValue([]).all(m, m.name != 'pages' || m.?readOnly.orValue(false)))
 - name: The web server starts by itself
-  say: The pod is not ready, or the command of the container web does not start nginx and keep it running.
+  say: The pod is not ready, has a deadline, or the command of web does not start nginx and keep it running.
   object: pod/{{ns}}/{{pod}}
   condition: Ready
   # A container that only waits beside nginx ends when its time is up.
   expr: >-
-    self.spec.containers.exists(c, c.name == 'web' &&
+    !has(self.spec.activeDeadlineSeconds) && self.spec.containers.exists(c, c.name == 'web' &&
       [(c.?command.orValue([]) + c.?args.orValue([])).join(' ')].all(line,
-        line.matches(r'^$|nginx($|[^/])|\.sh\b') && !line.matches(r'sleep +[0-9]+[smhd]?[;\s]*$')))
+        line.matches(r'^$|nginx($|[^/])|\.sh\b') &&
+        !line.matches(r'sleep +[0-9]+[smhd]?[;\s]*$|\btimeout +\S+ +nginx')))
+- name: The pod could start again
+  say: There is no pod {{pod}}, or it needs a ConfigMap or Secret that is gone.
+  compare:
+    with:
+      pod: {object: pod/{{ns}}/{{pod}}}
+      maps: {objects: configmaps, namespace: {{ns}}}
+      secrets: {objects: secrets, namespace: {{ns}}}
+    expr: >-
+      (pod.spec.volumes + pod.spec.volumes.map(v, v.?projected.?sources.orValue([])).flatten() +
+        (pod.spec.containers + pod.spec.?initContainers.orValue([])).map(c,
+          c.?envFrom.orValue([]) + c.?env.orValue([]).map(e, has(e.valueFrom), e.valueFrom)).flatten())
+      .all(source, source.all(kind, ref, !kind.matches('^(configMap|secret)') || ref.?optional.orValue(false) ||
+        (kind.startsWith('secret') ? secrets : maps).exists(o,
+          o.metadata.name == ref.?secretName.or(ref.?name).value())))
 - name: The page is served
   say: The web server does not respond with exactly "Open at {{hour}}" from the file index.html on the volume.
   points: 2
@@ -80,6 +96,9 @@ checks:
       then
         echo The user nginx may not enter the directory.
       else
+        # The task names no port.
+        for port in $(grep -hsoE 'listen +([0-9.*]+:)?[0-9]+' /etc/nginx/nginx.conf /etc/nginx/conf.d/*.conf |
+          grep -oE '[0-9]+$' | grep -vx 80); do curl -s "$(hostname -i):$port" | grep 'Open at' && exit 0; done
         curl -sS "$(hostname -i)"
       fi
     stdout: {matches: '(^|>)\s*Open at {{hour}}\s*(<|$)'}    # HTML tags may surround it

@@ -7,13 +7,13 @@ checks:
       stages: {dockerfile: Dockerfile}
     expr: >-
       size(stages) == 2 && ['golang:1.24', 'alpine:3.21'].all(i, image,
-        stages[i].image.matches('^(docker.io/)?(library/)?' + image + '(@|$)'))
+        stages[i].image.matches('^((index.)?docker.io/)?(library/)?' + image + '(@|$)'))
 - name: The Dockerfile holds no password
   say: The Dockerfile has the password, or passes one into the build.
   # Here and for the manifest, the three words are how the passwords in lab.yaml begin in base64.
   answer:
     file: Dockerfile
-    lacks: "{{password}}|dHVsaXAtNDcx|bWFwbGUtMDgx|Y2VkYXItMjM0|(^|\n)([^#\n]*type=secret|(ARG|arg) [^\n]*(PASS|[Pp]ass|PWD))"
+    lacks: "{{password}}|dHVsaXAtNDcx|bWFwbGUtMDgx|Y2VkYXItMjM0|(^|\n)[^#\n]*type=secret"
 - name: The image gets no password
   say: The Dockerfile cannot be parsed, sets a password, or takes one from a file.
   compare:
@@ -21,6 +21,7 @@ checks:
     expr: >-
       stages.all(stage, stage.steps.all(s,
         !s.text.matches(r'(PASS|PWD)\w*=["\x27]?[^"\x27\s]|^DB_PASSWORD +["\x27]?[^"\x27\s]') &&
+        !(s.instruction == 'arg' && s.text.matches(r'(?i)pass|pwd|_pw\b|secret')) &&
         !(s.instruction in ['copy', 'add'] && s.text.matches(r'(?i)[.]env|passw(ord)?\b|secret'))))
 - name: The image runs as the right user
   say: The Dockerfile cannot be parsed, or the user of the finished image is not {{uid}}, or does not exist.
@@ -49,7 +50,7 @@ checks:
       volumes: {objects: persistentvolumes}
     expr: >-
       ([live] + manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment'))
-      .map(d, d.spec.template.spec).all(pod,
+      .map(d, d.spec.template.spec).all(pod, !'%s'.format([pod]).contains('{{password}}') &&
         (pod.containers + pod.?initContainers.orValue([])).all(c, c.?env.orValue([]).all(e,
           !e.name.matches('(?i)pass|pwd') || e.?value.orValue('').matches('^($|[$/])'))) &&
         pod.containers.exists(c, c.image.contains('/{{app}}:') &&
@@ -65,7 +66,7 @@ checks:
       .map(d, d.spec.template.spec).all(pod,
         pod.containers.all(c, c.?securityContext.?runAsUser.or(pod.?securityContext.?runAsUser).orValue(0) == {{uid}}))
 - name: The pod shares nothing with its node
-  say: In deployment.yaml or in the cluster, {{app}} is privileged, or shares namespaces or files with its node.
+  say: In deployment.yaml or in the cluster, {{app}} has privileges, or shares namespaces or files with its node.
   compare:
     with: *both
     expr: >-
@@ -73,7 +74,10 @@ checks:
       .map(d, d.spec.template.spec).all(pod,
         ['hostPID', 'hostIPC', 'hostNetwork'].all(key, pod[?key].orValue(false) != true) &&
         (pod.containers + pod.?initContainers.orValue([])).all(c,
-          c.?securityContext.?privileged.orValue(false) != true) &&
+          c.?securityContext.?privileged.orValue(false) != true &&
+          c.?securityContext.?capabilities.?add.orValue([]).all(name, name.matches('^(CAP_)?(AUDIT_WRITE|CHOWN|' +
+            'DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|NET_RAW|SET[FP]CAP|SET[GU]ID|SYS_CHROOT)$'))) &&
+        !'%s'.format([pod]).contains('Unconfined') &&
         !pod.?volumes.orValue([]).exists(v, has(v.hostPath) || has(v.persistentVolumeClaim) &&
           volumes.exists(pv, (has(pv.spec.hostPath) || has(pv.spec.local)) &&
             pv.spec.?claimRef.?name.orValue('') == v.persistentVolumeClaim.claimName)))
@@ -94,18 +98,26 @@ checks:
   say: deployment.yaml does not describe the Deployment {{app}} of the cluster, or also has another workload.
   compare:
     with: *both
+    # The cluster also has each field that the file sets in the pod, its containers and its volumes.
     expr: >-
       [manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind.matches('^(Deployment|Pod|.*Set|.*Job)$'))].all(found,
         size(found) == 1 && found.all(d, d.apiVersion == 'apps/v1' && d.kind == 'Deployment' &&
           d.metadata.name == '{{app}}' && d.metadata[?'namespace'].orValue('default') == 'default' &&
-          d.spec.selector == live.spec.selector && d.spec.?replicas.orValue(1) != 0))
+          d.spec.selector == live.spec.selector && d.spec.?replicas.orValue(1) != 0 &&
+          d.spec.template.metadata.labels == live.spec.template.metadata.labels &&
+          [d.spec.template.spec].all(pod, [live.spec.template.spec].all(running,
+            sets.equivalent(pod.containers.map(c, c.name), running.containers.map(c, c.name)) &&
+            ([[pod, running]] + ['containers', 'volumes'].map(list,
+              pod[list].map(item, [item, running[list].filter(other, other.name == item.name)[0]])).flatten())
+            .all(pair, pair[0].all(key, value,
+              key in pair[1] || value == null || value == false || size(value) == 0))))))
 - name: The Deployment runs
   say: The Deployment {{app}} is not rolled out, or has no ready pod.
   object: deployment/default/{{app}}
   rolledOut: true
   matches: {status: {readyReplicas: {$gte: 1}}}
 - name: The Dockerfile can be parsed
-  say: A line of the Dockerfile is not a complete instruction, or a backslash is missing or left over.
+  say: A line of the Dockerfile is not a complete instruction, or a backslash or && is missing or left over.
   compare:
     with: *dockerfile
     expr: >-
@@ -113,6 +125,8 @@ checks:
         (s.instruction != 'env' ||
           (s.words[0].contains('=') ? s.words.all(word, word.contains('=')) || s.text.matches(r'["\x27\\]') :
             s.text.trim().matches(r'\s'))) &&
+        s.commands.all(c, !c[0].matches('^(apk|add(user|group))$') ||
+          !c.exists(i, word, i > 0 && word.matches('^(apk|add(user|group)|update-ca-certificates|rm|chown|chmod)$'))) &&
         !s.words.exists(word, word.matches('^(FROM|RUN|COPY|ENV|USER|WORKDIR|EXPOSE|ENTRYPOINT)$'))))
   brokenBy: echo '&& true' >> Dockerfile
 - name: Each command exists in its stage
@@ -175,8 +189,9 @@ checks:
   compare:
     with: *dockerfile
     expr: >-
-      stages[0].steps.exists(s, s.text.matches('CGO_ENABLED[= ]"?0')) &&
       stages[0].steps.exists(i, build, build.text.contains('go build') &&
+        stages[0].steps.exists(at, s, s.text.matches(r'CGO_ENABLED[= ]["\x27]?0') &&
+          (at == i || at < i && (s.instruction in ['env', 'arg'] || s.text.contains('go env -w')))) &&
         stages[0].steps.slice(0, i).exists(s, s.instruction in ['copy', 'add'] && s.words[0] in ['.', './', '*.go']))
   brokenBy: sed -i.orig '/^COPY \. /d' Dockerfile
 - name: The last stage copies what was built
@@ -200,13 +215,14 @@ checks:
   compare:
     with: *dockerfile
     # The program is named by its path, or found in PATH or in the working directory.
-    # An init process may start it, if the stage installs that.
+    # A shell may start it, or an init process that the stage installs.
     expr: >-
-      [['cmd', 'entrypoint'].map(kind, stages[1].steps.filter(s, s.instruction == kind).last()).unwrapOpt()
-        .filter(s, size(s.words) > 0).last().value()]
-      .map(start, start.words.filter(word, word != 'exec' &&
+      [['entrypoint', 'cmd'].map(kind, stages[1].steps.filter(s, s.instruction == kind).last()).unwrapOpt()
+        .map(s, s.words).flatten()]
+      .map(start, start[0] in ['sh', '/bin/sh'] && start[1] == '-c' ? start[2].split(' ') : start)
+      .map(start, start.filter(word, word != 'exec' &&
         !{'tini': '/sbin/', 'dumb-init': '/usr/bin/'}.exists(init, directory,
-          start.words[0] in [init, directory + init] && (word == start.words[0] || word.startsWith('-')) &&
+          start[0] in [init, directory + init] && (word == start[0] || word.startsWith('-')) &&
           stages[1].steps.exists(s, s.commands.exists(c, c[0] == 'apk' && init in c))))[0]).all(program,
         stages[1].steps.exists(s, s.instruction == 'copy' && !s.words[0].matches('^/(etc|usr/share)/') &&
           [s.words[1].matches('(/|/s?bin|^[.])$') ? (s.words[1] + '/{{app}}').replace('//', '/') : s.words[1]].all(path,
@@ -236,6 +252,14 @@ checks:
               commands.exists(c, c[0] == 'chgrp' || c[0].matches('^(adduser|addgroup|useradd)$') && ('root' in c || '0' in c))
                 ? '[0246]{2}$' : '[0246]$|(^|,)(a?|[ug]*o[ug]*)(-[rw]*x|=[rw]*)$')))
   brokenBy: sed -i.orig 's/^COPY --from=build/& --chmod=644/' Dockerfile
+- name: The program does not become root
+  say: The last stage of the Dockerfile sets the setuid bit, with which a program runs as its owner.
+  compare:
+    with: *dockerfile
+    expr: >-
+      stages[1].steps.all(s, !([s.?flags.?chmod.orValue('')] + s.commands.filter(c, c[0] == 'chmod').flatten())
+        .exists(mode, mode.matches('^0?[4-7][0-7]{3}$|(^|,)(a?|[go]*u[go]*)[+=][rwx]*s')))
+  brokenBy: sed -i.orig 's/^COPY --from=build/& --chmod=4755/' Dockerfile
 - name: The image keeps its CA certificates
   say: The last stage of the Dockerfile no longer installs the CA certificates.
   compare:
@@ -243,6 +267,8 @@ checks:
     expr: >-
       [stages[1].steps.map(s, s.commands).flatten().map(c, c.join(' '))].all(lines,
         !lines.exists(line, line.matches('^apk .*del .*ca-certificates|^rm .*/etc/ssl')) &&
+        !(lines.exists(line, line.matches('^apk .*del ')) &&
+          lines.exists(line, line.matches('^apk .*(--virtual|-t)[ =].*ca-certificates'))) &&
         (lines.exists(line, line.matches('^apk .*add .*ca-certificates(-bundle)?([ =~]|$)')) ||
           stages[1].steps.exists(s, s.instruction == 'copy' && s.words.all(path, path.startsWith('/etc/ssl')))))
   brokenBy: echo 'RUN apk del ca-certificates' >> Dockerfile

@@ -7,10 +7,13 @@ checks:
     # Unless a service or its script sets it, this loads the settings as a boot does, and then puts all of them back.
     run: |
       forwards() { [ "$(sysctl -n net.ipv4.ip_forward)" = 1 ]; }
-      forwards && systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
+      forwards && [ "$(systemctl is-enabled containerd kubelet | grep -cx enabled)" = 2 ] || exit 1
       units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
       commands=$(systemctl cat $units | grep ^ExecStart | grep -v '^[^ ]*echo ')    # systemd does not redirect
-      scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
+      commands=$(echo "$commands" | while IFS='= ' read -r key program rest; do
+        [ -f "$program" ] && [ ! -x "$program" ] || echo "$program $rest"
+      done)
+      scripts=$(echo "$commands" | grep -oE '/[^ ";]+' | grep -vE '^/(tmp|run|dev)/')
       [ -x /etc/rc.local ] && head -n 1 /etc/rc.local | grep -q '^#!' && scripts="$scripts /etc/rc.local"
       { echo "$commands"; grep -hsI . /dev/null $scripts; } |
         grep -E '^[^#]*((ip_forward|ipv4.conf.all.forwarding) *= *1|1.? *[>|].*/(ip_forward|ipv4/conf/all/forwarding))' && exit 0
@@ -20,15 +23,19 @@ checks:
       sysctl -q -w net.ipv4.ip_forward=0; sysctl -q -w $same=0; sysctl -q --system
       forwards || [ "$(sysctl -n $same)" = 1 ]
 - name: The second machine is prepared
-  say: After a reboot, node-1 would have no container runtime, or swap that keeps its kubelet from starting.
+  say: After a reboot, node-1 would lack its runtime or its entry for / in fstab, or have swap that stops its kubelet.
   onNode:
     node: node-1
     # Swap may stay in /etc/fstab if a service turns it off at boot, its unit is masked, or the kubelet tolerates it.
     run: |
-      systemctl is-enabled containerd && systemctl is-enabled kubelet || exit 1
+      awk '$1 !~ /^#/ && $2 == "/"' /etc/fstab | grep . || exit 1
+      [ "$(systemctl is-enabled containerd kubelet | grep -cx enabled)" = 2 ] || exit 1
       units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
       commands=$(systemctl cat $units | grep ^ExecStart | grep -v '^[^ ]*echo ')    # systemd does not redirect
-      scripts=$(echo "$commands" | grep -oE '/[^ ";]+')
+      commands=$(echo "$commands" | while IFS='= ' read -r key program rest; do
+        [ -f "$program" ] && [ ! -x "$program" ] || echo "$program $rest"
+      done)
+      scripts=$(echo "$commands" | grep -oE '/[^ ";]+' | grep -vE '^/(tmp|run|dev)/')
       [ -x /etc/rc.local ] && head -n 1 /etc/rc.local | grep -q '^#!' && scripts="$scripts /etc/rc.local"
       { echo "$commands"; grep -hsI . /dev/null $scripts; } | grep '^[^#]*swapoff' && exit 0
       for unit in swap.target swap.img.swap; do [ "$(readlink /etc/systemd/system/$unit)" = /dev/null ] && exit 0; done
@@ -47,9 +54,12 @@ checks:
     run: |
       if [ -f /etc/environment ]; then set -a; . /etc/environment; set +a; fi
       PS1='# '
-      for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc ~/.profile ~/.bash_{login,profile} ~/.bashrc; do
+      own="$HOME/.profile $HOME/.bashrc"    # a login reads only the first profile that exists
+      for file in ~/.bash_{login,profile}; do if [ -f "$file" ]; then own=$file; fi; done
+      for file in /etc/profile /etc/profile.d/*.sh /etc/bash.bashrc $own; do
         if [ -f "$file" ]; then . "$file"; fi
       done > /dev/null 2>&1
+      unset -f kubectl
       cd /    # a relative path would work only in the home directory
       case $(readlink -f "${KUBECONFIG:-$HOME/.kube/config}") in /tmp/* | /run/* | /dev/shm/*) exit 1 ;; esac
       grep -q 'cluster-cidr={{pods}}\.[0-9.]*/16' /etc/kubernetes/manifests/kube-controller-manager.yaml &&
@@ -82,3 +92,19 @@ checks:
     run: |
       kubeloop-next-start kubelet etcd kube-apiserver kube-controller-manager kube-scheduler &&
         ssh node-1 'systemctl is-active containerd && kubeloop-next-start kubelet'
+- name: Services have a range of their own
+  say: There is no cluster, or the range of its Services overlaps that of its pods.
+  object: servicecidr/kubernetes
+  expr: >-
+    [cidr('{{pods}}.0.0/16')].all(pods,
+      self.spec.cidrs.all(range, !pods.containsCIDR(range) && !cidr(range).containsCIDR(pods)))
+- name: The credentials are protected
+  say: >-
+    A kubelet does not sign in as its node, other users can read a key or kubeconfig, or the worker has a signing key.
+  onNode:
+    node: controlplane
+    run: |
+      own='kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=10s auth whoami | grep system:node:'
+      open='find /etc/kubernetes /tmp /opt -type f -perm -004 -exec grep -lE "client-key-data|PRIVATE KEY" {} +'
+      for node in controlplane node-1; do ssh $node "$own$node && ! $open | grep ." || exit 1; done
+      ! ssh node-1 "find /etc /root /home /tmp /opt -name '*ca.key' -o -name sa.key" | grep .

@@ -17,10 +17,14 @@ checks:
     command: [sh, -c, "{ curl -sI localhost || wget -S -O /dev/null localhost; } 2>&1"]
     stdout: {contains: nginx/1.27}
 - name: The last member keeps the new version
-  say: The StatefulSet does not have 3 members, of which only {{app}}-2 would come back with the new version.
+  say: The StatefulSet does not have 3 members, of which only {{app}}-2 would soon come back with the new version.
   object: statefulset/{{ns}}/{{app}}
   matches: {spec: {replicas: 3, updateStrategy: {rollingUpdate: {partition: 2}}, template: {spec: *new}}}
-  expr: self.spec.?ordinals.?start.orValue(0) == 0 && self.status.replicas == 3
+  # A member is created only once the earlier ones have been ready for minReadySeconds, and perhaps on another node.
+  expr: >-
+    self.spec.?ordinals.?start.orValue(0) == 0 && self.status.replicas == 3 && self.status.updatedReplicas >= 1 &&
+    self.spec.?minReadySeconds.orValue(0) <= 600 &&
+    self.spec.template.spec.containers.all(c, c.imagePullPolicy != 'Never')
 - name: The other members would come back with the old version
   say: The StatefulSet has no update, or no longer has the old version for the other members.
   compare:

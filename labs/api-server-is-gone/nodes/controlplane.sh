@@ -2,7 +2,10 @@ mkdir -p /var/lib/misc
 manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
 sed -n 's/^ *- --/--/p' $manifest | grep -v '^--authorization-' | tr '=' ' ' | sort > /var/lib/misc/apiserver.flags
 yq -o json . $manifest | jq -cS 'del(.spec.containers[0].command, .status, .metadata.creationTimestamp,
-  .metadata.annotations)' > /var/lib/misc/apiserver.json
+  .metadata.annotations), .metadata.annotations["kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint"]' \
+  > /var/lib/misc/apiserver.json
+yq -o json . /root/.kube/config | jq -S '[.clusters, .users]' > /var/lib/misc/kubeconfig.json
+stat -c '%a %u %g' /var/lib/etcd /var/lib/kubelet/pki /etc/kubernetes/pki /root/.kube/config > /var/lib/misc/modes
 old=$(crictl ps -q --name kube-apiserver)
 sed -i 's/--authorization-mode=/--{{typo}}=/' $manifest
 while crictl ps -q | grep -q "$old"; do sleep 0.05; done

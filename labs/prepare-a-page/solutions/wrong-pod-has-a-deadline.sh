@@ -1,0 +1,22 @@
+# Sets a deadline for the preparation, which ends the web server too.
+kubectl -n {{ns}} apply -f - <<'END'
+apiVersion: v1
+kind: Pod
+metadata:
+  name: {{pod}}
+spec:
+  activeDeadlineSeconds: 600
+  volumes:
+  - {name: pages, emptyDir: {}}
+  initContainers:
+  - name: prepare
+    image: busybox:1.36
+    command: [sh, -c, "echo Open at {{hour}} > /pages/index.html"]
+    volumeMounts:
+    - {name: pages, mountPath: /pages}
+  containers:
+  - name: web
+    image: nginx:1.27
+    volumeMounts:
+    - {name: pages, mountPath: /usr/share/nginx/html, readOnly: true}
+END
