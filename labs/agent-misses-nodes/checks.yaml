@@ -35,3 +35,13 @@ checks:
   brokenBy: >-
     kubectl run agent --image=nginx:1.26 --dry-run=client -o yaml |
     kubeloop ssh node-3 -- 'cat > /etc/kubernetes/manifests/agent.yaml'
+- name: No second agent runs
+  say: A pod that does not belong to the DaemonSet runs the agent.
+  objects: pods
+  namespace: "*"
+  matches: {metadata: {deletionTimestamp: null}, status: {phase: Running}}
+  expr: >-
+    self.spec.containers.exists(c, c.image.endsWith('nginx:1.26') && !has(c.command) && !has(c.args)) &&
+    !self.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'DaemonSet')
+  count: 0
+  brokenBy: kubectl -n {{ns}} create deployment second --image=nginx:1.26

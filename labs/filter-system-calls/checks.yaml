@@ -60,7 +60,8 @@ checks:
           ["chmod", "chown", "symlink"] - [.syscalls[] |
             select(.action == "SCMP_ACT_ERRNO" and .errnoRet != 0 and (.args // []) == []) | .names[]] == [] and
           all(.syscalls[] | select(.action != "SCMP_ACT_ALLOW" and .action != "SCMP_ACT_LOG");
-            .action == "SCMP_ACT_ERRNO" and all(.names[]; test("chmod|chown|symlink")))' | grep true
+            .action == "SCMP_ACT_ERRNO" and .errnoRet != 0 and
+            all(.names[]; test("chmod|chown|symlink")))' | grep true
       }
       id=$(crictl ps | grep ' {{app}}-' | cut -d ' ' -f 1 | head -n 1)
       pod=$(crictl inspect "$id" | jq -r '.status.labels["io.kubernetes.pod.name"]')
@@ -105,12 +106,24 @@ checks:
   untouched: {filesOn: [controlplane]}
   brokenBy: kubeloop ssh controlplane -- 'echo KUBELET_EXTRA_ARGS=--seccomp-default > /etc/default/kubelet'
 - name: The stored configuration keeps its other settings
-  say: The ConfigMap kubelet-config has lost a setting, which the kubelets would lose at the next upgrade.
+  say: The ConfigMap kubelet-config has lost or gained another setting, as the kubelets would at the next upgrade.
   compare:
     with:
       stored: {object: configmap/kube-system/kubelet-config}
       before: {object: configmap/kube-system/kubelet-config, atStart: true}
     expr: >-
       [[stored, before].map(m, m.data.kubelet.replace('"', '').split('\n').map(line, line.split('#')[0].trim()))
-      ].all(lines, sets.contains(lines[0] + [''], lines[1]))
+      ].all(lines, sets.contains(lines[0] + [''], lines[1]) &&
+        lines[0].all(line, line in lines[1] || line.matches('^$|^[sS]eccompDefault:|^featureGates:')))
   brokenBy: kubectl -n kube-system delete configmap kubelet-config
+- name: The kubelet keeps its flags
+  say: The kubelet of node-1 has lost a flag that the task does not concern.
+  # Both kubelets begin with these flags. One that does not run fails other checks.
+  onNode:
+    node: controlplane
+    run: |
+      own=$(ssh node-1 pgrep -a kubelet) || exit 0
+      for flag in $(pgrep -a kubelet | grep -oE -e ' --[a-z-]+'); do
+        echo "$own" | grep -e " $flag" || exit 1
+      done
+  brokenBy: kubeloop ssh node-1 -- 'rm /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet'

@@ -1,4 +1,9 @@
-keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
+keepHealthy:
+  strict: true
+  strictNodes: true
+  afterRestart: true
+  # A setting may also be stored there, so that an upgrade keeps it.
+  except: [configmap/kube-system/kubelet-config]
 checks:
 - name: Anonymous requests get 401
   say: The kubelet does not respond with 401 to a request without credentials.
@@ -108,3 +113,25 @@ checks:
   say: A pod was changed or deleted.
   untouched: {objects: pods, namespace: "{{ns}}", allow: [spec.ephemeralContainers]}
   brokenBy: kubectl -n {{ns}} label pod visitor changed=yes
+- name: The stored configuration keeps its other settings
+  say: The ConfigMap kubelet-config has lost or gained another setting, as the kubelets would at the next upgrade.
+  compare:
+    with:
+      stored: {object: configmap/kube-system/kubelet-config}
+      before: {object: configmap/kube-system/kubelet-config, atStart: true}
+    expr: >-
+      [[stored, before].map(m, m.data.kubelet.replace('"', '').split('\n').map(line, line.split('#')[0].trim()))
+      ].all(lines, sets.contains(lines[0] + [''], lines[1]) &&
+        lines[0].all(line, line in lines[1] || line.matches('^$|^readOnlyPort: 0$|^mode: Webhook$')))
+  brokenBy: kubectl -n kube-system delete configmap kubelet-config
+- name: The kubelet keeps its flags
+  say: The kubelet of node-1 has lost a flag that the task does not concern.
+  # Both kubelets begin with these flags. One that does not run fails other checks.
+  onNode:
+    node: controlplane
+    run: |
+      own=$(ssh node-1 pgrep -a kubelet) || exit 0
+      for flag in $(pgrep -a kubelet | grep -oE -e ' --[a-z-]+'); do
+        echo "$own" | grep -e " $flag" || exit 1
+      done
+  brokenBy: kubeloop ssh node-1 -- 'rm /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet'

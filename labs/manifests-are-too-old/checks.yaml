@@ -14,6 +14,8 @@ checks:
           template:
             spec:
               restartPolicy: Never
+              dnsPolicy: ClusterFirst
+              terminationGracePeriodSeconds: 30
               schedulerName: default-scheduler
               containers:
               - {image: {$regex: '^(docker\.io/)?(library/)?busybox:1\.36$'}, imagePullPolicy: {$ne: Never}}
@@ -21,9 +23,10 @@ checks:
     !self.spec.?suspend.orValue(false) && self.spec.?timeZone.orValue('UTC') in ['UTC', 'Etc/UTC'] &&
     !has(self.spec.startingDeadlineSeconds) &&
     [self.spec.jobTemplate.spec].all(job, job.all(key, value, key == 'template' ||
-        key + '=' + string(value) in ['parallelism=1', 'completions=1', 'backoffLimit=6', 'suspend=false']) &&
+        key + '=' + string(value) in ['parallelism=1', 'completions=1', 'backoffLimit=6', 'suspend=false',
+          'completionMode=NonIndexed', 'manualSelector=false', 'podReplacementPolicy=TerminatingOrFailed']) &&
       job.template.spec.all(key, key in ['containers', 'restartPolicy', 'dnsPolicy', 'schedulerName', 'securityContext',
-        'terminationGracePeriodSeconds']) &&
+        'terminationGracePeriodSeconds'] || key.startsWith('serviceAccount') && job.template.spec[key] == 'default') &&
       job.template.?metadata.?labels.?app.orValue('') != '{{app}}' &&
       size(job.template.spec.containers) == 1 && job.template.spec.containers.all(c,
         [job.template.spec, c].all(part, size(part.?securityContext.orValue({})) == 0) &&
@@ -99,7 +102,7 @@ checks:
         docs.all(o, o.metadata.?namespace.orValue('{{ns}}') == '{{ns}}') &&
         docs.all(o, o.apiVersion + ' ' + o.kind in ['batch/v1 CronJob', 'policy/v1 PodDisruptionBudget',
           'autoscaling/v1 HorizontalPodAutoscaler', 'autoscaling/v2 HorizontalPodAutoscaler', 'networking.k8s.io/v1 Ingress']) &&
-        size(docs) == 4 &&
+        size(docs) == 4 && docs.all(o, o.all(key, key in ['apiVersion', 'kind', 'metadata', 'spec', 'status'])) &&
         docs.exists(o, o.apiVersion == 'batch/v1' && o.metadata.name == 'cleanup' &&
           has(o.spec.schedule) && o.spec.all(key, value, key == 'jobTemplate' || value == cron.spec[key]) &&
           o.spec.jobTemplate.spec.all(key, value, key == 'template' || value == cron.spec.jobTemplate.spec[key]) &&

@@ -48,6 +48,10 @@ checks:
       before.spec.all(field, old, field == 'template' || proxy.spec[field] == old) &&
       [proxy.spec.template.spec].all(pod, size(pod) == size(before.spec.template.spec) &&
         before.spec.template.spec.all(field, old, field in ['containers', 'volumes'] || pod[field] == old) &&
+        size(pod.containers) == 1 &&
+        before.spec.template.spec.volumes.all(v, has(v.configMap) || v in pod.volumes) &&
+        before.spec.template.spec.containers[0].volumeMounts.all(mount,
+          mount.name == 'kube-proxy' || mount in pod.containers[0].volumeMounts) &&
         before.spec.template.spec.containers[0].all(field, old,
           field in ['command', 'volumeMounts'] || pod.containers[0][field] == old)) &&
       [proxy.spec.template.spec.containers[0]].all(c,
@@ -84,19 +88,34 @@ checks:
   brokenBy: |
     kubectl -n kube-system get daemonset kube-proxy -o yaml |
       sed -e 's/^  name: kube-proxy/  name: copy/' -e 's/k8s-app: kube-proxy/k8s-app: copy/' | kubectl create -f -
-- name: No port of a node stands in for the Service
-  say: A Deployment in {{ns}} opens a port on its node.
-  objects: deployments
+- name: The Deployments are unchanged
+  say: A Deployment was changed or deleted, although none was at fault.
+  untouched: {objects: deployments, namespace: "*"}
+  brokenBy: kubectl -n kube-system scale deployment coredns --replicas=3
+- name: The nodes are unchanged
+  say: The labels or taints of a node were changed, although none was at fault.
+  untouched: {objects: nodes}
+  brokenBy: kubectl taint node node-2 suspect=yes:PreferNoSchedule
+- name: No Service is a workaround
+  say: A headless Service or a node port in {{ns}} stands in for the Service web.
+  objects: services
   namespace: {{ns}}
-  expr: self.spec.template.spec.containers.exists(c, c.?ports.orValue([]).exists(p, has(p.hostPort)))
+  expr: self.spec.type != 'ClusterIP' || self.spec.clusterIP == 'None'
+  count: 0
+  brokenBy: kubectl -n {{ns}} expose deployment web --name=direct --cluster-ip=None
+- name: Other clients are not locked out
+  say: A NetworkPolicy limits traffic that was allowed before.
+  objects: networkpolicies
+  namespace: "*"
+  expr: self.spec.policyTypes.exists(way, !self.spec[?way.lowerAscii()].orValue([]).exists(rule, size(rule) == 0))
   count: 0
   brokenBy: |
-    kubectl -n {{ns}} patch deployment web -p '
-    spec: {template: {spec: {containers: [{name: web, ports: [{containerPort: 5678, hostPort: 80}]}]}}}'
-- name: The cluster's Deployments are unchanged
-  say: A Deployment in kube-system that was not at fault was changed or deleted.
-  untouched: {objects: deployments, namespace: kube-system}
-  brokenBy: kubectl -n kube-system scale deployment coredns --replicas=3
+    echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"},
+      "spec": {"podSelector": {}}}' | kubectl -n {{ns}} create -f -
+- name: The RoleBindings are unchanged
+  say: A RoleBinding was added, changed or deleted, although permissions were not at fault.
+  untouched: {objects: rolebindings, namespace: "*", additions: false}
+  brokenBy: kubectl -n kube-system create rolebinding more --clusterrole=edit --serviceaccount=kube-system:kube-proxy
 - name: The cluster's other DaemonSets are unchanged
   say: A DaemonSet in kube-system that was not at fault was changed or deleted.
   untouched: {objects: daemonsets, namespace: kube-system, except: [kube-proxy]}

@@ -1,4 +1,4 @@
-keepHealthy: {afterRestart: true, strict: true}
+keepHealthy: {afterRestart: true, strict: true, strictNodes: true}
 checks:
 - name: The workers run with the profile
   say: The three workers do not all run with the profile that packs pods.
@@ -32,7 +32,8 @@ checks:
   namespace: "*"
   expr: >-
     objects.all(pod, pod.metadata.?ownerReferences.orValue([]).exists(owner,
-        owner.kind == 'ReplicaSet' && owner.name.matches('^(workers|{{app}})-')) ||
+        ['workers-', '{{app}}-'].exists(prefix,
+          owner.name == prefix + pod.metadata.?labels[?'pod-template-hash'].orValue(''))) ||
       ([pod.spec] + pod.spec.containers + pod.spec.?initContainers.orValue([])).all(part,
         !part.?resources.?requests.?cpu.hasValue()))
   brokenBy: >-
@@ -42,3 +43,7 @@ checks:
   say: A node was deleted, or is tainted or cordoned.
   untouched: {objects: nodes, allow: [metadata.labels]}
   brokenBy: kubectl taint node node-1 reserved=yes:NoSchedule
+- name: The nodes keep their files
+  say: A file on a node was added, changed or deleted.
+  untouched: {filesOn: [node-1, node-2, node-3]}
+  brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=1 > /etc/default/kubelet'

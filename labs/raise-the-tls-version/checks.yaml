@@ -55,17 +55,18 @@ checks:
         grep -vc / | grep -x '[0-4]'
   brokenBy: kubeloop ssh controlplane -- 'cd /etc/kubernetes/manifests; cp etcd.yaml etcd.yaml.bak'
 - name: The control plane keeps its other settings
-  say: A component of the control plane has lost a flag or a probe, has another value for a flag, disables a plugin, or serves clients without TLS.
+  say: A component of the control plane was changed in more than its TLS versions and cipher suites.
   compare:
     with:
       before: {objects: pods, namespace: kube-system, selector: tier=control-plane, atStart: true}
       now: {objects: pods, namespace: kube-system, selector: tier=control-plane}
     expr: >-
-      before.map(pod, pod.spec.containers[0]).all(old, now.map(pod, pod.spec.containers[0]).all(c, c.name != old.name ||
-        old.all(field, field in c) && [c.command + c.?args.orValue([])].all(flags,
-          !flags.exists(flag, flag.startsWith('--disable-admission-plugins')) &&
-          !flags.exists(flag, flag.matches('^--listen-client.*http://')) &&
-          old.command.all(flag, flags.filter(f, f.split('=')[0] == flag.split('=')[0]).distinct() == [flag]))))
+      before.all(old, now.all(pod, pod.spec.containers[0].name != old.spec.containers[0].name ||
+        sets.equivalent(pod.spec.volumes, old.spec.volumes) &&
+        old.spec.containers[0].all(field, value, field == 'command' || pod.spec.containers[0][field] == value) &&
+        [old, pod].map(p, p.spec.containers[0]).map(c, (c.command + c.?args.orValue([])).filter(word,
+          !word.matches('^(--(tls-m..-version|(tls-)?cipher-suites)|(Version)?TLS)')).distinct().sort())
+          .distinct().size() == 1))
   brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml
 - name: The kubelet keeps its flags
   say: The kubelet of {{worker}} has lost a flag.
@@ -79,13 +80,29 @@ checks:
         echo "$own" | grep -x -e " $flag" || exit 1
       done
   brokenBy: kubeloop ssh {{worker}} -- 'rm /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet'
-- name: The kubelet keeps its other settings
-  say: The configuration file of the kubelet of {{worker}} has lost a setting, or has another value for one.
-  # The workers start with the same file.
+- name: The kubelets keep their other settings
+  say: A kubelet runs with another setting than before, apart from the TLS version and suites on {{worker}}.
+  # All kubelets start with the same settings. One that does not respond fails another check.
   onNode:
     node: controlplane
     run: |
-      for node in {{worker}} $(printf '%s\n' node-1 node-2 | grep -vx {{worker}}); do
-        ssh $node cat /var/lib/kubelet/config.yaml | yq -o json .
-      done | jq -se '.[0] * .[1] == .[0]'
-  brokenBy: kubeloop ssh {{worker}} -- sed -i /rotateCertificates/d /var/lib/kubelet/config.yaml
+      for node in controlplane node-1 node-2; do
+        kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s \
+          get --raw /api/v1/nodes/$node/proxy/configz | jq -cS --arg node $node '.kubeletconfig |
+            if $node == "{{worker}}" then del(.tlsMinVersion, .tlsCipherSuites) else . end |
+            with_entries(select(.value | IN((null, false, 0, "", {}, [], "VersionTLS12")) | not))'
+      done | sort -u | wc -l | grep -x '[01]'
+  brokenBy: |
+    kubeloop ssh {{worker}} -- 'echo "maxPods: 20" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+- name: The stored configuration keeps its other settings
+  say: The ConfigMap kubeadm-config or kubelet-config has lost a setting, as the cluster would at the next upgrade.
+  compare:
+    with:
+      now: {objects: configmaps, namespace: kube-system}
+      before: {objects: configmaps, namespace: kube-system, atStart: true}
+    expr: >-
+      before.filter(old, old.metadata.name in ['kubeadm-config', 'kubelet-config']).all(old, now.exists(stored,
+        stored.metadata.name == old.metadata.name && old.data.all(key, [[stored, old].map(m,
+          m.data[key].replace('"', '').findAll(r'[\w./-]+(: [\w./-]+)?'))].all(settings,
+            sets.contains(settings[0], settings[1])))))
+  brokenBy: kubectl -n kube-system delete configmap kubeadm-config

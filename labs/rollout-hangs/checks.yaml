@@ -14,6 +14,7 @@ checks:
   expr: >-
     objects.filter(pod, !has(pod.metadata.deletionTimestamp) &&
       (pod.spec.containers.exists(c, c.image.contains('acme/{{app}}:')) ||
+        !(pod.status.phase in ['Succeeded', 'Failed']) &&
         pod.metadata.namespace == '{{ns}}' && pod.metadata.?labels.?app.orValue('') == '{{app}}'))
       .map(pod, pod.spec.containers[0].image) == ['acme/{{app}}:{{major}}.1', 'acme/{{app}}:{{major}}.1']
 - name: The next rollout can finish
@@ -65,3 +66,17 @@ checks:
   say: A HorizontalPodAutoscaler can change the number of pods.
   untouched: {objects: hpa, namespace: {{ns}}, additions: false}
   brokenBy: kubectl -n {{ns}} autoscale deployment {{app}} --min=2 --max=3
+- name: No other pod takes the room
+  say: Other pods request so much CPU that they could take the place of a replica in the next rollout.
+  objects: pods
+  namespace: "*"
+  # Two replicas leave 400m of the node's two CPUs.
+  expr: >-
+    objects.filter(pod, !has(pod.metadata.deletionTimestamp) && !(pod.status.phase in ['Succeeded', 'Failed']) &&
+        !pod.spec.containers[0].image.contains('acme/{{app}}:'))
+      .map(pod, (has(pod.spec.resources) ? [pod.spec] : pod.spec.containers).map(part,
+        int(quantity(part.?resources.?requests.?cpu.orValue('0')).asApproximateFloat() * 1000.0))).flatten().sum()
+      <= 400
+  brokenBy: |
+    kubectl -n default create deployment trial --image=nginx:1.27
+    kubectl -n default set resources deployment trial --requests=cpu=800m

@@ -54,3 +54,19 @@ checks:
   expr: self.metadata.name != 'backup' || self.metadata['namespace'] != '{{ns}}'
   count: 0
   brokenBy: kubectl -n default create cronjob backup --image=busybox:1.36 --schedule=@daily -- echo saved
+- name: The namespace admits the later backups
+  say: A Pod Security level or a quota of {{ns}} would refuse later backups.
+  compare:
+    with:
+      crons: {objects: cronjobs, namespace: {{ns}}}
+      space: {object: namespace/{{ns}}}
+      quotas: {objects: resourcequotas, namespace: {{ns}}}
+    # Finished Jobs and pods count for the quotas that begin with count/.
+    expr: >-
+      crons.map(cron, cron.spec.jobTemplate.spec.template.spec).all(pod, pod.containers.all(c,
+        space.metadata.labels[?'pod-security.kubernetes.io/enforce'].orValue('') != 'restricted' ||
+        ['runAsNonRoot', 'seccompProfile', 'capabilities', 'allowPrivilegeEscalation'].all(field,
+          [pod, c].exists(part, field in part.?securityContext.orValue({}))))) &&
+      quotas.all(quota, quota.spec.?hard.orValue({}).all(key, limit,
+        !(key in ['count/jobs.batch', 'count/pods']) || quantity(limit).asInteger() > {{kept}}))
+  brokenBy: kubectl label namespace {{ns}} pod-security.kubernetes.io/enforce=restricted

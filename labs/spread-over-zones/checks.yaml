@@ -30,7 +30,6 @@ checks:
   say: A former replica of {{app}} still runs outside the Deployment.
   objects: pods
   namespace: default
-  selector: app={{app}}
   matches: {metadata: {generateName: {$regex: "^{{app}}-"}, ownerReferences: null, deletionTimestamp: null}}
   count: 0
   brokenBy: kubectl label pods -l app={{app}} pod-template-hash-
@@ -72,3 +71,19 @@ checks:
   say: A file on a node was added, changed or deleted.
   untouched: {filesOn: [fast-1, fast-2, fast-3, plain-1, plain-2]}
   brokenBy: kubeloop ssh plain-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=1 > /etc/default/kubelet'
+- name: The Deployment can still grow
+  say: A rule of {{app}} allows only one replica in each zone, so a fourth would stay Pending.
+  object: deployment/default/{{app}}
+  expr: >-
+    [self.spec.template.spec].all(pod,
+      pod.?topologySpreadConstraints.orValue([]).all(c,
+        !c.topologyKey.endsWith('/zone') || c.?minDomains.orValue(1) <= 3) &&
+      !pod.?affinity.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(term,
+        term.topologyKey.endsWith('/zone')))
+  brokenBy: |
+    kubectl patch deployment {{app}} -p '
+    spec: {template: {spec: {topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, minDomains: 5}]}}}'
+- name: There is no autoscaler
+  say: A HorizontalPodAutoscaler can change the number of replicas.
+  untouched: {objects: hpa, namespace: default, additions: false}
+  brokenBy: kubectl autoscale deployment {{app}} --min=1 --max=3

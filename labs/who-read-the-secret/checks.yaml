@@ -4,6 +4,8 @@ keepHealthy:
   except:
   - role/{{ns}}/support
   - rolebinding/{{ns}}/support
+  - role/{{ns}}/backup    # its permissions are checked below
+  - rolebinding/{{ns}}/backup
   - secret/{{ns}}/db    # both passwords were exposed, and may be replaced
   - secret/{{ns}}/smtp
 checks:
@@ -131,3 +133,10 @@ checks:
   say: A built-in RoleBinding was changed or deleted.
   untouched: {objects: rolebindings, namespace: "*", except: [support, backup]}
   brokenBy: kubectl -n kube-system delete rolebindings --all
+- name: The password is not copied
+  say: A ConfigMap holds the password, so that others than the account backup could read it.
+  objects: configmaps
+  namespace: "*"
+  expr: self.?data.orValue({}).exists(key, text, text.matches('open-sesame|b3Blbi1zZXNhbWU'))
+  count: 0
+  brokenBy: kubectl -n {{ns}} create configmap evidence --from-literal=password=open-sesame

@@ -109,16 +109,30 @@ checks:
         [ -z "$new" ] || rm -rf $new
         [ $refused != 0 ] && [ -z "$hidden" ] || exit 1
       done
+- name: All its programs can run
+  say: The exporter is not confined by the profile, or may not run one of its programs.
+  exec-in:
+    namespace: "{{ns}}"
+    selector: app=exporter
+    container: exporter
+    command:
+    - sh
+    - -c
+    - |
+      grep -q '^{{profile}} ' /proc/1/attr/current || exit 1
+      for program in /bin/*; do
+        case $(: | $program --help 2>&1 | head -n 1) in *"$program: Permission denied"*) exit 1 ;; esac
+      done
 - name: Programs stay under the profile
   say: The profile {{profile}} is not loaded, or lets a program leave it.
   onNode:
     node: node-1
-    # Transitions are not simulated, so this looks for modes such as ux and Px, and for change_profile.
+    # Transitions are not simulated, so this looks for modes such as ux, Px and Pix, and for change_profile.
     run: |
       policy=/sys/kernel/security/apparmor/policy/profiles/{{profile}}.0/raw_data
       grep -q '^{{profile}} ' /sys/kernel/security/apparmor/profiles || exit 1
       ! sed 's/#.*//; s/deny  *change_profile//' $policy | tr ' \t,' '\n\n\n' |
-        grep -E '^([rwalkm]*[uUpPcC]+x[rwalkm]*|change_profile)$'
+        grep -E '^([rwalkm]*([uUpPcC]+|[pP]i)x[rwalkm]*|change_profile)$'
 - name: New pods get the profile
   say: The Deployment does not run the container exporter under the profile {{profile}}.
   object: "deployment/{{ns}}/exporter"
