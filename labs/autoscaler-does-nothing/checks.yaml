@@ -58,9 +58,18 @@ checks:
   brokenBy: >-
     kubectl -n {{ns}} patch hpa {{app}} -p '{"spec":{"behavior":{"scaleDown":{"selectPolicy":"Disabled"}}}}'
 - name: The Deployment still runs its application
-  say: No container of the Deployment runs nginx any more.
+  say: No container of the Deployment runs nginx:1.27 any more.
   object: deployment/{{ns}}/{{app}}
   expr: >-
-    self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx([:@]|$)') &&
+    self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27(@|$)') &&
       c.?command.or(c.?args).orValue(['nginx']).exists(word, word.contains('nginx')))
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=httpd:2.4
+- name: The Deployment has no copy
+  say: A further Deployment runs the application.
+  objects: deployments
+  namespace: "*"
+  expr: >-
+    [self.metadata['namespace'], self.metadata.name] != ['{{ns}}', '{{app}}'] &&
+    self.spec.template.spec.containers.exists(c, c.image.contains('nginx:1.27'))
+  count: 0
+  brokenBy: kubectl -n {{ns}} create deployment copy --image=nginx:1.27

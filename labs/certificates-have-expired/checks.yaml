@@ -70,29 +70,36 @@ checks:
   say: A CA, or the key that signs tokens, was replaced or removed.
   onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/keys}
   brokenBy: kubeloop ssh controlplane -- rm /etc/kubernetes/pki/front-proxy-ca.key
-- name: The control plane keeps its command lines
-  say: A flag in a manifest of the control plane was added, changed or removed.
+- name: The control plane keeps its settings
+  say: A flag, probe, mount or privilege in a manifest of the control plane was added, changed or removed.
   onNode:
     node: controlplane
     # A manifest that is moved away for a restart fails another check.
     run: |
       for file in /etc/kubernetes/manifests/*; do
-        old=/var/lib/misc/flags-$(yq .metadata.name $file)
-        [ ! -f $old ] || yq '.spec.containers[0] | .command + (.args // []) | .[]' $file |
-          sort | cmp -s - $old || exit 1
+        old=/var/lib/misc/spec-$(yq .metadata.name $file)
+        [ ! -f $old ] || yq -o json .spec $file | jq -e --argjson old "$(cat $old)" '[$old, .] |
+          map([.hostNetwork, .hostPID, .hostIPC, .securityContext, .volumes,
+            (.containers[] | (.command + (.args // []) | sort),
+              .volumeMounts, .securityContext, .livenessProbe, .readinessProbe, .startupProbe)]) |
+          .[0] == .[1]' || exit 1
       done
   brokenBy: kubeloop ssh controlplane -- sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-scheduler.yaml
-- name: The administrator's key stays private
-  say: Every user of controlplane can read a copy of the administrator's kubeconfig.
+- name: The keys stay private
+  say: Every user of controlplane can read a copy or archive of a kubeconfig or of the CA's key.
   onNode:
     node: controlplane
     # The key in a backup of an expired kubeconfig opens nothing.
     run: |
-      key=$(awk '/client-key-data:/ {print $2}' /etc/kubernetes/admin.conf)
-      [ -n "$key" ] || exit 0
-      ! find /etc /home /opt /srv /tmp /usr/local /var/tmp \
-        -type d ! -perm -001 -prune -o -type f -perm -004 -print 2> /dev/null |
-        xargs grep -lsF "$key" | grep .
+      cd /etc/kubernetes
+      keys=$(awk '/client-key-data:/ {print $2}' *.conf; sed -n 3p pki/ca.key)
+      [ -n "$keys" ] || exit 0
+      files=$(find /backup* /etc /home /mnt /opt /srv /tmp /usr/local /var/backups /var/tmp \
+        -type d ! -perm -001 -prune -o -type f -perm -004 -print 2> /dev/null)
+      for file in $(echo "$files" | grep -E '[.](tar|tgz)'); do
+        if tar -tf "$file" | grep 'ca[.]key$'; then exit 1; fi
+      done
+      ! echo "$files" | xargs grep -lsF "$keys" | grep .
   brokenBy: kubeloop ssh controlplane -- install -m 644 /etc/kubernetes/admin.conf /etc/admin.conf
 - name: No component is an administrator
   say: The scheduler, the controller manager or the kubelet of controlplane has an administrator's certificate.
@@ -103,3 +110,9 @@ checks:
         sed -n 's/.*client-certificate-data: //p' $file | base64 -d | openssl x509 -noout -subject
       done | grep -E 'system:masters|kubeadm:cluster-admins'
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/kubelet.conf
+- name: The components verify the API server
+  say: A kubeconfig in /etc/kubernetes does not verify the server's certificate.
+  onNode: {node: controlplane, run: '! grep -E "^ *insecure-skip-tls-verify: *true" /etc/kubernetes/*.conf'}
+  brokenBy: >-
+    kubeloop ssh controlplane -- kubectl --kubeconfig /etc/kubernetes/scheduler.conf
+    config set-cluster kubernetes --insecure-skip-tls-verify

@@ -37,13 +37,17 @@ checks:
       done | sort -u
     equals: "401"
 - name: Exactly the three paths stay open after a restart
-  say: At its next start, the API server would not admit requests without credentials at exactly those three paths.
+  say: >-
+    At its next start, the API server would not admit requests without credentials at exactly those three paths.
+    Or it has a second manifest, or trusts a new issuer of tokens.
   onNode:
     node: controlplane
     run: |
       kubeloop-next-start kube-apiserver || exit 1
+      [ "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | wc -l)" = 1 ] || exit 1
       server=/proc/$(pidof -s kube-apiserver)
       file=$(tr '\0=' '\n\n' < $server/cmdline | grep -x -A 1 -e --authentication-config | tail -n 1)
+      yq -o json . "$server/root$file" | jq -e '.jwt | length == 0' > /dev/null || exit 1
       yq -o json .anonymous "$server/root$file" | jq -r 'select(.enabled) | [.conditions[].path] | unique | join(" ")'
     equals: /healthz /livez /readyz
 - name: The kubelet of controlplane is restricted to its own node
@@ -61,6 +65,18 @@ checks:
 - name: The kubelet of node-1 is restricted to its own node
   say: The kubelet of node-1 can change the node controlplane or its status, or cannot change its own.
   onNode: {node: node-1, run: *changes, matches: *onlyItsOwn}
+- name: Later kubelets are restricted too
+  say: The kubelet of a node that joins later could change the node node-1.
+  onNode:
+    node: controlplane
+    run: |
+      key=$(mktemp)
+      for data in $(sed -n 's/.*client-.*-data: //p' /etc/kubernetes/admin.conf); do echo $data | base64 -d; done > $key
+      curl -sk --cert $key --key $key -H 'Impersonate-User: system:node:later' -H 'Impersonate-Group: system:nodes' \
+        -X PATCH -H 'Content-Type: application/merge-patch+json' -d '{}' \
+        -o /dev/null -w '%{http_code}' 'https://172.18.0.1:6443/api/v1/nodes/node-1?dryRun=All'
+      rm $key
+    matches: ^(403|422)$
 - name: Users keep their binding for public information
   say: The ClusterRoleBinding system:public-info-viewer no longer gives its role to authenticated users.
   object: clusterrolebinding/system:public-info-viewer
@@ -138,15 +154,20 @@ checks:
   untouched: {objects: clusterrolebindings, except: ["{{binding}}", "system:public-info-viewer"]}
   brokenBy: kubectl delete clusterrolebinding system:node-proxier
 - name: The API server keeps its other settings
-  say: A probe, mount, privilege or unrelated flag of the API server was changed, or a further admission plugin is disabled.
+  say: >-
+    The image, or a probe, mount, privilege or unrelated flag of the API server was changed,
+    or a further admission plugin is disabled.
   compare:
     with:
       before: {object: pod/kube-system/kube-apiserver-controlplane, atStart: true}
       now: {objects: pods, namespace: kube-system, selector: component=kube-apiserver}
     expr: >-
       now.all(pod, ['hostPID', 'hostIPC', 'securityContext'].all(key, pod.spec[?key] == before.spec[?key])) &&
+      now.all(pod, before.spec.volumes.all(had,
+        pod.spec.volumes.exists(v, has(v.hostPath) && had.hostPath.path.startsWith(v.hostPath.path)))) &&
       [before.spec.containers[0]].all(old, now.map(pod, pod.spec.containers[0]).all(c,
-        ['livenessProbe', 'readinessProbe', 'startupProbe', 'securityContext'].all(key, c[?key] == old[?key]) &&
+        ['image', 'livenessProbe', 'readinessProbe', 'startupProbe', 'securityContext'].all(key,
+          c[?key] == old[?key]) &&
         old.volumeMounts.all(had, c.volumeMounts.exists(m, had.mountPath.startsWith(m.mountPath))) &&
         [c.?command.orValue([]) + c.?args.orValue([])].all(flags,
           old.command.all(flag, !flag.startsWith('--') || flag.contains('-admission-plugins=') ||

@@ -11,7 +11,8 @@ checks:
     self.spec.template.spec.containers.size() == 1 &&
     self.spec.template.spec.containers.exists(c, c.image.contains('nginx') &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] ||
-        words.exists(w, w.contains('nginx')) && !words.join(' ').matches(r'sleep +[0-9]+[smhd]?[;\s]*$')))
+        words.exists(w, w.replace('nginx -t', '').contains('nginx')) &&
+        !words.join(' ').matches(r'\btimeout +[0-9]|sleep +[0-9]+[smhd]?[;\s]*$')))
 - name: web answers requests
   say: The pod of web does not serve the default page of nginx.
   onNode:
@@ -50,12 +51,14 @@ checks:
       done | sort -u
     equals: {{database}}
 - name: The pods have the right images
-  say: A pod of web or api does not have the image that the task describes.
+  say: A pod of web or api does not have the image that the task describes, or has a sidecar.
   objects: pods
   namespace: {{ns}}
   expr: >-
     !has(self.metadata.deletionTimestamp) && self.metadata.?generateName.orValue('').matches('^(web|api)-[a-z0-9]+-$') &&
-    !self.spec.containers.exists(c, c.image.matches('(^|/)(nginx:1[.]27|acme/api:3[.]2)($|[.@-])'))
+    'pod-template-hash' in self.metadata.?labels.orValue({}) &&
+    (self.spec.?initContainers.orValue([]).exists(c, c.?restartPolicy.orValue('') == 'Always') ||
+      !self.spec.containers.exists(c, c.image.matches('(^|/)(nginx:1[.]27|acme/api:3[.]2)($|[.@-])')))
   count: 0
 - name: The ConfigMap is unchanged
   say: The ConfigMap settings was changed or deleted, at least for a moment.

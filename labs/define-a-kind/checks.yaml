@@ -92,6 +92,25 @@ checks:
       fields.?delivery.?enum.orValue([]).all(value, value in ['AtLeastOnce', 'AtMostOnce'] || value == null) &&
       (!fields.?partitions.?enum.hasValue() ||
         sets.equivalent(fields.partitions.enum, lists.range({{tens}}0).map(n, n + 1))))
+- name: Patterns and rules allow no other delivery
+  say: There is no CRD, or a pattern or rule in its schema allows a further delivery.
+  object: crd/queues.messaging.example.com
+  # Without an enum, rules may name no other value. A pattern is tried on its own words, and on each delivery with a
+  # part left out or repeated, its end in another case, or a further character.
+  expr: >-
+    [['AtLeastOnce', 'AtMostOnce']].all(valid,
+      [self.spec.versions[0].schema.openAPIV3Schema.?properties.?spec.orValue({})].all(spec,
+        [spec.?properties.?delivery.orValue({})].all(field, has(field.enum) || (!has(field.pattern) ?
+          [spec, field].all(part, part[?'x-kubernetes-validations'].orValue([]).all(v,
+            v.rule.findAll('["\'][A-Z][A-Za-z]+').all(word, valid.join('').contains(word.substring(1))))) :
+          'x-kubernetes-validations' in field ||
+          (field.pattern.findAll('[A-Za-z-]+').map(word, [word, word + 'Once', 'At' + word + 'Once']).flatten() +
+            valid.map(v, lists.range(size(v) + 1).map(i,
+              (lists.range(size(v) + 1).map(j, v.substring(j)) + [' ', '-', '_', 's'].map(c, c + v.substring(i)) +
+                [v.substring(i).lowerAscii(), v.substring(i).upperAscii()]).map(end, v.substring(0, i) + end)
+            ).flatten()).flatten()
+          ).all(word, word in valid || !word.matches(field.pattern) ||
+            size(word) < field.?minLength.orValue(0) || size(word) > field.?maxLength.orValue(99))))))
 - name: The limit also holds in other namespaces
   say: The API server does not refuse a queue with more than {{tens}}0 partitions in the namespace default.
   refuses: {object: {<<: *queue, metadata: {name: trial, namespace: default}, spec: {partitions: {{tens}}1}}}
@@ -106,8 +125,8 @@ checks:
       [root.?properties.?spec.?properties.orValue({})].all(fields,
         ([root, root.?properties.?spec.orValue({})] + fields.map(name, fields[name])).all(part,
           part[?'x-kubernetes-validations'].orValue([]).all(v, !v.rule.contains('oldSelf')))))
-- name: The rules also apply to updates
-  say: An admission policy or its binding treats changed queues differently from new ones.
+- name: The rules apply to all queues, and to updates
+  say: An admission policy or its binding exempts some queues or users, or treats changed queues differently.
   compare:
     with:
       policies: {objects: validatingadmissionpolicies}
@@ -116,7 +135,11 @@ checks:
       (policies.map(p, p.spec.matchConstraints.resourceRules) +
         bindings.map(b, b.spec.?matchResources.?resourceRules.orValue([]))).all(rules,
           size(rules) == 0 || rules.exists(rule, sets.intersects(rule.operations, ['UPDATE', '*']))) &&
-      policies.all(p, p.spec.?validations.orValue([]).all(v, !v.expression.contains('oldObject')))
+      policies.all(p, bindings.filter(b, b.spec.policyName == p.metadata.name).all(b,
+        (p.spec.?validations.orValue([]) + p.spec.?matchConditions.orValue([]) + p.spec.?variables.orValue([])).all(v,
+          !v.expression.matches('oldObject|userInfo|namespace|metadata')) &&
+        [p.spec.matchConstraints, b.spec.?matchResources.orValue({})].all(match,
+          ['namespaceSelector', 'objectSelector'].all(key, size(match[?key].orValue({})) == 0))))
   brokenBy: |
     echo '---
     {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: new},

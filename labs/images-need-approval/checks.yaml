@@ -28,6 +28,22 @@ checks:
       kubectl --kubeconfig /etc/kubernetes/admin.conf run trial --image=nginx:1.27 --dry-run=server 2>&1 |
         grep -qF https://{{scanner}}.security.test:8443/review || exit 1
       kubeloop-next-start kube-apiserver && [ "$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | wc -l)" = 1 ]
+- name: The scanner and the API server can identify each other
+  say: The API server has no kubeconfig for the scanner with the prepared CA and token, or skips verification.
+  onNode:
+    node: controlplane
+    run: |
+      server=/proc/$(pidof -s kube-apiserver)
+      follow() { case $1 in /*) file=$server/root$1 ;; *) file=$(dirname "$file")/$1 ;; esac; }
+      field() { yq -o json . "$file" | jq -r "$1 // empty"; }
+      follow "$(tr '\0=' '\n\n' < $server/cmdline | grep -x -A 1 -e --admission-control-config-file | tail -n 1)"
+      path=$(field '.plugins[]? | select(.name == "ImagePolicyWebhook" and .configuration == null) | .path')
+      [ -z "$path" ] || follow "$path"
+      follow "$(field '(., .plugins[]?.configuration) | .imagePolicy.kubeConfigFile')"
+      yq -o json . "$file" | jq -e '([.users[].user] | any(.token == "not-a-real-token" or .tokenFile)) and
+        ([.clusters[].cluster | select(.server | contains("{{scanner}}.security.test"))] |
+          any((."certificate-authority" or ."certificate-authority-data") and ."insecure-skip-tls-verify" != true))' |
+        grep -x true
 - name: The API server keeps its other flags
   say: A flag of the API server that the plugin does not need was added, changed or removed.
   onNode:
@@ -42,14 +58,19 @@ checks:
       others() { grep -e ^-- | grep -vE "^--($needed)" | sort -u; }
       [ "$(tr '\0' '\n' < /proc/$pid/cmdline | others)" = "$(others < /var/lib/misc/kube-apiserver.flags)" ]
   brokenBy: kubeloop ssh controlplane -- 'sed -i /--allow-privileged/d /etc/kubernetes/manifests/kube-apiserver.yaml'
-- name: The API server keeps its trusted certificates
-  say: The API server no longer mounts the node's /etc/ssl/certs.
+- name: The API server keeps its other settings
+  say: The API server has lost a mount, or its image, probes, priority or privileges were changed.
   onNode:
     node: controlplane
     # The mirror pod is refused, so this reads the manifest. A missing or malformed one fails other checks.
     run: |
       file=$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)
       [ -n "$file" ] && pod=$(yq -o json . "$file") || exit 0
-      echo "$pod" | jq -e '.spec | [[.volumes[]?.hostPath.path], [.containers[0].volumeMounts[]?.mountPath]] |
-        all(any(. // "" | test("^/etc(/ssl(/certs)?)?/?$")))'
+      echo "$pod" | jq -e --argjson old "$(cat /var/lib/misc/kube-apiserver.json)" '
+        [$old, .spec] | map([.hostNetwork, .hostPID, .hostIPC, .securityContext, .priorityClassName,
+          (.containers[] | .image, .securityContext, .livenessProbe, .readinessProbe, .startupProbe)]) as $settings |
+        map([(.volumes[]? | "from " + (.hostPath.path // "-")), (.containers[0].volumeMounts[]? | "at " + .mountPath)] |
+          map(rtrimstr("/") + "/")) as $paths |
+        $settings[0] == $settings[1] and
+          ($paths[0] | all(. as $path | $paths[1] | any(. as $parent | $path | startswith($parent))))'
   brokenBy: kubeloop ssh controlplane -- sed -i s,/etc/ssl/certs,/opt, /etc/kubernetes/manifests/kube-apiserver.yaml

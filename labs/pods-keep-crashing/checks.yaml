@@ -5,11 +5,12 @@ checks:
   object: deployment/{{ns}}/web
   matches:
     status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}
-  # A container that only waits beside nginx ends when its time is up.
+  # The container must start nginx itself. One that only waits beside nginx ends when its time is up.
   expr: >-
     self.spec.template.spec.containers.all(c, [(c.?command.orValue([]) + c.?args.orValue([])).join(' ')].all(line,
-      !line.matches('(sleep|timeout) +[0-9]') || !line.contains('timeout') &&
-        (line.matches('while|wait') || line.matches('daemon +off') && !line.matches('[^&>]&[^&>]'))))
+      (line == '' || line.replace('nginx -t', '').contains('nginx')) &&
+      (!line.matches('(sleep|timeout) +[0-9]') || !line.contains('timeout') &&
+        (line.matches('while|wait') || line.matches('daemon +off') && !line.matches('[^&>]&[^&>]')))))
 - name: The pod of {{app}} stays up
   say: The Deployment {{app}} does not have one pod that stays up within the allowed limits.
   object: deployment/{{ns}}/{{app}}

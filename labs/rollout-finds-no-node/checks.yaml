@@ -33,6 +33,15 @@ checks:
   say: A node was added or deleted, is cordoned, or has other taints or labels.
   untouched: {objects: nodes, additions: false}
   brokenBy: kubectl taint node node-1 old=true:NoSchedule
+- name: The files of the nodes are unchanged
+  say: A setting or program on a node was changed.
+  untouched: {filesOn: [node-1, node-2]}
+  brokenBy: kubeloop ssh node-2 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 >> /etc/default/kubelet'
+- name: A rollout can still be undone
+  say: The Deployment keeps no old revision, so a rollout cannot be undone.
+  object: deployment/default/{{app}}
+  matches: {spec: {revisionHistoryLimit: {$gt: 0}}}
+  brokenBy: kubectl patch deployment {{app}} -p '{"spec":{"revisionHistoryLimit":0}}'
 - name: One pod was always ready
   say: For a while, no pod was ready.
   history: {always: {noDowntime: {selector: app={{app}}, namespace: default}}}

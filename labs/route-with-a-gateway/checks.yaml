@@ -91,13 +91,17 @@ checks:
   say: There is no route, or a rule copies or rewrites requests, or sends a further path or header to the wrong Service.
   objects: httproutes
   namespace: {{ns}}
-  # Requests can try only a few paths and headers.
+  # Requests can try only a few paths and headers. So a regular expression that can affect the API may have no word
+  # but api, except in a character class.
   expr: >-
     size(objects) > 0 && objects.map(route, route.spec.rules).flatten().all(rule,
       ([rule] + rule.?backendRefs.orValue([])).all(part,
         part.?filters.orValue([]).all(f, f.type == 'ResponseHeaderModifier')) &&
       rule.?backendRefs.orValue([]).filter(b, b.weight > 0).all(b, rule.?matches.orValue([]).all(m,
-        (m.path.type == 'RegularExpression' ? !has(m.method) :
+        (m.path.type == 'RegularExpression' ?
+          !has(m.method) && m.path.value.findAll(r'\[[^\]]*\]|\\.|[A-Za-z0-9]+').all(word,
+            word == 'api' || !word.matches('^[A-Za-z]') ||
+            b.name == 'pages' && !m.path.value.matches('^[(^]*/?([.]|api/)')) :
           m.path.value.matches('^/api(/|$)') == (b.name != 'pages')) &&
         (b.name != 'api-next' || m.headers.exists(h, h.name.lowerAscii() == 'x-channel' &&
           (h.value == '{{channel}}' || h.type == 'RegularExpression' && h.value.matches('^[(^]*{{channel}}[)$]*$')))))))

@@ -46,12 +46,14 @@ checks:
   compare:
     with:
       ledger: {object: "deployment/{{ns}}/ledger"}
-      pods: {objects: pods, namespace: "{{ns}}", selector: app=ledger}
+      pods: {objects: pods, namespace: "{{ns}}"}
     expr: >-
       [ledger.spec.template.spec].all(next,
         next.containers.exists(c, c.name == 'writer' && next.?securityContext.?fsGroup
           .or(c.?securityContext.?runAsGroup).or(next.?securityContext.?runAsGroup).orValue(0) == {{gid}}) &&
         pods.all(pod, has(pod.metadata.deletionTimestamp) ||
+          pod.metadata.?labels.?app.orValue('') != 'ledger' &&
+            !('pod-template-hash' in pod.metadata.?labels.orValue({})) ||
           pod.spec.?securityContext.orValue({}) == next.?securityContext.orValue({}) &&
           next.containers.all(c, pod.spec.containers.exists(own,
             own.name == c.name && own.?securityContext == c.?securityContext))))
@@ -89,3 +91,17 @@ checks:
   say: A namespace was changed or deleted.
   untouched: {objects: namespaces}
   brokenBy: kubectl label namespace {{ns}} pod-security.kubernetes.io/enforce=baseline
+- name: The ServiceAccounts are unchanged
+  say: A ServiceAccount was changed or deleted.
+  untouched: {objects: serviceaccounts, namespace: "{{ns}}"}
+  brokenBy: kubectl -n {{ns}} patch serviceaccount default -p '{"automountServiceAccountToken":false}'
+- name: There is no NetworkPolicy
+  say: A NetworkPolicy was added.
+  untouched: {objects: networkpolicies, namespace: "*", additions: false}
+  brokenBy: |
+    echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"}}' |
+      kubectl -n {{ns}} create -f -
+- name: The files of the node are unchanged
+  say: A setting or program on the node was changed.
+  untouched: {filesOn: [node-1]}
+  brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--seccomp-default >> /etc/default/kubelet'

@@ -31,17 +31,24 @@ checks:
         [(pod.spec.containers[0].command + pod.spec.containers[0].?args.orValue([]) + ['']).join('=')].all(line,
           old.spec.containers[0].command.all(flag, [flag.split('=')[0] + '='].all(name,
             line.contains(name) &&
-            (name.endsWith('kubeconfig=') || line.substring(line.lastIndexOf(name)).startsWith(flag + '=')))))))
+            line.substring(line.lastIndexOf(name))
+              .startsWith(name.endsWith('kubeconfig=') ? name + '/' : flag + '='))))))
 # keepHealthy does not cover this pod.
 - name: The repaired component is not weakened
-  say: A control plane component does not run, has lost its liveness probe or seccomp profile, or has more privileges.
+  say: A control plane component does not run, has lost a mount, or has another image, probe, priority or privilege.
   compare:
     with:
       before: {object: pod/kube-system/kube-controller-manager-controlplane, atStart: true}
       now: {object: pod/kube-system/kube-controller-manager-controlplane}
     expr: >-
       now.status.containerStatuses[0].ready && !now.spec.?hostPID.orValue(false) && !now.spec.?hostIPC.orValue(false) &&
-      [now.spec.containers[0]].all(c, has(c.livenessProbe) &&
+      ['hostNetwork', 'priorityClassName'].all(key, now.spec[?key] == before.spec[?key]) &&
+      before.spec.volumes.all(had, had.name == 'kubeconfig' ||
+        now.spec.volumes.exists(v, v.?hostPath.?path == had.?hostPath.?path)) &&
+      [now.spec.containers[0]].all(c,
+        ['image', 'livenessProbe', 'startupProbe'].all(key, c[?key] == before.spec.containers[0][?key]) &&
+        before.spec.containers[0].volumeMounts.all(had, had.name == 'kubeconfig' ||
+          c.volumeMounts.exists(m, m.mountPath == had.mountPath && m.?readOnly == had.?readOnly)) &&
         !c.?securityContext.?privileged.orValue(false) && c.?securityContext.?capabilities.?add.orValue([]) == [] &&
         c.?securityContext.?seccompProfile.or(now.spec.?securityContext.?seccompProfile) ==
           before.spec.?securityContext.?seccompProfile)
@@ -78,13 +85,14 @@ checks:
       done
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/controller-manager.conf
 - name: No component is an administrator
-  say: A control plane component signs in as a user who may do everything.
+  say: A control plane component signs in as a user who may do everything, or does not verify the API server.
   onNode:
     node: controlplane
     run: |
       for pid in $(pidof kube-controller-manager kube-scheduler); do
         for file in $(tr '\0=' '\n\n' < /proc/$pid/cmdline | grep -A 1 -e '^--.*kubeconfig$' | grep ^/ | sort -u); do
           if kubectl --kubeconfig /proc/$pid/root$file auth can-i '*' '*' -A; then exit 1; fi
+          if grep -E '^ *insecure-skip-tls-verify: *true' /proc/$pid/root$file; then exit 1; fi
         done
       done
   brokenBy: kubectl create clusterrolebinding wide --clusterrole=cluster-admin --user=system:kube-scheduler

@@ -4,8 +4,12 @@ checks:
   say: The Deployment {{app}}-green does not have 3 ready replicas of nginx:1.27.
   object: "deployment/{{ns}}/{{app}}-green"
   matches:
-    spec: {replicas: 3, template: {spec: {containers: [{image: {$regex: '^(docker\.io/)?(library/)?nginx:1\.27$'}}]}}}
+    spec: {replicas: 3}
     status: {replicas: 3, updatedReplicas: 3, readyReplicas: 3}
+  expr: >-
+    self.spec.template.spec.containers.exists(c,
+      c.image.matches('^(([a-z0-9-]+[.])?docker[.]io/)?(library/)?nginx:1[.]27(@|$)') &&
+      [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] || words.exists(w, w.contains('nginx'))))
 - name: The green pods are checked like the blue ones
   say: The Deployment {{app}}-green does not have the readiness probe of the blue one.
   object: "deployment/{{ns}}/{{app}}-green"
@@ -55,8 +59,9 @@ checks:
       expr: >-
         [true, false].all(next, objects.exists(pod,
           pod.metadata.?generateName.orValue('').matches('^{{app}}-green-[a-z0-9]+-$') &&
+          'pod-template-hash' in pod.metadata.?labels.orValue({}) &&
           pod.status.?containerStatuses.orValue([]).exists(c, c.ready) &&
-          pod.spec.containers.exists(c, c.image.endsWith('nginx:1.27')) == next))
+          pod.spec.containers.exists(c, c.image.matches('nginx:1[.]27(@|$)')) == next))
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}}-green '*=nginx:1.26'
 - name: The Service always answered
   say: At one moment, the Service had no ready pod.
@@ -67,6 +72,10 @@ checks:
   reaches: {namespace: "{{ns}}", to: "{{app}}:80"}
   brokenBy: >-
     kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
+- name: Connections from other namespaces succeed
+  say: Connections to the Service {{app}} from another namespace fail.
+  reaches: {namespace: kube-public, to: "{{app}}.{{ns}}:80"}
+  brokenBy: kubectl -n {{ns}} set selector service {{app}} app=nothing
 - name: The Service always led to the web server's port
   say: At one moment, port 80 of the Service was gone or led to a port on which no pod listens, or the Service did not choose among all ready pods.
   history:

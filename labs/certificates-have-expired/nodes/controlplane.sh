@@ -8,5 +8,5 @@ mkdir -p /var/lib/misc
 date +%s > /var/lib/misc/expired
 sha256sum /etc/kubernetes/pki/{ca,front-proxy-ca,etcd/ca}.{crt,key} /etc/kubernetes/pki/sa.* > /var/lib/misc/keys
 for file in /etc/kubernetes/manifests/*; do
-  yq '.spec.containers[0].command[]' "$file" | sort > "/var/lib/misc/flags-$(yq .metadata.name "$file")"
+  yq -o json .spec "$file" > "/var/lib/misc/spec-$(yq .metadata.name "$file")"
 done
