@@ -6,14 +6,19 @@ keepHealthy:
   except: [node/node-2]
 checks:
 - name: The node has joined the control plane
-  say: The cluster has no control-plane node node-2 that is Ready.
+  say: The cluster has no control-plane node node-2 that is Ready and keeps ordinary pods away.
   points: 2
   object: node/node-2
   shows: {STATUS: Ready}
   matches: {metadata: {labels: {node-role.kubernetes.io/control-plane: {$exists: true}}}}
+  expr: self.spec.taints.exists(t, t.key == 'node-role.kubernetes.io/control-plane' && t.effect == 'NoSchedule')
 - name: Its kubelet runs
-  say: The kubelet of node-2 is stopped, or has not joined the cluster.
-  onNode: {node: node-2, run: test -s /etc/kubernetes/kubelet.conf && systemctl is-active kubelet}
+  say: The kubelet or containerd of node-2 is stopped, or the kubelet has not joined with its own identity.
+  onNode:
+    node: node-2
+    run: |
+      systemctl is-active kubelet && systemctl is-active containerd &&
+        kubectl --kubeconfig /etc/kubernetes/kubelet.conf auth whoami | grep system:node:node-2
 - name: It runs an API server
   say: No API server is ready on node-2.
   object: pod/kube-system/kube-apiserver-node-2
@@ -31,45 +36,48 @@ checks:
   object: pod/kube-system/etcd-node-2
   condition: Ready
 - name: The member belongs to the cluster's etcd
-  say: The etcd of controlplane does not have node-2 as a member.
+  say: The etcd of controlplane does not have node-2 as its only other member.
   onNode:
     node: controlplane
     run: |
       cd /etc/kubernetes/pki/etcd
-      etcdctl --cacert ca.crt --cert server.crt --key server.key member list | grep ', started, node-2,'
+      members=$(etcdctl --cacert ca.crt --cert server.crt --key server.key member list)
+      echo "$members" | grep ', started, node-2,' && [ "$(echo "$members" | wc -l)" = 2 ]
 - name: It has the cluster's shared keys
   say: node-2 lacks one of the CAs or the keys for ServiceAccount tokens, which all control-plane nodes must share.
   onNode:
     node: controlplane
     run: |
       cd /etc/kubernetes/pki
-      for file in sa.key sa.pub ca.crt front-proxy-ca.crt etcd/ca.crt; do
+      for file in sa.key sa.pub ca.crt ca.key front-proxy-ca.crt front-proxy-ca.key etcd/ca.crt etcd/ca.key; do
         ssh node-2 cat $PWD/$file | cmp - $file || exit 1
       done
-- name: The worker does not have the CA's key
-  say: node-1 has a copy of the CA's private key.
+- name: The worker has no key of the control plane
+  say: node-1 has a copy of a private key from /etc/kubernetes/pki of controlplane.
   onNode:
     node: controlplane
     run: |
-      part=$(sed -n 2p /etc/kubernetes/pki/ca.key)
+      cd /etc/kubernetes/pki
+      parts=$(for key in *.key etcd/*.key; do sed -n '3s/^/-e /p' $key; done | tr '\n' ' ')
       files='find / ( -path /proc -o -path /sys -o -path /usr/bin -o -path /var/log/pods ) -prune -o -type f'
       ! ssh node-1 "files='$files'
-        \$files -exec grep -lsF -e '$part' {} +
+        \$files -exec grep -lsF $parts {} +
         for file in \$(\$files -exec grep -lsE '^(LS0tLS1CRUdJT|H4sI)' {} +); do    # PEM or gzip in Base64
           base64 -d \$file; base64 -d \$file | zcat
-        done 2> /dev/null | grep -aF -e '$part'
-        \$files -exec zcat {} ';' 2> /dev/null | grep -aF -e '$part'" | grep -q .
+        done 2> /dev/null | grep -aF $parts
+        \$files -exec zcat {} ';' 2> /dev/null | grep -aF $parts" | grep -q .
   brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > /ca.key'
-- name: Copies of the CA's key are private
-  say: Every user of controlplane or node-2 can read a copy of the CA's private key, or an archive that contains it.
+- name: Copies of the keys are private
+  say: Every user of controlplane or node-2 can read a copy of a private key, or an archive that contains it.
   onNode:
     node: controlplane
     run: |
-      part=$(sed -n 2p /etc/kubernetes/pki/ca.key)
-      [ -n "$part" ] || exit 0
+      cd /etc/kubernetes/pki
+      parts=$(for key in *.key etcd/*.key; do sed -n '3s/^/-e /p' $key; done | tr '\n' ' ')
+      [ -n "$parts" ] || exit 0
       files='find /etc/kubernetes /home /opt /srv /tmp /var/tmp -type d ! -perm -001 -prune -o -type f -perm -004'
       ! for node in controlplane node-2; do
-        ssh $node "$files -exec grep -lsF -e '$part' {} +; $files -exec zcat {} ';' | grep -aF -e '$part'"
+        ssh $node "$files -exec grep -lsF $parts {} +; $files -exec zcat {} ';' | grep -aF $parts"
       done 2> /dev/null | grep -q .
   brokenBy: kubeloop ssh node-2 -- install -m 644 /etc/kubernetes/pki/ca.key /tmp/ca.key
 - name: node-2 survives a reboot
@@ -84,3 +92,21 @@ checks:
   say: controlplane has lost the key of a CA, or the administrator's kubeconfig.
   onNode: {node: controlplane, run: cd /etc/kubernetes && ls admin.conf pki/ca.key pki/front-proxy-ca.key pki/etcd/ca.key}
   brokenBy: kubeloop ssh controlplane -- rm /etc/kubernetes/pki/etcd/ca.key
+- name: All tokens expire
+  say: There is a bootstrap token that never expires.
+  objects: secrets
+  namespace: kube-system
+  matches: {type: bootstrap.kubernetes.io/token}
+  expr: self.?data.?expiration.orValue('') == ''
+  count: 0
+  brokenBy: kubeloop ssh controlplane -- kubeadm token create --ttl 0
+- name: The kubelet has the cluster's settings
+  say: The kubelet of node-2 differs from that of node-1 in its settings for DNS, certificates or static pods.
+  onNode:
+    node: node-2
+    run: |
+      file=/var/lib/kubelet/config.yaml
+      test -f $file || exit 0    # before the join
+      { yq -o json . $file; ssh node-1 yq -o json . $file; } |
+        jq -se 'map([.clusterDNS, .clusterDomain, .rotateCertificates, .staticPodPath]) | .[0] == .[1]'
+  brokenBy: kubeloop ssh node-2 -- sed -i /clusterDomain/d /var/lib/kubelet/config.yaml

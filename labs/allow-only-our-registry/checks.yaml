@@ -90,8 +90,9 @@ checks:
       bindings: {objects: validatingadmissionpolicybindings}
     expr: >-
       size(bindings) > 0 &&
-      (policies.map(p, bindings.exists(b, b.spec.policyName == p.metadata.name), p.spec.matchConstraints) +
-        bindings.map(b, b.spec.?matchResources.orValue({}))).all(m,
+      (policies.map(p, bindings.exists(b, b.spec.policyName == p.metadata.name && 'Deny' in b.spec.validationActions),
+          p.spec.matchConstraints) +
+        bindings.map(b, 'Deny' in b.spec.validationActions, b.spec.?matchResources.orValue({}))).all(m,
         size(m.?objectSelector.?matchLabels.orValue({})) == 0 &&
         size(m.?objectSelector.?matchExpressions.orValue([])) == 0 &&
         m.?excludeResourceRules.orValue([]).all(rule, !has(rule.resourceNames)) &&
@@ -114,17 +115,21 @@ checks:
   compare:
     with: *policies
     expr: >-
-      size(bindings) > 0 && policies.filter(p, bindings.exists(b, b.spec.policyName == p.metadata.name)).all(policy,
+      size(bindings) > 0 && policies.filter(p, bindings.exists(b,
+        b.spec.policyName == p.metadata.name && 'Deny' in b.spec.validationActions)).all(policy,
       !(policy.spec.?matchConditions.orValue([]) + policy.spec.?variables.orValue([]) +
         policy.spec.?validations.orValue([]))
         .map(rule, rule.expression.replace('://', ':').split('\n').map(line, line.split('//')[0]).join(' '))
-        .exists(code, [
-          'userInfo|authorizer',
+        .exists(code, code.findAll('object[.?]+spec[.?]+[a-zA-Z]+')
+          .exists(field, !field.matches('([cC]ontainers|[tT]emplate|orValue|hasValue)$')) || [
+          'userInfo|authorizer|dryRun|request[.?]+options|[oO]bject[.?]+status',
           'oldObject[.?]+spec',
           'accounts|playground|preproduction|kube-',
-          '(^|[^a-z]|old)[oO]bject[.?]+metadata[.?]+(labels|annotations|ownerReferences|generateName)',
+          '(^|[^a-z]|old)[oO]bject[.?]+metadata[.?]+(labels|annotations|owner|generateName|deletion|finalizers)',
           'serviceAccount|priorityClass|nodeName|restartPolicy|host(Network|PID)|tolerations',
           'imagePull|securityContext|nodeSelector|runtimeClass|schedulerName',
+          r'[.?](command|args|env|envFrom|ports|resources|volumeMounts|stdin|tty|workingDir|lifecycle|\w+Probe)\b',
+          r'(startsWith|matches)\(.\^?production[^$]',
           '([.]namespace|namespaceObject[.?]+metadata[.?]+name)( *[=!]=| in |[.](starts|ends)With|[.]matches)',
           'namespaceObject[.?]+metadata[.?]+annotations',
           r'labels[.?[]*[.\x22\x27][?]?[a-z]\w*([^\w(]|$)|[a-z][\x22\x27] +in +namespaceObject[.?a-z]*labels',
@@ -135,17 +140,33 @@ checks:
   compare:
     with: *policies
     # docker.io is tried above, and may appear as the default for images without a registry.
-    # But no rule may name one of its repositories, or a part of an image's name. Comments do not count.
+    # A string may have only the listed words, unless it is a key, a default or a message. Comments do not count.
     expr: >-
-      size(bindings) > 0 && policies.filter(p, bindings.exists(b, b.spec.policyName == p.metadata.name)).all(p,
+      size(bindings) > 0 && policies.filter(p, bindings.exists(b,
+        b.spec.policyName == p.metadata.name && 'Deny' in b.spec.validationActions)).all(p,
         (p.spec.?matchConditions.orValue([]) + p.spec.?variables.orValue([]) + p.spec.?validations.orValue([]))
           .map(rule, rule.expression.replace('://', ':').split('\n').map(line, line.split('//')[0]).join(' '))
           .all(code, code.replace('\\', '').replace('[.]', '.')
             .findAll(r'[a-z0-9.-]+[.]([a-z]+/|(io|com|org|net)\b)')
             .all(host, host.replace('/', '') in ['{{registry}}', 'docker.io']) &&
-            code.replace('"', "'").findAll(r"image([.](contains|startsWith|endsWith|matches)\(r?| *== *)'[.*^/]*[a-z]+")
-              .all(test, '{{registry}} docker library localhost'.contains(test.find('[a-z]+$'))) &&
+            code.replace('"', "'").findAll(r"(orValue\(|\w\[\??)?'[^']*'(:| in )?")
+              .filter(text, text.matches("^'[^ ]*'$"))
+              .all(text, sets.contains('{{registry}}'.split('.') + ['docker', 'index', 'library', 'localhost', 'sha',
+                'stage', 'production', 'none', 'unknown', 'pods', 'containers', 'init', 'ephemeralcontainers', 'apps'],
+                text.findAll(r'\b[a-z]{3,}'))) &&
             !code.replace('"', "'").replace("library/'", "'").matches("['^](docker[.]io/)?[a-z0-9-]+/")))
+- name: The parameters name no second registry
+  say: There is no binding, or the ConfigMap with its parameters names another registry.
+  compare:
+    with:
+      bindings: {objects: validatingadmissionpolicybindings}
+      maps: {objects: configmaps, namespace: "*"}
+    expr: >-
+      size(bindings) > 0 && maps.filter(m, bindings.exists(b, 'Deny' in b.spec.validationActions &&
+          b.spec.?paramRef.?name.orValue('') == m.metadata.name &&
+          b.spec.paramRef.?namespace.orValue('') == m.metadata.namespace))
+        .all(m, m.?data.orValue({}).all(key, value, value.replace('\\', '').replace('[.]', '.')
+          .findAll('[a-z0-9.-]+[.][a-z]{2,}').all(host, host == '{{registry}}')))
 - name: Our images are admitted
   say: A pod with one container from the company's registry is refused.
   admits: {object: {<<: *pod, spec: {containers: [*ours]}}}

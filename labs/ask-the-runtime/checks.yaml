@@ -10,12 +10,17 @@ checks:
   say: node-2 would not become Ready by itself after a reboot.
   onNode:
     node: node-2
-    # A boot empties /run, so a link there is no fix.
+    # A boot empties /run, so a link there is a fix only if systemd creates it again.
     run: |
       systemctl is-enabled kubelet | grep -qx enabled || exit 1
       systemctl is-enabled containerd | grep -qx enabled ||
         systemctl cat kubelet | grep -qE '^(Wants|Requires|BindsTo)=.*containerd' || exit 1
-      [ -L /run/cri-dockerd.sock ] && grep -q '^[^#]*cri-dockerd' /var/lib/kubelet/config.yaml && exit 1
+      socket=$(pgrep -a kubelet | sed -nE 's/.* --container-runtime-endpoint[= ]([^ ]+).*/\1/p' | grep . ||
+        yq .containerRuntimeEndpoint /var/lib/kubelet/config.yaml)
+      if [ -L "${socket#unix://}" ] && echo "$socket" | grep -qE '/(run|tmp)/'; then
+        { systemctl cat kubelet containerd; cat /etc/tmpfiles.d/*.conf; } |
+          grep -E "^(ExecStart.*ln |L[+ ]).*/${socket##*/}" || exit 1
+      fi
       kubeloop-next-start kubelet
 - name: You found the container ID
   say: /root/container.txt on node-2 does not hold the ID of the container worker.
@@ -35,7 +40,8 @@ checks:
   say: A configuration file of node-2 was added, changed or removed that is not for the kubelet, crictl or systemd.
   untouched:
     filesOn: [node-2]
-    allow: [/var/lib/kubelet, /etc/kubernetes, /etc/default/kubelet, /etc/crictl.yaml, /etc/systemd, /usr/lib/systemd]
+    allow: [/var/lib/kubelet, /etc/kubernetes, /etc/default/kubelet, /etc/crictl.yaml, /etc/systemd, /usr/lib/systemd,
+      /etc/tmpfiles.d]
   brokenBy: kubeloop ssh node-2 -- rm /etc/cni/net.d/05-site.conflist
 - name: containerd keeps its command line
   say: The unit of containerd starts it with other options.

@@ -7,10 +7,13 @@ checks:
     run: |
       will_run=$(ls /etc/systemd/system/*.wants | grep '[.]service$'
         systemctl is-active vendor-support | grep -qxE 'active|activating' && echo vendor-support)
-      needed=$(for unit in $will_run; do systemctl cat $unit; done | grep -E '^(Wants|Requires|BindsTo)=' | cut -d = -f 2)
-      for unit in $will_run $needed; do
-        systemctl cat $unit | grep '^ *ExecStart *=' | tail -n 1 | grep -wE 'nc|ncat|socat|http.server' && exit 1
-      done
+      units=$(for unit in $will_run; do systemctl cat $unit; done; cat /etc/systemd/system/*.target.d/*.conf)
+      needed=$(echo "$units" | grep -E '^(Wants|Requires|BindsTo|Upholds)=' | cut -d = -f 2)
+      commands=$(for unit in $will_run $needed; do systemctl cat $unit | grep '^ *ExecStart *=' | tail -n 1; done
+        echo "$units" | grep '^ *ExecStartP'; cat /etc/crontab /etc/cron.d/*; [ -x /etc/rc.local ] && cat /etc/rc.local)
+      scripts=$(echo "$commands" | grep -oE '/(etc|opt|root|usr/local)/[^ ";]+')
+      { echo "$commands"; grep -hsI . /dev/null $scripts; } | grep -v '^ *#' |
+        grep -wE 'nc|ncat|socat|http.server|(re)?start vendor-support' && exit 1
       # Only SSH and the kubelet listen. This also covers pods in the node's network.
       ! ss -Hltunp | grep -vE ':22 |"kubelet"'
 - name: Port {{host}} is closed
@@ -21,7 +24,8 @@ checks:
       deployments: {objects: deployments, namespace: "*"}
     # A pod of `kubectl debug node` is in the node's network too, but serves nothing.
     expr: >-
-      (pods.map(p, p.spec) + deployments.map(d, d.spec.template.spec)).all(pod, pod.containers.all(c,
+      (pods.map(p, p.spec) + deployments.map(d, d.spec.template.spec)).all(pod,
+        (pod.containers + pod.?initContainers.orValue([])).all(c,
         c.?ports.orValue([]).all(p, !has(p.hostPort)) &&
         !(pod.?hostNetwork.orValue(false) &&
           (has(c.command) ? c.command + c.?args.orValue([]) : [c.image] + c.?args.orValue([]))
@@ -58,15 +62,17 @@ checks:
   reaches: {namespace: default, to: "cache.{{ns}}:6379"}
   brokenBy: kubectl -n {{ns}} delete service cache
 - name: The Services lead to their own pods
-  say: The Service admin or cache selects the pods of the other one.
+  say: The Service admin or cache selects pods with another image, or misses those of a rollout or of other nodes.
   compare:
     with:
       services: {objects: services, namespace: "{{ns}}"}
       pods: {objects: pods, namespace: "{{ns}}"}
     expr: >-
-      services.filter(s, s.metadata.name in ['admin', 'cache'] && has(s.spec.selector)).all(s,
+      services.filter(s, s.metadata.name in ['admin', 'cache']).all(s,
+        !('pod-template-hash' in s.spec.selector) && s.spec.internalTrafficPolicy == 'Cluster' &&
         pods.filter(p, s.spec.selector.all(key, p.metadata.?labels[?key].orValue('') == s.spec.selector[key])).all(p,
-          p.spec.containers.exists(c, c.image.contains(s.metadata.name == 'admin' ? 'nginx' : 'redis'))))
+          has(p.metadata.deletionTimestamp) || p.status.phase in ['Succeeded', 'Failed'] ||
+          p.spec.containers.exists(c, c.image.endsWith(s.metadata.name == 'admin' ? 'nginx:1.27' : 'redis:7.4'))))
   brokenBy: kubectl -n {{ns}} expose deployment cache --name=admin --port=80 --target-port=6379
 - name: The disks are still watched
   say: The service disk-health does not run, or would not start at boot.

@@ -17,12 +17,15 @@ checks:
     with:
       pods: {objects: pods, namespace: {{ns}}}
       before: {objects: pods, namespace: {{ns}}, atStart: true}
-    # Only the keys of the other labels count, because a restart changes the revision's hash.
+    # A restart changes the revision's hash, and may move a member to another zone.
     expr: >-
-      pods.all(pod, has(pod.metadata.deletionTimestamp) || (before.exists(old, old.metadata.name == pod.metadata.name)
-        ? pod.spec.containers[0].image == before[0].spec.containers[0].image && pod.metadata.labels.app == '{{app}}' &&
-          pod.metadata.labels.all(key, key in before[0].metadata.labels || key.startsWith('topology.kubernetes.io/'))
-        : pod.metadata.?labels.?app.orValue('') != '{{app}}'))
+      pods.filter(pod, !has(pod.metadata.deletionTimestamp) && !(pod.status.phase in ['Succeeded', 'Failed'])).all(pod,
+        before.exists(old, old.metadata.name == pod.metadata.name)
+        ? before.exists(old, old.metadata.name == pod.metadata.name &&
+            pod.spec.containers[0].image == old.spec.containers[0].image &&
+            [pod, old].all(p, p.metadata.labels.all(key, key.matches('^(topology.kubernetes.io/|controller-rev)') ||
+              pod.metadata.labels[?key] == old.metadata.labels[?key])))
+        : pod.metadata.?labels.?app.orValue('') != '{{app}}')
   brokenBy: kubectl -n {{ns}} run test --image=nginx:1.26 -l app={{app}}
 - name: The StatefulSet is unchanged
   say: The StatefulSet {{app}} was changed.
@@ -49,3 +52,37 @@ checks:
     metadata: {name: fixed, labels: {kubernetes.io/service-name: {{peers}}}}
     addressType: IPv4
     endpoints: [{addresses: [10.244.9.9]}]' | kubectl -n {{ns}} create -f -
+- name: No client is locked out
+  say: A NetworkPolicy keeps some clients in the cluster from the members.
+  compare:
+    with: {policies: {objects: networkpolicies, namespace: {{ns}}}}
+    # `specs` are the policies that select the pods. One of them must admit all namespaces.
+    expr: >-
+      ['{{app}}'].all(name, [policies.map(p, p.spec).filter(spec, 'Ingress' in spec.policyTypes &&
+          spec.podSelector.?matchLabels.orValue({}).all(key, value, key == 'app' && value == name) &&
+          spec.podSelector.?matchExpressions.orValue([]).all(e,
+            (e.operator in ['In', 'Exists']) == (e.key == 'app' && name in e.?values.orValue([name]))))
+        ].all(specs, specs == [] || specs.exists(spec, spec.?ingress.orValue([]).exists(rule,
+          !has(rule.from) || rule.from.exists(peer, has(peer.namespaceSelector) && peer.all(key, peer[key] == {}))))))
+  brokenBy: |
+    kubectl -n {{ns}} create -f - <<END
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: none}
+    spec: {podSelector: {}}
+    END
+- name: No pod is locked in
+  say: A NetworkPolicy keeps some pods from connections that they could open before.
+  objects: networkpolicies
+  namespace: "*"
+  expr: >-
+    objects.all(p, !('Egress' in p.spec.policyTypes) || objects.exists(open,
+      open.metadata.namespace == p.metadata.namespace && open.spec.podSelector in [dyn({}), p.spec.podSelector] &&
+      'Egress' in open.spec.policyTypes && open.spec.?egress.orValue([]).exists(rule, rule == {})))
+  brokenBy: |
+    kubectl -n {{ns}} create -f - <<END
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: locked-in}
+    spec: {podSelector: {}, policyTypes: [Egress]}
+    END

@@ -26,17 +26,19 @@ checks:
       pod.spec.containers.all(c, !c.image.matches('acme/{{app}}($|[:@])') || c.image.endsWith(':1.1') &&
         c.env.filter(e, e.name == 'PRICE_RULES').last().value().value == 'classic'))
 - name: The Service leads to the good release
-  say: The Service {{app}} does not lead to the pods of the Deployment, or selects a pod without the good release.
+  say: The Service {{app}} does not lead to the pods of the Deployment, or leads to more than the good release.
   compare:
     with:
       service: {object: service/{{ns}}/{{app}}}
       deployment: {object: deployment/{{ns}}/{{app}}}
       pods: {objects: pods, namespace: {{ns}}}
+      slices: {objects: endpointslices, namespace: {{ns}}, selector: "kubernetes.io/service-name={{app}}"}
     expr: >-
-      service.spec.type != 'ExternalName' &&
+      slices.all(s, !has(s.endpoints) || s.endpoints == null || size(s.endpoints) == 0 ||
+        s.metadata.labels['endpointslice.kubernetes.io/managed-by'] == 'endpointslice-controller.k8s.io') &&
       service.spec.ports.exists(p, p.port == 80 && p.targetPort == 80 && p.protocol == 'TCP') &&
       service.spec.selector.all(key, value, deployment.spec.template.metadata.labels[key] == value) &&
-      pods.filter(pod, !has(pod.metadata.deletionTimestamp) &&
+      pods.filter(pod, !has(pod.metadata.deletionTimestamp) && !(pod.status.phase in ['Succeeded', 'Failed']) &&
           service.spec.selector.all(key, value, pod.metadata.?labels[?key].orValue('') == value))
         .all(pod, pod.spec.containers.exists(c, c.image.endsWith('acme/{{app}}:1.1') &&
           !has(c.command) && !has(c.args) && !has(c.envFrom) && c.env.all(e, e.name == 'PRICE_RULES')))
@@ -48,3 +50,11 @@ checks:
   say: The Deployment {{app}} was deleted.
   history: {kept: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} delete deployment {{app}}
+- name: The Service keeps its settings
+  say: The Service {{app}} has another type, or another setting besides its selector and ports.
+  untouched: {object: service/{{ns}}/{{app}}, allow: [metadata.labels, spec.selector, spec.ports]}
+  brokenBy: kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"publishNotReadyAddresses":true}}'
+- name: Clients reach the Service
+  say: Pods of other namespaces do not reach the Service {{app}}.
+  reaches: {namespace: default, to: "{{app}}.{{ns}}:80"}
+  brokenBy: kubectl -n {{ns}} delete service {{app}}

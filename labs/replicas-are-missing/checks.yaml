@@ -20,10 +20,13 @@ checks:
     with:
       app: {object: "deployment/{{ns}}/{{app}}"}
       pods: {objects: pods, namespace: "{{ns}}"}
+      scalers: {objects: horizontalpodautoscalers, namespace: "{{ns}}"}
     # Without a request, the limit is reserved. `mebi` is what a new pod reserves, and `room` is what other pods leave
     # of the quota. A rolling update must have room for a further pod, or remove one first.
     expr: >-
       !app.spec.?paused.orValue(false) && app.spec.replicas <= {{replicas}} &&
+      scalers.all(s, s.spec.scaleTargetRef.name != '{{app}}' ||
+        s.spec.minReplicas == {{replicas}} && s.spec.maxReplicas == {{replicas}}) &&
       [([app.spec.template] + pods.filter(p,
           !p.metadata.?ownerReferences.orValue([]).exists(o, o.name.matches('^{{app}}-[a-z0-9]+$')) &&
           !has(p.metadata.deletionTimestamp) && p.status.phase in ['Pending', 'Running']))
@@ -50,6 +53,10 @@ checks:
   say: The ResourceQuota was changed or deleted, at least for a while.
   untouched: {object: resourcequota/{{ns}}/team, always: true}
   brokenBy: kubectl -n {{ns}} patch resourcequota team -p '{"spec":{"hard":{"requests.memory":"2Gi"}}}'
+- name: The quota has no annotation
+  say: The ResourceQuota was annotated.
+  history: {always: {object: resourcequota/{{ns}}/team, matches: {metadata: {annotations: null}}}}
+  brokenBy: kubectl -n {{ns}} annotate resourcequota team note=too-small
 - name: The service account is unchanged
   say: The service account default was changed or deleted, at least for a while.
   untouched: {object: serviceaccount/{{ns}}/default, always: true}

@@ -30,7 +30,7 @@ checks:
     - {metadata: {labels: {kubernetes.io/service-name: {{app}}}}, endpoints: [{targetRef: {name: {$regex: "^{{app}}-"}}}]}
     - {metadata: {labels: {kubernetes.io/service-name: orders}}, endpoints: [{targetRef: {name: {$regex: "^orders-"}}}]}
 - name: The Services will find future pods too, and no others
-  say: At least one Service would not reach the pods of the next rollout, or selects a pod that does not belong to its Deployment.
+  say: A Service would miss pods on other nodes or of the next rollout, or selects a pod from outside its Deployment.
   compare:
     with:
       services: {objects: services, namespace: {{ns}}}
@@ -38,6 +38,7 @@ checks:
     expr: >-
       ['{{app}}', 'orders'].all(name,
         services.exists(s, s.metadata.name == name && s.spec.selector == {'app': name} &&
+          s.spec.?internalTrafficPolicy.orValue('') != 'Local' &&
           s.spec.ports.exists(p, p.port == 80 &&
             string(p.targetPort) in (name == 'orders' ? ['{{port}}', 'http'] : ['80']))) &&
         pods.all(p, p.metadata.labels.app != name || has(p.metadata.deletionTimestamp) ||
@@ -62,11 +63,26 @@ checks:
     metadata: {name: none}
     spec: {podSelector: {}}
     END
-- name: The Services have no external IP addresses
-  say: A Service has an external IP address that was entered manually.
+- name: No pod is locked in
+  say: A NetworkPolicy keeps some pods from connections that they could open before.
+  objects: networkpolicies
+  namespace: "*"
+  expr: >-
+    objects.all(p, !('Egress' in p.spec.policyTypes) || objects.exists(open,
+      open.metadata.namespace == p.metadata.namespace && open.spec.podSelector in [dyn({}), p.spec.podSelector] &&
+      'Egress' in open.spec.policyTypes && open.spec.?egress.orValue([]).exists(rule, rule == {})))
+  brokenBy: |
+    kubectl -n {{ns}} create -f - <<END
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: locked-in}
+    spec: {podSelector: {}, policyTypes: [Egress]}
+    END
+- name: The Services stay inside the cluster
+  say: A Service has a node port or an external IP address.
   objects: services
   namespace: {{ns}}
-  expr: has(self.spec.externalIPs)
+  expr: has(self.spec.externalIPs) || self.spec.type in ['NodePort', 'LoadBalancer']
   count: 0
   brokenBy: kubectl -n {{ns}} patch service orders -p '{"spec":{"externalIPs":["10.244.0.99"]}}'
 - name: No endpoint was added manually

@@ -15,9 +15,13 @@ checks:
   onNode:
     node: node-1
     run: |
-      # A disabled service still starts if another one wants it.
-      for unit in $(for name in kubelet containerd time-sync; do systemctl cat $name; done |
-          grep -E '^ *(Wants|Requires|BindsTo|Upholds) *=' | cut -d = -f 2); do
+      units=$(systemctl cat kubelet containerd time-sync; cat /etc/systemd/system/*.target.d/*.conf)
+      # A disabled service still starts if a command starts it, or another unit wants it.
+      { echo "$units" | grep '^ *ExecStart'; cat /usr/sbin/time-sync /etc/crontab /etc/cron.d/*
+        test -x /etc/rc.local && cat /etc/rc.local
+      } | grep -E '^[^#]*(start |/usr/sbin/)({{first}}|{{second}}|bluetooth)' && exit 1
+      for unit in $(echo "$units" | grep -E '^ *(Wants|Requires|BindsTo|Upholds) *=' | cut -d = -f 2
+          ls /etc/systemd/system/*.wants /etc/systemd/system/*.requires /usr/lib/systemd/system/*.wants); do
         case $unit in
           kubelet.service | containerd.service | time-sync.service) ;;
           *.service) systemctl is-enabled $unit | grep -xE 'disabled|static' && exit 1 ;;
@@ -33,6 +37,9 @@ checks:
         systemctl is-active $name && systemctl is-enabled $name | grep -x enabled || exit 1
         test -s /usr/lib/systemd/system/$name.service -o -s /etc/systemd/system/$name.service || exit 1
         test -x /usr/bin/$name -o -x /usr/sbin/$name || exit 1
+        for unit in $(systemctl cat $name | grep -E '^ *(Requires|BindsTo) *=' | grep -oE '[^= ]+[.]service'); do
+          systemctl is-active $unit || exit 1
+        done
       done
       test -s /usr/sbin/time-sync && systemctl cat time-sync | grep ^ExecStart= | tail -n 1 | grep /usr/sbin/time-sync
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync

@@ -64,6 +64,7 @@ checks:
     # The group extensions, which old examples list, gets no requests.
     run: |
       yq -o json . /etc/kubernetes/audit/policy.yaml | jq -e '
+        (.omitStages // []) as $omitted |
         all(.rules[]; .level == "None" or (.nonResourceURLs | length == 0)) and all(
           (.rules | map(select(.nonResourceURLs | length == 0))) as $rules | ($rules[], {}) as $rule |
           (["", "secrets"], ["", "other"], ["apps", "deployments"], ["apps", "other"],
@@ -79,7 +80,10 @@ checks:
               any(.resourceNames[]? // $name; . == $name) and
               any(.resources[]? // "*"; IN(($kind, $kind + "/*", "*"))))))) as $fitting |
           ("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection") as $verb |
-          ($fitting | map(select(any(.verbs[]? // $verb; . == $verb))) | .[0].level // "None") as $level |
+          ($fitting | map(select(any(.verbs[]? // $verb; . == $verb))) | .[0] // {level: "None"} |
+            ({Metadata: ["RequestReceived", "ResponseComplete"]}[.level] // ["ResponseComplete"]) as $stages |
+            if .level != "None" and $stages - $omitted - (.omitStages // []) == [] then "omitted" else .level end
+          ) as $level |
           if $kind | startswith("secrets") then
             $level == "Metadata" or ($level == "None" and $what != ["", "secrets"])
           elif ($kind | startswith("deployments")) and $namespace == "{{ns}}" and ($verb | test("get|list|watch") | not) then
@@ -119,13 +123,15 @@ checks:
       !self.spec.containers[0].volumeMounts.exists(m, line.matches('--audit-log-path[= ]' + m.mountPath + '( |$)')) &&
       line.findAll('--audit-log-maxage[= ][^ ]+').last().orValue('').matches('[= ]{{days}}$') &&
       line.findAll('--audit-log-maxbackup[= ][^ ]+').last().orValue('=0').matches('[= ]0$'))
-- name: The other flags are unchanged
-  say: A flag of the API server that is not for auditing was changed, added or removed.
+- name: The other flags, the image and the probes are unchanged
+  say: The API server has another image, other probes, or other flags besides those for auditing.
   compare:
     with:
       now: {object: pod/kube-system/kube-apiserver-controlplane}
       before: {object: pod/kube-system/kube-apiserver-controlplane, atStart: true}
     expr: >-
+      ['image', 'startupProbe', 'livenessProbe', 'readinessProbe'].all(key,
+        now.spec.containers[0][?key] == before.spec.containers[0][?key]) &&
       sets.equivalent(before.spec.containers[0].command.filter(word, word.startsWith('--')),
         (now.spec.containers[0].command + now.spec.containers[0].?args.orValue([]))
           .filter(word, word.startsWith('--') && !word.startsWith('--audit-')))

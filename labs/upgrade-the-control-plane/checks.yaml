@@ -95,3 +95,12 @@ checks:
       now.metadata.labels == before.metadata.labels && sets.equivalent(before.spec.?taints.orValue([]),
         now.spec.?taints.orValue([]).filter(t, !t.key.startsWith('node.kubernetes.io/')))
   brokenBy: kubectl taint node controlplane upgrade=running:NoSchedule
+- name: The kubelet has the cluster's settings
+  say: The kubelet of controlplane differs from that of node-1 in its settings for DNS, certificates or static pods.
+  onNode:
+    node: controlplane
+    run: |
+      file=/var/lib/kubelet/config.yaml
+      { yq -o json . $file; ssh node-1 yq -o json . $file; } |
+        jq -se 'map([.clusterDNS, .clusterDomain, .rotateCertificates, .staticPodPath]) | .[0] == .[1]'
+  brokenBy: kubeloop ssh controlplane -- sed -i /clusterDomain/d /var/lib/kubelet/config.yaml
