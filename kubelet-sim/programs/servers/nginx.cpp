@@ -268,7 +268,8 @@ std::string check_own_files(const Container& container, const KnownImage& image,
       scope.value("client_body_temp_path", is_root ? "/var/cache/nginx/client_temp" : "/tmp/client_temp");
   if (const auto why = write_obstacle(container, absolute_path("/etc/nginx", bodies)); !why.empty())
     return fmt::format("mkdir() \"{}\" failed ({})", bodies, why);
-  if (!container.files->find(absolute_path("/etc/nginx", bodies + "/..")))
+  // Files that nothing has used are those of the image, and a search would make them.
+  if (container.files->is_used() && !container.files->find(absolute_path("/etc/nginx", bodies + "/..")))
     return fmt::format("mkdir() \"{}\" failed (2: No such file or directory)", bodies);
   if (changes_user(container, image, config) && !container.credentials.can(Capability::kChown))
     return fmt::format("chown(\"{}\", 101) failed (1: Operation not permitted)", bodies);
