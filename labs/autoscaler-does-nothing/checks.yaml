@@ -22,8 +22,8 @@ checks:
   expr: >-
     (self.spec.?resources.?requests.?cpu.hasValue() ? [self.spec] :
       self.spec.containers + self.spec.?initContainers.orValue([]).filter(c, c.?restartPolicy.orValue('') == 'Always'))
-      .map(part, quantity(part.resources.requests.cpu).asApproximateFloat()).sum() ==
-      quantity('{{request}}').asApproximateFloat()
+      .map(part, int(quantity(part.resources.requests.cpu).asApproximateFloat() * 1000.0 + 0.5)).sum() ==
+      int('{{request}}'.replace('m', ''))
   count: {$gte: 3}
 - name: This also holds for future pods
   say: The Deployment is paused, or the load of its next pod would not be compared with {{request}}.
@@ -40,7 +40,7 @@ checks:
           pod.containers + pod.?initContainers.orValue([]).filter(c, c.?restartPolicy.orValue('') == 'Always'))
           .map(part, part.?resources.?requests.?cpu.or(part.?resources.?limits.?cpu)
             .or(ranges.map(r, r.spec.limits).flatten().map(l, l.?defaultRequest.?cpu).unwrapOpt().first()).value())
-          .map(cpu, quantity(cpu).asApproximateFloat()).sum() == quantity('{{request}}').asApproximateFloat())
+          .map(cpu, int(quantity(cpu).asApproximateFloat() * 1000.0 + 0.5)).sum() == int('{{request}}'.replace('m', '')))
 - name: The HPA has its bounds and its metric
   say: The HPA was deleted, has other bounds or another metric, or is not the only one.
   untouched:
