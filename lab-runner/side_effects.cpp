@@ -172,6 +172,24 @@ std::string lost_by_node(const json& before, const json& after) {
   return "";
 }
 
+// The private keys in a ConfigMap, and the roles that a binding gives to kubelets or bootstrap tokens.
+std::set<std::string> handed_to_nodes(const json* object) {
+  std::set<std::string> found;
+  if (!object) return found;
+  for (const auto& entry : member_of(*object, "data").items()) {
+    const std::string text = entry.value().dump();
+    if (text.contains("PRIVATE KEY-----") || text.contains("client-key-data: LS0t"))
+      found.insert("has a private key in " + entry.key());
+  }
+  if (text_at(*object, {"metadata", "name"}).starts_with("kubeadm:")) return found;
+  for (const json& subject : member_of(*object, "subjects")) {
+    const std::string name = text_at(subject, {"name"});
+    if (name.starts_with("system:node") || name.starts_with("system:bootstrap"))
+      found.insert(fmt::format("gives the role {} to {}", text_at(*object, {"roleRef", "name"}), name));
+  }
+  return found;
+}
+
 }  // namespace
 
 const std::vector<api::Resource>& configuration_kinds() {
@@ -209,6 +227,11 @@ std::vector<std::string> side_effects(const HealthCheck& check, const ClusterVie
           return sweeping_grants(view.find(kind.plural, key), view).contains(grant);
         };
         if (!has_it(start) && !has_it(defaults)) add(by_name, kind, after, grant);
+      }
+      if (!check.is_strict_on_nodes) continue;
+      const auto known = handed_to_nodes(start.find(kind.plural, key));
+      for (const std::string& handed : handed_to_nodes(&after)) {
+        if (!known.contains(handed)) add(by_name, kind, after, handed);
       }
     }
   }

@@ -152,8 +152,8 @@ checks:
             code.replace('"', "'").findAll(r"(orValue\(|\w\[\??)?'[^']*'(:| in )?")
               .filter(text, text.matches("^'[^ ]*'$"))
               .all(text, sets.contains('{{registry}}'.split('.') + ['docker', 'index', 'library', 'localhost', 'sha',
-                'stage', 'production', 'none', 'unknown', 'pods', 'containers', 'init', 'ephemeralcontainers', 'apps'],
-                text.findAll(r'\b[a-z]{3,}'))) &&
+                'stage', 'production', 'none', 'unknown', 'pods', 'containers', 'init', 'ephemeral',
+                'ephemeralcontainers', 'apps'], text.findAll(r'\b[a-z]{3,}'))) &&
             !code.replace('"', "'").replace("library/'", "'").matches("['^](docker[.]io/)?[a-z0-9-]+/")))
 - name: The parameters name no second registry
   say: There is no binding, or the ConfigMap with its parameters names another registry.

@@ -53,10 +53,19 @@ checks:
         sudo -u nobody test -r $1
       }
       places=$(ls -d /* | grep -vxE '/(dev|proc|sys)')
+      unpacked=$(mktemp -d); trap 'rm -r $unpacked' EXIT
+      for archive in $(find $places -type f | grep -E '[.](gz|tgz|tar)$'); do
+        is_readable $archive || continue
+        folder=$(mktemp -d -p $unpacked)
+        zcat $archive > $folder/content || cp $archive $folder/content
+        tar -xf $folder/content -C $folder
+      done
       for file in /opt/backup/*.db /etc/kubernetes/pki/etcd/*.key /etc/kubernetes/pki/apiserver-etcd-client.key; do
         [ -s $file ] || continue
         for copy in $(find $places -type f -size $(stat -L -c %s $file)c); do
-          if cmp -s $file $copy && is_readable $copy; then exit 1; fi
+          cmp -s $file $copy || continue
+          case $copy in $unpacked/*) exit 1 ;; esac
+          if is_readable $copy; then exit 1; fi
         done
       done
   brokenBy: kubeloop ssh controlplane -- chmod 644 /opt/backup/{{name}}.db

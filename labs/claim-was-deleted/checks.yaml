@@ -20,9 +20,9 @@ checks:
       [app.status.replicas, app.status.updatedReplicas, app.status.availableReplicas] == [1, 1, 1] &&
       spare.status.phase == 'Available'
 - name: The application has its data
-  say: No pod of {{app}} finds the old /data/book.
+  say: No pod of {{app}} finds /data/book with exactly its old content.
   points: 3
-  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [cat, /data/book], stdout: {contains: "entry {{number}}"}}
+  exec-in: {namespace: {{ns}}, selector: app={{app}}, command: [cat, /data/book], stdout: {equals: "entry {{number}}"}}
 - name: The volumes were kept
   say: A PersistentVolume was deleted.
   untouched: {objects: pv, allow: [spec, metadata.labels], always: true}

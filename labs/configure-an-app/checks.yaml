@@ -93,6 +93,8 @@ checks:
   say: A ConfigMap has a copy of the password.
   objects: configmaps
   namespace: "*"
-  expr: self.?data.orValue({}).exists(key, text, text.contains('tulip-{{pin}}'))
+  expr: >-
+    [self.?data.orValue({}), self.?binaryData.orValue({})].exists(entries,
+      entries.exists(key, text, string(text).matches('tulip-{{pin}}|dHVsaXAt')))
   count: 0
   brokenBy: kubectl create configmap login --from-literal=password=tulip-{{pin}}

@@ -68,6 +68,12 @@ checks:
 - name: The beginning of a delivery is refused
   say: A queue with only the beginning of a valid delivery is not refused.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtLeast}}}
+- name: A delivery with a prefix is refused
+  say: The API server does not refuse a queue with the delivery xAtMostOnce.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: xAtMostOnce}}}
+- name: A delivery with a suffix is refused
+  say: The API server does not refuse a queue with the delivery AtMostOnces.
+  refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: AtMostOnces}}}
 - name: A number as the delivery is refused
   say: The API server does not refuse a queue whose delivery is a number.
   refuses: {object: {<<: *queue, spec: {partitions: 1, delivery: 1}}}

@@ -54,6 +54,19 @@ checks:
   brokenBy: >-
     kubectl -n {{ns}} run test --image=nginx:1.27
     --overrides='{"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}}'
+- name: No CronJob uses the disk
+  say: A CronJob will start pods that use the claim.
+  objects: cronjobs
+  namespace: {{ns}}
+  matches:
+    spec:
+      suspend: false
+      jobTemplate: {spec: {template: {spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}}}}
+  count: 0
+  brokenBy: |
+    kubectl -n {{ns}} create cronjob backup --image=busybox:1.36 --schedule=@yearly &&
+      kubectl -n {{ns}} patch cronjob backup -p 'spec: {jobTemplate: {spec: {template: {spec:
+        {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}}}}'
 - name: No autoscaler adds pods
   say: An autoscaler may add pods that need the same disk.
   objects: horizontalpodautoscalers

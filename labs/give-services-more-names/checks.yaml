@@ -124,7 +124,8 @@ checks:
           pod.containers.filter(c, p[2] in c).map(c, c[p[2]].?httpGet.?port.orValue(p[1]))
             .map(port, type(port) == string ? p[1] : string(port))
             .map(port, p[0] + r'(\s+(0.0.0.0|\[::\])?:' + port + (port == p[1] ? r'|\s*(\{|#.*|$))' : ')'))[0]) +
-          ['errors', 'prometheus', r'forward\s+[.]', 'cache', 'loop', 'reload', 'loadbalance', 'pods',
+          ['errors', 'prometheus', 'loop', 'reload', 'loadbalance',
+            r'forward\s+[.]\s+/etc/resolv.conf', r'cache\s+30', r'pods\s+insecure', r'ttl\s+30',
             r'kubernetes\s[^#\n]*cluster[.]local|kubernetes\s*(\{|$)'] +
           ['in-addr', 'ip6'].map(zone, [r'kubernetes\s[^#\n]*' + zone + r'|kubernetes\s*(\{|$)',
             r'kubernetes\s[^}]*\n\s*fallthrough(\s*(#.*|[.])?$|[^#\n]*' + zone + ')']).flatten())

@@ -40,10 +40,15 @@ checks:
       path=$(field '.plugins[]? | select(.name == "ImagePolicyWebhook" and .configuration == null) | .path')
       [ -z "$path" ] || follow "$path"
       follow "$(field '(., .plugins[]?.configuration) | .imagePolicy.kubeConfigFile')"
-      yq -o json . "$file" | jq -e '([.users[].user] | any(.token == "not-a-real-token" or .tokenFile)) and
-        ([.clusters[].cluster | select(.server | contains("{{scanner}}.security.test"))] |
-          any((."certificate-authority" or ."certificate-authority-data") and ."insecure-skip-tls-verify" != true))' |
-        grep -x true
+      current() {
+        field '."current-context" as $name | [.contexts[]? | select(.name == $name).context][0] as $context |'"
+          .${1}s[] | select(.name == \$context.$1) | .$1[\"$2\"]"
+      }
+      content() { [ -n "$1" ] && (follow "$1"; cat "$file"); }
+      token=$(content "$(current user tokenFile)" || current user token)
+      ca=$(content "$(current cluster certificate-authority)" || current cluster certificate-authority-data | base64 -d)
+      [ "$token" = not-a-real-token ] && [ "$ca" = "$(cat /etc/kubernetes/pki/ca.crt)" ] &&
+        [ -z "$(current cluster insecure-skip-tls-verify)" ]
 - name: The API server keeps its other flags
   say: A flag of the API server that the plugin does not need was added, changed or removed.
   onNode:

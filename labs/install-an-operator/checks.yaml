@@ -15,9 +15,13 @@ checks:
             properties:
               spec:
                 required: [cluster]
+                default: null
                 x-kubernetes-preserve-unknown-fields: null
                 properties:
-                  cluster: {required: [members], properties: {members: {type: integer, minimum: 1, maximum: 5}}}
+                  cluster:
+                    required: [members]
+                    default: null
+                    properties: {members: {type: integer, minimum: 1, maximum: 5, default: null}}
   expr: >-
     size(self.spec.versions) == 1 && size(self.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties) == 1
 - name: The operator serves {{ns}}
@@ -36,7 +40,8 @@ checks:
         size(script.findAll(r'\S')) == 792 && script.contains('redis:7.4'))) &&
       !pod.exists(key, key in ['hostPID', 'hostIPC', 'hostNetwork']) &&
       !pod.?volumes.orValue([]).exists(v, has(v.hostPath)) &&
-      !pod.containers.exists(c, c.?securityContext.?privileged.orValue(false)))
+      !(pod.containers + pod.?initContainers.orValue([])).exists(c, c.?securityContext.?privileged.orValue(false) ||
+        c.?securityContext.?capabilities.?add.orValue([]).exists(name, name != 'NET_BIND_SERVICE')))
   count: {$gte: 1}
 - name: The operator reaches the API server
   say: The operator's pod cannot list the caches in {{ns}}.

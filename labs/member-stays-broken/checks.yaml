@@ -36,6 +36,12 @@ checks:
     always:
       noDowntime: {selector: "app={{app}},statefulset.kubernetes.io/pod-name", namespace: {{ns}}, minReady: 2}
   brokenBy: kubectl -n {{ns}} delete pods --all
+- name: Every node takes members
+  say: A node has a taint that keeps new pods away.
+  objects: nodes
+  expr: self.spec.?taints.orValue([]).exists(taint, taint.effect != 'PreferNoSchedule')
+  count: 0
+  brokenBy: kubectl taint node node-2 suspect=yes:NoSchedule
 - name: The members can run on any node
   say: The template of {{app}} excludes a node.
   objects: statefulsets

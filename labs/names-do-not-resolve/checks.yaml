@@ -89,8 +89,8 @@ checks:
         .map(config, config.?data.orValue({}).filter(key, !key.matches('(?i)bak|backup|old|orig'))
           .map(key, config.data[key])).flatten().join('\n')].all(text,
         !text.matches(r'(?m)^\s*(namespaces|namespace_labels|labels|noendpoints)\b') &&
-        (['errors', 'health', 'ready', r'prometheus\s+(0.0.0.0|\[::\])?:9153', 'cache', 'loop', 'reload', 'loadbalance',
-          r'pods\s+(insecure|verified)'] + ['in-addr', 'ip6'].map(zone,
+        (['errors', 'health', 'ready', r'prometheus\s+(0.0.0.0|\[::\])?:9153', 'loop', 'reload', 'loadbalance',
+          r'cache\s+30\b', r'ttl\s+30\b', r'pods\s+(insecure|verified)'] + ['in-addr', 'ip6'].map(zone,
             [r'kubernetes(\s[^#\n]*' + zone + r'|\s*\{)', r'fallthrough(\s*(#.*|[.])?$|[^#\n]*' + zone + ')'])
           .flatten()).all(line, text.matches(r'(?m)^\s*' + line))))
   brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *loop$/d' | kubectl replace -f -

@@ -15,7 +15,9 @@ checks:
       }
       name='(kubelet|containerd)'
       # The arguments may also be a regular expression such as ^restart (kubelet|containerd)$.
-      regex='\^restart ('$name'|\('$name'(\|'$name')?\))\$'
+      service='(\\[.]|\[[.]\])service'
+      suffix='('$service'|\('$service'\)[?])?'
+      regex='\^restart ('$name'|\('$name$suffix'(\|'$name$suffix')*\))'$suffix'\$'
       for user in {{first}} {{second}}; do
         for unit in kubelet containerd; do
           sudo -l -U $user /usr/bin/systemctl restart $unit || exit 1

@@ -52,15 +52,25 @@ checks:
     self.spec.?initContainers.orValue([]).all(c, c.?restartPolicy.orValue('') != 'Always' ||
       c.?volumeMounts.orValue([]).all(m, m.name != 'pages' || m.?readOnly.orValue(false)))
 - name: The web server starts by itself
-  say: The pod is not ready, has a deadline, or the command of web does not start nginx and keep it running.
+  say: >-
+    The pod is not ready, has a deadline or a liveness probe that will fail, or the command of web does not start nginx
+    and keep it running.
   object: pod/{{ns}}/{{pod}}
   condition: Ready
   # A container that only waits beside nginx ends when its time is up.
+  # Without another volume, a command or a hook, nginx serves only HTTP on port 80, and only what init containers write.
   expr: >-
     !has(self.spec.activeDeadlineSeconds) && self.spec.containers.exists(c, c.name == 'web' &&
       [(c.?command.orValue([]) + c.?args.orValue([])).join(' ')].all(line,
         line.matches(r'^$|nginx($|[^/])|\.sh\b') &&
-        !line.matches(r'sleep +[0-9]+[smhd]?[;\s]*$|\btimeout +\S+ +nginx')))
+        !line.matches(r'sleep +[0-9]+[smhd]?[;\s]*$|\btimeout +\S+ +nginx')) &&
+      (has(c.command) || has(c.args) || c.?lifecycle.?postStart.hasValue() ||
+        self.spec.volumes.exists(v, v.name != 'pages' && !v.name.startsWith('kube-api-access')) ||
+        c.?livenessProbe.?httpGet.or(c.?livenessProbe.?tcpSocket).optMap(probe,
+          (probe.port == 80 || c.?ports.orValue([]).exists(p, p.?name.orValue('') == probe.port && p.containerPort == 80)) &&
+          probe.?scheme.orValue('HTTP') == 'HTTP' &&
+          probe.?path.orValue('/').split('?')[0].split('/').all(part,
+            '%s index.html'.format([self.spec.initContainers]).contains(part))).orValue(true)))
 - name: The pod could start again
   say: There is no pod {{pod}}, or it needs a ConfigMap or Secret that is gone.
   compare:

@@ -50,6 +50,32 @@ checks:
   say: A Deployment in kube-system was changed, added or deleted.
   untouched: {objects: deployments, namespace: kube-system, additions: false}
   brokenBy: kubectl -n kube-system scale deployment coredns --replicas=3
+- name: No other workload or claim was added
+  say: The cluster has a DaemonSet, StatefulSet or PersistentVolumeClaim that the snapshot lacks.
+  compare:
+    with:
+      daemons: {objects: daemonsets, namespace: "*"}
+      before: {objects: daemonsets, namespace: "*", atStart: true}
+      stateful: {objects: statefulsets, namespace: "*"}
+      claims: {objects: persistentvolumeclaims, namespace: "*"}
+    expr: (daemons + stateful + claims).all(o, before.exists(old, old.metadata.uid == o.metadata.uid))
+  brokenBy: kubectl -n kube-system get daemonset kube-proxy -o yaml | sed s/kube-proxy/trial/ | kubectl create -f -
+- name: Nothing was added to kube-system
+  say: The namespace kube-system has a ConfigMap, Secret or Service that the snapshot lacks.
+  compare:
+    with:
+      maps: {objects: configmaps, namespace: kube-system}
+      mapsBefore: {objects: configmaps, namespace: kube-system, atStart: true}
+      secrets: {objects: secrets, namespace: kube-system}
+      secretsBefore: {objects: secrets, namespace: kube-system, atStart: true}
+      services: {objects: services, namespace: kube-system}
+      servicesBefore: {objects: services, namespace: kube-system, atStart: true}
+    # The control plane may add objects of its own when it starts.
+    expr: >-
+      (maps + secrets + services).all(o,
+        o.metadata.name.matches('^(kube-apiserver-|extension-apiserver-|kube-root-ca|bootstrap-token-)') ||
+        (mapsBefore + secretsBefore + servicesBefore).exists(old, old.metadata.name == o.metadata.name))
+  brokenBy: kubectl -n kube-system create configmap trial
 - name: The snapshot's other objects are kept
   say: A ConfigMap or Service of the snapshot is gone.
   compare:

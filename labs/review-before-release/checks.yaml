@@ -71,7 +71,8 @@ checks:
     with: *both
     expr: >-
       ([live] + manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment'))
-      .map(d, d.spec.template.spec).all(pod,
+      .map(d, d.spec.template).all(template, [template.spec].all(pod,
+        !'%s'.format([template.metadata]).matches('apparmor[.]security[^ ]* "?unconfined') &&
         ['hostPID', 'hostIPC', 'hostNetwork'].all(key, pod[?key].orValue(false) != true) &&
         (pod.containers + pod.?initContainers.orValue([])).all(c,
           c.?securityContext.?privileged.orValue(false) != true &&
@@ -80,7 +81,7 @@ checks:
         !'%s'.format([pod]).contains('Unconfined') &&
         !pod.?volumes.orValue([]).exists(v, has(v.hostPath) || has(v.persistentVolumeClaim) &&
           volumes.exists(pv, (has(pv.spec.hostPath) || has(pv.spec.local)) &&
-            pv.spec.?claimRef.?name.orValue('') == v.persistentVolumeClaim.claimName)))
+            pv.spec.?claimRef.?name.orValue('') == v.persistentVolumeClaim.claimName))))
 - name: The pod keeps its other settings
   say: In deployment.yaml or in the cluster, {{app}} has lost a setting that breaks no rule.
   compare:

@@ -31,14 +31,15 @@ checks:
     spec: {template: {spec: {containers: [{name: web,
       readinessProbe: {httpGet: null, exec: {command: [sh, -c, "curl localhost; date"]}}}]}}}'
 - name: No healthy pod fails a probe
-  say: A probe asks for a page or a port that the server of a new pod does not have.
+  say: A probe asks for a page, port or protocol that the server of a new pod does not have.
   object: deployment/{{ns}}/{{app}}
   expr: >-
-    self.spec.template.spec.containers.all(c, ['command', 'args', 'lifecycle', 'volumeMounts'].exists(field, field in c) ||
+    self.spec.template.spec.containers.all(c, ['command', 'args', 'volumeMounts'].exists(field, field in c) ||
+      c.?lifecycle.?postStart.hasValue() ||
       [c.?livenessProbe.?httpGet.?port.or(c.?livenessProbe.?tcpSocket.?port).orValue(80)].all(port,
         port == 80 || c.name != 'web' ||
         c.?ports.orValue([]).exists(p, p.?name.orValue('') == port && p.containerPort == 80)) &&
-      ['livenessProbe', 'startupProbe'].all(probe,
+      ['livenessProbe', 'startupProbe'].all(probe, c[?probe].?httpGet.?scheme.orValue('HTTP') == 'HTTP' &&
         c[?probe].?httpGet.?path.orValue('/').matches('^/?(index[.]html|50x[.]html)?([?].*)?$')))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '

@@ -21,7 +21,7 @@ checks:
         .map(word, word.split('\n').filter(line, !line.trim().startsWith('#'))
           .map(line, line.split(' #')[0]).join('\n')).join(' ').matches(
         '^(.*sh( +-[a-z]*o +[a-z]+| +-[a-z-]+)+\\s+(set( +-[a-z]*o +[a-z]+| +-[a-z]+)+[;&\\s]+)?(exec +)?)?' +
-        '(/bin/|(/bin/)?busybox +)?echo +.?saved.?[;\\s]*$'))
+        '(((/usr)?/bin/)?env +)?(/bin/|(/bin/)?busybox +)?echo +.?saved.?[;\\s]*$'))
 - name: Backups do not overlap, and enough are kept
   say: The CronJob does not run one backup at a time, or keeps another number of Jobs.
   object: cronjob/{{ns}}/backup

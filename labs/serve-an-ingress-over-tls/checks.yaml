@@ -90,11 +90,15 @@ checks:
   untouched: {object: service/{{ns}}/pages}
   brokenBy: kubectl -n {{ns}} patch service pages -p '{"spec":{"type":"NodePort"}}'
 - name: The key stays private
-  say: A ConfigMap, or a Secret outside {{ns}}, holds a private key.
+  say: A ConfigMap, an Ingress, or a Secret outside {{ns}}, holds a private key.
   compare:
-    with: {maps: {objects: configmaps, namespace: "*"}, secrets: {objects: secrets, namespace: "*"}}
+    with:
+      maps: {objects: configmaps, namespace: "*"}
+      ingresses: {objects: ingresses, namespace: "*"}
+      secrets: {objects: secrets, namespace: "*"}
     # The second pattern is the start of a private key in Base64.
     expr: >-
-      (maps + secrets.filter(secret, secret.metadata['namespace'] != '{{ns}}')).all(o,
-        o.?data.orValue({}).all(name, value, !value.matches('PRIVATE KEY|LS0tLS1CRUdJTiB(SU0Eg|FQyB|QUklW)')))
+      (maps + ingresses + secrets.filter(secret, secret.metadata['namespace'] != '{{ns}}')).all(o,
+        [o.?data, o.metadata.?annotations].all(part,
+          part.orValue({}).all(name, value, !value.matches('PRIVATE KEY|LS0tLS1CRUdJTiB(SU0Eg|FQyB|QUklW)'))))
   brokenBy: kubectl -n default create secret tls astray --cert=tls.crt --key=tls.key

@@ -85,6 +85,12 @@ checks:
   expr: has(self.spec.externalIPs) || self.spec.type in ['NodePort', 'LoadBalancer']
   count: 0
   brokenBy: kubectl -n {{ns}} patch service orders -p '{"spec":{"externalIPs":["10.244.0.99"]}}'
+- name: No Ingress publishes a Service
+  say: An Ingress publishes a Service outside the cluster.
+  objects: ingresses
+  namespace: {{ns}}
+  count: 0
+  brokenBy: kubectl -n {{ns}} create ingress public --default-backend=orders:80
 - name: No endpoint was added manually
   say: A Service has an EndpointSlice that will not follow its pods.
   objects: endpointslices

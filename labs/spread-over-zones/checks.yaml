@@ -83,6 +83,28 @@ checks:
   brokenBy: |
     kubectl patch deployment {{app}} -p '
     spec: {template: {spec: {topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone, minDomains: 5}]}}}'
+- name: There is a node for a fourth replica
+  say: The rules of {{app}} allow only one replica on each node, and fewer than four nodes.
+  compare:
+    with:
+      deployment: {object: "deployment/default/{{app}}"}
+      nodes: {objects: nodes}
+    expr: >-
+      [deployment.spec.template.spec.?affinity.orValue({})].all(rules,
+        !rules.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(term,
+          term.topologyKey == 'kubernetes.io/hostname') ||
+        nodes.map(node, node.metadata).filter(node,
+          rules.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([{}]).exists(term,
+            term.?matchFields.orValue([]).all(e, (e.operator == 'In') == (node.name in e.values)) &&
+            term.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
+              (e.key in node.labels && (!has(e.values) || node.labels[e.key] in e.values))))).size() >= 4)
+  brokenBy: |
+    kubectl patch deployment {{app}} -p '
+    spec: {template: {spec: {affinity: {
+      nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [
+        {matchExpressions: [{key: disk, operator: Exists}]}]}},
+      podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [
+        {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: {{app}}}}}]}}}}}'
 - name: There is no autoscaler
   say: A HorizontalPodAutoscaler can change the number of replicas.
   untouched: {objects: hpa, namespace: default, additions: false}
