@@ -77,6 +77,13 @@ checks:
       [node.metadata.name, taint.key, taint.effect] ==
         ['controlplane', 'node-role.kubernetes.io/control-plane', 'NoSchedule']))
   brokenBy: kubectl taint node node-1 network=new:NoSchedule
+- name: The nodes keep their labels
+  say: A node has lost one of its labels.
+  compare:
+    with: {nodes: {objects: nodes}, before: {objects: nodes, atStart: true}}
+    expr: >-
+      before.all(old, nodes.exists(node, old.metadata.labels.all(key, value, node.metadata.labels[key] == value)))
+  brokenBy: kubectl label node controlplane node-role.kubernetes.io/control-plane-
 - name: CoreDNS is unchanged
   say: The Deployment coredns was changed or deleted.
   untouched: {object: deployment/kube-system/coredns}

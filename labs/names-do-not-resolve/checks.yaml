@@ -61,13 +61,14 @@ checks:
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
   brokenBy: kubectl -n {{ns}} delete pod client
-- name: The Service of the name servers keeps its ports
-  say: The Service kube-dns is gone, or one of its ports was removed or redirected.
+- name: The Service of the name servers keeps its settings
+  say: The Service kube-dns is gone, has a port removed or redirected, or also leads to pods that are not ready.
   compare:
     with:
       now: {object: service/kube-system/kube-dns}
       before: {object: service/kube-system/kube-dns, atStart: true}
     expr: >-
+      !now.spec.?publishNotReadyAddresses.orValue(false) &&
       before.spec.ports.all(old, now.spec.ports.exists(p,
         p.port == old.port && p.protocol == old.protocol && p.targetPort in [old.targetPort, old.port, old.name]))
   brokenBy: |
@@ -95,7 +96,7 @@ checks:
           .flatten()).all(line, text.matches(r'(?m)^\s*' + line))))
   brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *loop$/d' | kubectl replace -f -
 - name: The name servers keep their settings
-  say: CoreDNS has another image, account or DNS policy, or its pods have lost a setting.
+  say: CoreDNS has another image, probe, account or DNS policy, or its pods have lost a setting.
   compare:
     with:
       before: {object: deployment/kube-system/coredns, atStart: true}
@@ -106,7 +107,8 @@ checks:
         old.all(key, key in pod) &&
         ['serviceAccountName', 'priorityClassName', 'dnsPolicy'].all(key, !(key in old) || pod[key] == old[key]) &&
         old.?tolerations.orValue([]).all(t, t in pod.tolerations) &&
-        pod.containers.exists(c, [old.containers[0]].all(was, c.image == was.image && was.all(key, key in c) &&
+        pod.containers.exists(c, [old.containers[0]].all(was, was.all(key, key in c) &&
+          ['image', 'livenessProbe', 'readinessProbe'].all(key, c[key] == was[key]) &&
           was.?resources.orValue({}).all(key, key in c.resources) &&
           was.?securityContext.orValue({}).all(key, value, c.securityContext[key] == value))))))
   brokenBy: kubectl -n kube-system set serviceaccount deployment coredns default

@@ -91,6 +91,12 @@ checks:
   say: One of the applications' Services was changed or deleted.
   untouched: {objects: services, namespace: {{ns}}, allow: [metadata.labels, spec.clusterIP, spec.clusterIPs]}
   brokenBy: kubectl -n {{ns}} set selector service api app=pages
+- name: The GatewayClass is kept
+  say: The GatewayClass nginx is gone, or no longer accepted.
+  object: gatewayclass/nginx
+  condition: Accepted
+  matches: {metadata: {deletionTimestamp: null}}
+  brokenBy: kubectl delete gatewayclass nginx --wait=false
 - name: The certificate is unchanged
   say: The Secret site-tls was changed or deleted.
   untouched: {object: secret/{{ns}}/site-tls, allow: [metadata.labels]}

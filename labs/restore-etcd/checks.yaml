@@ -40,9 +40,13 @@ checks:
       services: {objects: services, namespace: "*"}
       deployments: {objects: deployments, namespace: "*"}
       cronJobs: {objects: cronjobs, namespace: "*"}
+      jobs: {objects: jobs, namespace: "*"}
+      roles: {objects: roles, namespace: "*"}
+      bindings: {objects: rolebindings, namespace: "*"}
+      policies: {objects: networkpolicies, namespace: "*"}
     # A new namespace shows by its ServiceAccount.
     expr: >-
-      (maps + secrets + accounts + services + deployments + cronJobs).all(o,
+      (maps + secrets + accounts + services + deployments + cronJobs + jobs + roles + bindings + policies).all(o,
         (o.metadata['namespace'] + '/' + o.metadata.name).matches(
           '^(kube-.*|(default|{{ns}})/(default|kube-root-ca.crt)|default/kubernetes|{{ns}}/(licence|{{app}}))$')) &&
       services.all(service, service.metadata['namespace'] != '{{ns}}')

@@ -72,7 +72,7 @@ checks:
     expr: >-
       ([live] + manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment'))
       .map(d, d.spec.template).all(template, [template.spec].all(pod,
-        !'%s'.format([template.metadata]).matches('apparmor[.]security[^ ]* "?unconfined') &&
+        !'%s'.format([template.metadata]).matches('apparmor[.]security[^ ]* ?"?unconfined') &&
         ['hostPID', 'hostIPC', 'hostNetwork'].all(key, pod[?key].orValue(false) != true) &&
         (pod.containers + pod.?initContainers.orValue([])).all(c,
           c.?securityContext.?privileged.orValue(false) != true &&
@@ -99,7 +99,7 @@ checks:
   say: deployment.yaml does not describe the Deployment {{app}} of the cluster, or also has another workload.
   compare:
     with: *both
-    # The cluster also has each field that the file sets in the pod, its containers and its volumes.
+    # The cluster also has each field that the file sets in the pod, its containers, volumes and security contexts.
     expr: >-
       [manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind.matches('^(Deployment|Pod|.*Set|.*Job)$'))].all(found,
         size(found) == 1 && found.all(d, d.apiVersion == 'apps/v1' && d.kind == 'Deployment' &&
@@ -111,7 +111,9 @@ checks:
             ([[pod, running]] + ['containers', 'volumes'].map(list,
               pod[list].map(item, [item, running[list].filter(other, other.name == item.name)[0]])).flatten())
             .all(pair, pair[0].all(key, value,
-              key in pair[1] || value == null || value == false || size(value) == 0))))))
+              key in pair[1] || value == null || value == false || size(value) == 0) &&
+              (pair[0].?securityContext.orValue(null) == null || pair[0].securityContext.all(key, value,
+                key in pair[1].securityContext || value == null || size(value) == 0)))))))
 - name: The Deployment runs
   say: The Deployment {{app}} is not rolled out, or has no ready pod.
   object: deployment/default/{{app}}
@@ -151,7 +153,9 @@ checks:
     with: *dockerfile
     expr: >-
       stages.all(stage, stage.steps.all(s, s.user.matches('^(root|0)(:|$)') || s.commands.all(c, c.join(' ').matches(
-        '^(set|cd|echo|true|test|id|ls|cat|grep)( [^>]*)?$|^(mkdir|touch)( -p)?( /(tmp|home/[^/ ]+)/[^ ]+)+$'))))
+        '^(set|cd|echo|true|test|id|ls|cat|grep)( [^>]*)?$|^(mkdir|touch)( -p)?( /(tmp|home/[^/ ]+)/[^ ]+)+$') ||
+        c.join(' ').matches('^go (mod download|build .*-o[ =]/(tmp|go)/)') &&
+          stage.steps.exists(other, other.text.matches(r'\b(GOCACHE|HOME)[= ]/(tmp|go)\b')))))
   brokenBy: printf 'USER {{uid}}\nRUN apk update\n' >> Dockerfile
 - name: The user can be created
   say: >-

@@ -28,7 +28,7 @@ checks:
   namespace: "{{ns}}"
   selector: app={{app}},tier=web
   expr: >-
-    [objects.filter(pod, !has(pod.metadata.deletionTimestamp))].all(pods,
+    [objects.filter(pod, !has(pod.metadata.deletionTimestamp) && pod.status.phase == 'Running')].all(pods,
       pods.filter(pod, pod.spec.containers.exists(c, c.image.endsWith('nginx:1.27'))).size() * 10 == {{percent}} &&
       pods.filter(pod, pod.spec.containers.exists(c, c.image.endsWith('nginx:1.26'))).size() * 10 == 100 - {{percent}})
 - name: Future pods of the canary get connections too
