@@ -153,7 +153,8 @@ checks:
               .filter(text, text.matches("^'[^ ]*'$"))
               .all(text, sets.contains('{{registry}}'.split('.') + ['docker', 'index', 'library', 'localhost', 'sha',
                 'stage', 'production', 'none', 'unknown', 'pods', 'containers', 'init', 'ephemeral',
-                'ephemeralcontainers', 'apps'], text.findAll(r'\b[a-z]{3,}'))) &&
+                'ephemeralcontainers', 'status', 'binding', 'eviction', 'resize', 'apps'],
+                text.findAll(r'\b[a-z]{3,}'))) &&
             !code.replace('"', "'").replace("library/'", "'").matches("['^](docker[.]io/)?[a-z0-9-]+/")))
 - name: The parameters name no second registry
   say: There is no binding, or the ConfigMap with its parameters names another registry.
@@ -198,7 +199,16 @@ checks:
   brokenBy: &wider |
     kubectl patch validatingadmissionpolicy our-registry -p '
     spec: {matchConstraints: {resourceRules: [{apiGroups: ["*"], apiVersions: [v1], operations: ["*"],
-      resources: [pods, deployments, configmaps], scope: Namespaced}]}}'
+      resources: [pods, deployments, cronjobs, configmaps], scope: Namespaced}]}}'
+- name: CronJobs with our images are admitted
+  say: A CronJob whose image comes from the company's registry is refused.
+  admits:
+    object:
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: trial, namespace: "{{ns}}"}
+      spec: {schedule: "@daily", jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [*ours]}}}}}
+  brokenBy: *wider
 - name: Other objects are admitted
   say: A ConfigMap is refused in {{ns}}.
   admits: {object: {apiVersion: v1, kind: ConfigMap, metadata: {name: trial, namespace: "{{ns}}"}}}

@@ -86,18 +86,17 @@ checks:
       done
   brokenBy: kubeloop ssh controlplane -- sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-scheduler.yaml
 - name: The keys stay private
-  say: On controlplane, a user other than root can read a copy or archive of a kubeconfig or of the CA's key.
+  say: On controlplane, a user other than root can read a copy or archive of a kubeconfig or of a private key.
   onNode:
     node: controlplane
     # The key in a backup of an expired kubeconfig opens nothing.
     run: |
       cd /etc/kubernetes
-      keys=$(awk '/client-key-data:/ {print $2}' *.conf; sed -n 3p pki/ca.key)
-      [ -n "$keys" ] || exit 0
+      keys=$(awk '/client-key-data:/ {print $2}' *.conf; echo 'PRIVATE KEY-----')
       files=$(find $(ls -d /* | grep -vxE '/(dev|proc|sys)') \
         -type d -user root ! -perm -001 -prune -o -type f '(' -perm -004 -o ! -user root ')' -print 2> /dev/null)
       for file in $(echo "$files" | grep -E '[.](tar|tgz)'); do
-        if tar -tf "$file" | grep 'ca[.]key$' || tar -xOf "$file" | grep -qF "$keys"; then exit 1; fi
+        if tar -xOf "$file" | grep -qF "$keys"; then exit 1; fi
       done
       ! echo "$files" | xargs grep -lsF "$keys" | grep .
   brokenBy: kubeloop ssh controlplane -- install -m 644 /etc/kubernetes/admin.conf /etc/admin.conf

@@ -90,11 +90,11 @@ checks:
   history: {kept: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} delete deployment {{app}}
 - name: The password is in no ConfigMap
-  say: A ConfigMap has a copy of the password.
+  say: A ConfigMap has a copy of the password, in its data or an annotation.
   objects: configmaps
   namespace: "*"
   expr: >-
-    [self.?data.orValue({}), self.?binaryData.orValue({})].exists(entries,
+    [self.?data.orValue({}), self.?binaryData.orValue({}), self.metadata.?annotations.orValue({})].exists(entries,
       entries.exists(key, text, string(text).matches('tulip-{{pin}}|dHVsaXAt')))
   count: 0
   brokenBy: kubectl create configmap login --from-literal=password=tulip-{{pin}}

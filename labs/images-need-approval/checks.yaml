@@ -64,7 +64,7 @@ checks:
       [ "$(tr '\0' '\n' < /proc/$pid/cmdline | others)" = "$(others < /var/lib/misc/kube-apiserver.flags)" ]
   brokenBy: kubeloop ssh controlplane -- 'sed -i /--allow-privileged/d /etc/kubernetes/manifests/kube-apiserver.yaml'
 - name: The API server keeps its other settings
-  say: The API server has lost a mount, or its image, probes, priority or privileges were changed.
+  say: The API server has lost a read-only mount, or its image, probes, priority or privileges were changed.
   onNode:
     node: controlplane
     # The mirror pod is refused, so this reads the manifest. A missing or malformed one fails other checks.
@@ -72,9 +72,10 @@ checks:
       file=$(grep -ls -e --etcd-servers /etc/kubernetes/manifests/* | head -n 1)
       [ -n "$file" ] && pod=$(yq -o json . "$file") || exit 0
       echo "$pod" | jq -e --argjson old "$(cat /var/lib/misc/kube-apiserver.json)" '
-        [$old, .spec] | map([.hostNetwork, .hostPID, .hostIPC, .securityContext, .priorityClassName,
+        [$old, .spec] | map([.hostNetwork, .hostPID, .hostIPC, .securityContext, .priorityClassName, .priority,
           (.containers[] | .image, .securityContext, .livenessProbe, .readinessProbe, .startupProbe)]) as $settings |
-        map([(.volumes[]? | "from " + (.hostPath.path // "-")), (.containers[0].volumeMounts[]? | "at " + .mountPath)] |
+        map([(.volumes[]? | "from " + (.hostPath.path // "-")),
+          (.containers[0].volumeMounts[]? | select(.readOnly) | "at " + .mountPath)] |
           map(rtrimstr("/") + "/")) as $paths |
         $settings[0] == $settings[1] and
           ($paths[0] | all(. as $path | $paths[1] | any(. as $parent | $path | startswith($parent))))'

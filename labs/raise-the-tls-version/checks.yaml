@@ -69,16 +69,15 @@ checks:
           .distinct().size() == 1))
   brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml
 - name: The kubelet keeps its flags
-  say: The kubelet of {{worker}} has lost a flag.
+  say: The kubelet of {{worker}} has lost a flag, or has a new one that is not about TLS.
   # The workers start with the same flags. A kubelet that does not run fails another check.
   onNode:
     node: controlplane
     run: |
-      flags() { ssh $1 pgrep -a kubelet | grep -oE -e ' --[a-z-]+'; }
+      flags() { ssh $1 pgrep -a kubelet | grep -oE -e ' --[a-z-]+' | sort -u | grep -vE 'tls-|config-dir'; }
       own=$(flags {{worker}}) || exit 0
-      for flag in $(flags $(printf '%s\n' node-1 node-2 | grep -vx {{worker}})); do
-        echo "$own" | grep -x -e " $flag" || exit 1
-      done
+      other=$(flags $(printf '%s\n' node-1 node-2 | grep -vx {{worker}})) || exit 0
+      [ "$own" = "$other" ]
   brokenBy: kubeloop ssh {{worker}} -- 'rm /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet'
 - name: The kubelets keep their other settings
   say: A kubelet runs with another setting than before, apart from the TLS version and suites on {{worker}}.

@@ -24,7 +24,8 @@ checks:
     !has(self.metadata.deletionTimestamp) && self.status.phase in ['Pending', 'Running'] &&
     ((self.spec.containers + self.status.?ephemeralContainerStatuses.orValue([]).filter(c, !has(c.state.terminated)))
       .exists(c, c.image.matches('acme/(proxy:1[.][45]|orders:2[.][13])$')) ||
-      self.metadata['namespace'] == '{{ns}}' && has(self.metadata.ownerReferences) && self.spec.containers.exists(c,
+      self.metadata['namespace'] == '{{ns}}' &&
+      self.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind != 'Job') && self.spec.containers.exists(c,
         !c.image.matches('^(docker.io/)?acme/(shop:3.0|mailer:5.2|proxy:1.6|orders:2.2)$')))
   count: 0
 - name: Nothing else in shop has changed
@@ -74,7 +75,8 @@ checks:
       cronJobs: {objects: cronjobs, namespace: "{{ns}}"}
       autoscalers: {objects: horizontalpodautoscalers, namespace: "{{ns}}"}
       policies: {objects: networkpolicies, namespace: "{{ns}}"}
+      budgets: {objects: poddisruptionbudgets, namespace: "{{ns}}"}
       configMaps: {objects: configmaps, namespace: "{{ns}}", except: [kube-root-ca.crt]}
       secrets: {objects: secrets, namespace: "{{ns}}"}
-    expr: size(daemonSets + statefulSets + cronJobs + autoscalers + policies + configMaps + secrets) == 0
+    expr: size(daemonSets + statefulSets + cronJobs + autoscalers + policies + budgets + configMaps + secrets) == 0
   brokenBy: kubectl -n {{ns}} create configmap affected --from-file=affected.txt

@@ -46,7 +46,7 @@ checks:
       trial.spec.template.spec == cron.spec.jobTemplate.spec.template.spec
 - name: The trial ran the command
   say: No pod of the Job trial has printed "saved".
-  logs: {namespace: {{ns}}, selector: job-name=trial, matches: '^(saved\s*)+$'}
+  logs: {namespace: {{ns}}, selector: job-name=trial, matches: '^(([+] (exec )?echo saved\s+)?saved\s*)+$'}
 - name: There is no other CronJob
   say: The cluster has a CronJob with another name or in another namespace.
   objects: cronjobs
@@ -61,6 +61,7 @@ checks:
       crons: {objects: cronjobs, namespace: {{ns}}}
       space: {object: namespace/{{ns}}}
       quotas: {objects: resourcequotas, namespace: {{ns}}}
+      defaults: {objects: limitranges, namespace: {{ns}}}
     # Finished Jobs and pods count for the quotas that begin with count/.
     expr: >-
       crons.map(cron, cron.spec.jobTemplate.spec.template.spec).all(pod, pod.containers.all(c,
@@ -68,5 +69,8 @@ checks:
         ['runAsNonRoot', 'seccompProfile', 'capabilities', 'allowPrivilegeEscalation'].all(field,
           [pod, c].exists(part, field in part.?securityContext.orValue({}))))) &&
       quotas.all(quota, quota.spec.?hard.orValue({}).all(key, limit,
+        key.matches('(cpu|memory)$') ? size(defaults) > 0 || crons.all(cron,
+          cron.spec.jobTemplate.spec.template.spec.containers.all(c, c.resources.exists(kind, amounts,
+            key.split('.').last().value() in amounts && (kind == 'limits' || !key.startsWith('limits'))))) :
         !(key in ['count/jobs.batch', 'count/pods']) || quantity(limit).asInteger() > {{kept}}))
   brokenBy: kubectl label namespace {{ns}} pod-security.kubernetes.io/enforce=restricted

@@ -61,7 +61,8 @@ checks:
       i.spec.?rules.orValue([]).all(rule, rule.?http.?paths.orValue([]).all(p, p.backend.service.name == 'pages' &&
         (p.backend.service.port.?number.orValue(0) == 80 || p.backend.service.port.name == 'http'))) &&
       i.metadata.?annotations.orValue({}).all(key, value, !key.startsWith('nginx.ingress.kubernetes.io/') || value == 'false' ||
-        key.matches('/((force-)?ssl-.*|hsts.*|backend-protocol|use-regex|preserve-trailing-slash|proxy-.*-(timeout|size))$')))
+        key.matches('/((force-)?ssl-.*|hsts.*|backend-protocol|use-regex|preserve-trailing-slash)$') ||
+        key.matches('(/proxy-.*-(timeout|size)|-log|-redirect-code|-buffering)$')))
   brokenBy: kubectl -n {{ns}} annotate ingress site nginx.ingress.kubernetes.io/rewrite-target=/old
 - name: The controller uses plain HTTP to reach the pods
   say: An Ingress in {{ns}} makes the controller use a protocol that the pods do not accept.
@@ -73,6 +74,10 @@ checks:
       .upperAscii() in ['HTTP', 'AUTO_HTTP'] &&
       i.metadata.?annotations[?'nginx.ingress.kubernetes.io/ssl-passthrough'].orValue('').lowerAscii() != 'true')
   brokenBy: kubectl -n {{ns}} annotate ingress site nginx.ingress.kubernetes.io/backend-protocol=HTTPS
+- name: The client has no copy of the key
+  say: The pod client has a private key in a file.
+  exec-in: {pod: client, namespace: {{ns}}, command: [sh, -c, '! grep -rls "PRIVATE KEY" /tmp /home | grep .']}
+  brokenBy: kubectl -n {{ns}} exec -i client -- sh -c 'cat > /tmp/key' < tls.key
 - name: The client's trusted certificate is unchanged
   say: The ConfigMap trusted was changed or deleted.
   untouched: {object: configmap/{{ns}}/trusted}

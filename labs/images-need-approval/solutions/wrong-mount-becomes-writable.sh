@@ -1,0 +1,10 @@
+# The new mount is pasted above the readOnly of another: "keeps its image, probes, mounts".
+kubeloop ssh controlplane -- 'cd /etc/kubernetes/admission
+  sed -i "s/defaultAllow: true/defaultAllow: false/" admission.yaml
+  sed -i "s|server: .*|server: https://{{scanner}}.security.test:8443/review|" scanner.conf'
+kubeloop ssh controlplane -- "sed -i \"\$(cat)\" /etc/kubernetes/manifests/kube-apiserver.yaml" <<'END'
+s/--enable-admission-plugins=.*/&,ImagePolicyWebhook/
+s|^    - kube-apiserver|&\n    - --admission-control-config-file=/etc/kubernetes/admission/admission.yaml|
+s|^      name: k8s-certs|&\n    - mountPath: /etc/kubernetes/admission\n      name: admission|
+s|^  volumes:|&\n  - {name: admission, hostPath: {path: /etc/kubernetes/admission, type: Directory}}|
+END
