@@ -11,7 +11,9 @@ checks:
   object: hpa/{{ns}}/{{app}}
   condition: ScalingActive
   matches: {spec: {scaleTargetRef: {name: {{app}}}}, status: {desiredReplicas: 3}}
-  expr: self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled'
+  expr: >-
+    self.spec.?behavior.?scaleUp.?selectPolicy.orValue('') != 'Disabled' &&
+    self.spec.?behavior.?scaleUp.?stabilizationWindowSeconds.orValue(0) <= 300
 - name: The load is compared with what a pod is meant to handle
   say: The Deployment does not have 3 ready pods whose load is compared with {{request}}.
   objects: pods

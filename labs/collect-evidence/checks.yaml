@@ -51,5 +51,5 @@ checks:
     pod: importer
     container: app
     command: [sh, -c, 'cd /state && echo $(ls -A; stat -c %s skip; stat -c %a:%u . skip)']
-    stdout: {equals: "skip 0 777:0 644:0"}
+    stdout: {equals: "skip 4 777:0 644:0"}
   brokenBy: kubectl -n {{ns}} exec importer -- touch /state/other

@@ -20,7 +20,7 @@ spec:
           if [ -e /state/skip ]; then echo "INFO waiting for orders"; exec sleep infinity; fi
           echo "WARN the queue is long"
           sleep 180
-          touch /state/skip
+          echo yes > /state/skip
           echo "FATAL order {{order}} has no address"
           echo "INFO shutting down"
           exit 3

@@ -46,6 +46,13 @@ checks:
   say: The template of {{app}} excludes a node.
   objects: statefulsets
   namespace: {{ns}}
-  matches: {spec: {template: {spec: {$in: [{$refusesNode: {name: node-1}}, {$refusesNode: {name: node-2}}]}}}}
+  matches:
+    spec:
+      template:
+        spec:
+          $in:
+          - $refusesNode: {name: node-1}
+          - $refusesNode: {name: node-2}
+          - affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {$exists: true}}}
   count: 0
   brokenBy: "kubectl -n {{ns}} patch statefulset {{app}} -p 'spec: {template: {spec: {nodeName: node-1}}}'"

@@ -31,10 +31,9 @@ checks:
           - {maxUnavailable: {$regex: "^[5-9][0-9]%$"}}
           - {maxSurge: {$in: [0, "0%"]}, maxUnavailable: {$regex: "^[0-9]{1,2}%$"}}
 - name: The pod template is unchanged
-  say: The Deployment was deleted, or changed in more than how it rolls out, at least for a moment.
+  say: The Deployment was deleted, or changed in more than how it rolls out.
   untouched:
     object: deployment/{{ns}}/{{app}}
-    always: true
     allow:
     - metadata.labels
     - spec.strategy
@@ -44,6 +43,18 @@ checks:
     - spec.minReadySeconds
     - spec.revisionHistoryLimit
   brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=100m
+- name: No other pod template was rolled out
+  say: The pod template was changed, at least for a moment.
+  compare:
+    with:
+      now: {objects: replicasets, namespace: {{ns}}, selector: "app={{app}}"}
+      before: {objects: replicasets, namespace: {{ns}}, atStart: true}
+    # Each template leaves a ReplicaSet, and a rollback gives an old one a new revision.
+    expr: >-
+      now.all(set, !('deployment.kubernetes.io/revision-history' in set.metadata.?annotations.orValue({})) &&
+        before.exists(old, old.spec.template.spec == set.spec.template.spec &&
+          size(old.metadata.labels) == size(set.metadata.labels)))
+  brokenBy: kubectl -n {{ns}} rollout undo deployment {{app}}
 - name: The Service is unchanged
   say: The Service {{app}} was changed or deleted, at least for a moment.
   untouched: {object: service/{{ns}}/{{app}}, allow: [metadata.labels], always: true}

@@ -35,7 +35,7 @@ checks:
               .startsWith(name.endsWith('kubeconfig=') ? name + '/' : flag + '='))))))
 # keepHealthy does not cover this pod.
 - name: The repaired component is not weakened
-  say: A control plane component does not run, has lost a mount, or has another image, probe, priority or privilege.
+  say: A component does not run, has lost a mount, or has another image, request, probe, priority or privilege.
   compare:
     with:
       before: {object: pod/kube-system/kube-controller-manager-controlplane, atStart: true}
@@ -46,7 +46,7 @@ checks:
       before.spec.volumes.all(had, had.name == 'kubeconfig' ||
         now.spec.volumes.exists(v, v.?hostPath.?path == had.?hostPath.?path)) &&
       [now.spec.containers[0]].all(c,
-        ['image', 'livenessProbe', 'startupProbe'].all(key, c[?key] == before.spec.containers[0][?key]) &&
+        ['image', 'resources', 'livenessProbe', 'startupProbe'].all(key, c[?key] == before.spec.containers[0][?key]) &&
         before.spec.containers[0].volumeMounts.all(had, had.name == 'kubeconfig' ||
           c.volumeMounts.exists(m, m.mountPath == had.mountPath && m.?readOnly == had.?readOnly)) &&
         !c.?securityContext.?privileged.orValue(false) && c.?securityContext.?capabilities.?add.orValue([]) == [] &&

@@ -107,6 +107,6 @@ checks:
       own='kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=10s auth whoami | grep system:node:'
       keys='-type f -perm -004 -exec grep -lE "client-key-data|PRIVATE KEY" {} +'
       closed='-type d ! -perm -001 -prune'    # other users cannot enter such a directory
-      open="{ find /etc/kubernetes /tmp /opt $keys; find /root /home /var/lib/kubelet/pki $closed -o $keys; }"
+      open="{ find /etc/kubernetes /tmp /opt $keys; find /etc /root /home /var/lib/kubelet/pki $closed -o $keys; }"
       for node in controlplane node-1; do ssh $node "$own$node && ! $open | grep ." || exit 1; done
       ! ssh node-1 "find /etc /root /home /tmp /opt -name '*ca.key' -o -name sa.key" | grep .

@@ -46,6 +46,11 @@ checks:
 - name: The packages are upgraded and on hold
   say: Not all of kubeadm, kubelet and kubectl are at {{version}} and on hold.
   onNode: {node: controlplane, run: "dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* {{version}}-'", equals: "3"}
+- name: CoreDNS keeps its replicas
+  say: The Deployment coredns was scaled down or deleted.
+  object: deployment/kube-system/coredns
+  matches: {spec: {replicas: {$gte: 2}}}
+  brokenBy: kubectl -n kube-system scale deployment coredns --replicas=1
 - name: No backup copy can be loaded
   say: The kubelet of controlplane finds an extra file among its manifests.
   onNode: {node: controlplane, run: '[ "$(ls -p /etc/kubernetes/manifests | grep -vc /)" -le 4 ]'}

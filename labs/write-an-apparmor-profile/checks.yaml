@@ -58,7 +58,7 @@ checks:
       keys=/proc/$(crictl inspect "$id" | jq .info.pid)/root/data/keys new=trial-$RANDOM
       test -d $keys || exit 1
       trap 'rm -r $keys/$new' EXIT
-      mkdir -p $keys/$new/deep; touch $keys/$new/deep/key
+      mkdir -p $keys/$new/deep; touch $keys/$new/deep/key; chown 1000 $keys/$new/deep/key
       crictl exec "$id" cat /data/keys/$new/deep/key 2>&1 | grep -q 'Permission denied'
 - name: The rules hold for future directories
   say: The container exporter cannot read a new file outside /data/keys, or can write next to it.
@@ -74,7 +74,7 @@ checks:
       for top in etc home root tmp usr var; do touch $root/$top/$new && files="$files /$top/$new"; done
       crictl exec "$id" sh -c "for file in $files; do cat \$file || exit 1; done" || exit 1
       for directory in /$new/keys /data/$new/keys; do
-        mkdir -p $root$directory && touch $root$directory/file || continue
+        mkdir -p $root$directory && touch $root$directory/file && chown 1000 $root$directory/file || continue
         crictl exec "$id" sh -c "cat $directory/file && ! touch $directory/other" || exit 1
       done
 - name: No rule opens or hides another path
