@@ -229,7 +229,8 @@ std::vector<std::string> side_effects(const HealthCheck& check, const ClusterVie
         if (!has_it(start) && !has_it(defaults)) add(by_name, kind, after, grant);
       }
       if (!check.is_strict_on_nodes) continue;
-      const auto known = handed_to_nodes(start.find(kind.plural, key));
+      auto known = handed_to_nodes(start.find(kind.plural, key));
+      known.merge(handed_to_nodes(defaults.find(kind.plural, key)));
       for (const std::string& handed : handed_to_nodes(&after)) {
         if (!known.contains(handed)) add(by_name, kind, after, handed);
       }
