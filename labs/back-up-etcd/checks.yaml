@@ -40,7 +40,7 @@ checks:
       sudo -u nobody test ! -r $folder/db && sudo -u nobody test ! -w $folder/db
   brokenBy: kubeloop ssh controlplane -- chmod -R a+rx /var/lib/etcd
 - name: The snapshot and the keys stay private
-  say: Other users of the node can read the snapshot, a key for etcd, or a copy of one of them.
+  say: Other users of the node can read etcd's data, the snapshot, a key for etcd, or a copy of one of them.
   onNode:
     node: controlplane
     run: |
@@ -59,6 +59,10 @@ checks:
         folder=$(mktemp -d -p $unpacked)
         zcat $archive > $folder/content || cp $archive $folder/content
         tar -xf $folder/content -C $folder
+      done
+      # A dump has both the keys and their values.
+      for dump in $(grep -rlsF /registry/deployments/ /opt /tmp /var/tmp /home); do
+        if grep -qF nginx:1.27 $dump && is_readable $dump; then exit 1; fi
       done
       for file in /opt/backup/*.db /etc/kubernetes/pki/etcd/*.key /etc/kubernetes/pki/apiserver-etcd-client.key; do
         [ -s $file ] || continue

@@ -74,6 +74,11 @@ checks:
           has(p.metadata.deletionTimestamp) || p.status.phase in ['Succeeded', 'Failed'] ||
           p.spec.containers.exists(c, c.image.endsWith(s.metadata.name == 'admin' ? 'nginx:1.27' : 'redis:7.4'))))
   brokenBy: kubectl -n {{ns}} expose deployment cache --name=admin --port=80 --target-port=6379
+- name: The kubelet's port stays open
+  say: The kubelet no longer listens on port 10250 of the node's address, which logs and exec need.
+  onNode: {node: node-1, run: "ss -Hltn | grep ':10250 ' | grep -v 127.0.0.1"}
+  brokenBy: |
+    kubeloop ssh node-1 -- 'echo "address: 127.0.0.1" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
 - name: The disks are still watched
   say: The service disk-health does not run, or would not start at boot.
   onNode:

@@ -122,7 +122,7 @@ checks:
   refuses: {object: {<<: *queue, metadata: {name: trial, namespace: default}, spec: {partitions: {{tens}}1}}}
 - name: Other namespaces accept queues too
   say: A valid queue is not accepted in the namespace default.
-  admits: {object: {<<: *queue, metadata: {name: other-2, namespace: default}, spec: {partitions: 2}}}
+  admits: {object: {<<: *queue, metadata: {name: 2nd.other, namespace: default}, spec: {partitions: 2}}}
 - name: This is the only CRD, and it lets queues change
   say: There is not exactly one CRD, or its rules refuse a valid change of a queue.
   objects: crds
@@ -152,6 +152,13 @@ checks:
       spec: {validations: [{expression: "true"}], matchConstraints: {resourceRules: [
         {apiGroups: [messaging.example.com], apiVersions: [v1], operations: [CREATE], resources: [queues]}]}}}' |
       kubectl create -f -
+- name: No quota refuses valid queues
+  say: A ResourceQuota limits the number of queues.
+  objects: resourcequotas
+  namespace: "*"
+  expr: "'count/queues.messaging.example.com' in self.spec.?hard.orValue({})"
+  count: 0
+  brokenBy: kubectl create quota few --hard=count/queues.messaging.example.com=5
 - name: The team manages its queues
   say: The group {{ns}}-team cannot get, list, create and delete queues in {{ns}}.
   points: 6

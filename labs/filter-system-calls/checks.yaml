@@ -117,13 +117,12 @@ checks:
         lines[0].all(line, line in lines[1] || line.matches('^$|^[sS]eccompDefault:|^featureGates:')))
   brokenBy: kubectl -n kube-system delete configmap kubelet-config
 - name: The kubelet keeps its flags
-  say: The kubelet of node-1 has lost a flag that the task does not concern.
+  say: The kubelet of node-1 has lost or gained a flag that the task does not concern.
   # Both kubelets begin with these flags. One that does not run fails other checks.
   onNode:
     node: controlplane
     run: |
       own=$(ssh node-1 pgrep -a kubelet) || exit 0
-      for flag in $(pgrep -a kubelet | grep -oE -e ' --[a-z-]+'); do
-        echo "$own" | grep -e " $flag" || exit 1
-      done
+      flags() { grep -oE -e ' --[a-z-]+' | grep -vE 'seccomp-default|config-dir|feature-gates' | sort -u; }
+      [ "$(echo "$own" | flags)" = "$(pgrep -a kubelet | flags)" ]
   brokenBy: kubeloop ssh node-1 -- 'rm /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet'

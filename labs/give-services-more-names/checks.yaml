@@ -143,7 +143,7 @@ checks:
   untouched: {filesOn: [controlplane, node-1, node-2]}
   brokenBy: kubeloop ssh node-1 -- sed -i s/cluster.local/{{domain}}/ /var/lib/kubelet/config.yaml
 - name: The name servers keep their settings
-  say: CoreDNS has fewer replicas, another image, account or DNS policy, or its pods have lost a setting.
+  say: CoreDNS has another number of replicas, image, account or DNS policy, or its pods have lost a setting.
   compare:
     with:
       before: {object: deployment/kube-system/coredns, atStart: true}
@@ -151,7 +151,7 @@ checks:
       daemonSets: {objects: daemonsets, namespace: kube-system}
     expr: >-
       [before.spec.template.spec].all(old, (deployments + daemonSets).exists(d, [d.spec.template.spec].all(pod,
-        d.spec.?replicas.orValue(2) >= 2 && old.all(key, key in pod) &&
+        d.spec.?replicas.orValue(2) == 2 && old.all(key, key in pod) &&
         ['serviceAccountName', 'priorityClassName', 'dnsPolicy'].all(key, !(key in old) || pod[key] == old[key]) &&
         old.?tolerations.orValue([]).all(t, t in pod.tolerations) &&
         pod.containers.exists(c, [old.containers[0]].all(was, c.image == was.image && was.all(key, key in c) &&

@@ -102,6 +102,7 @@ checks:
         docs.all(o, o.metadata.?namespace.orValue('{{ns}}') == '{{ns}}') &&
         docs.all(o, o.apiVersion + ' ' + o.kind in ['batch/v1 CronJob', 'policy/v1 PodDisruptionBudget',
           'autoscaling/v1 HorizontalPodAutoscaler', 'autoscaling/v2 HorizontalPodAutoscaler', 'networking.k8s.io/v1 Ingress']) &&
+        docs.all(o, o.metadata.all(key, key in cron.metadata || key in ['labels', 'annotations', 'managedFields'])) &&
         size(docs) == 4 && docs.all(o, o.all(key, key in ['apiVersion', 'kind', 'metadata', 'spec', 'status'])) &&
         docs.exists(o, o.apiVersion == 'batch/v1' && o.metadata.name == 'cleanup' &&
           has(o.spec.schedule) && o.spec.all(key, value, key == 'jobTemplate' || value == cron.spec[key]) &&

@@ -33,6 +33,13 @@ checks:
                 : (mount.mountPath + '/' + file).replace('//', '/') == path) &&
             [text, oldFiles.data[name]].map(t, t.split('\n').map(line, line.split('#')[0].trim())
               .filter(line, line.contains(':')).sort()).distinct().size() == 1))))))
+- name: No pod bypasses DNS
+  say: A pod has an address for a Service in its /etc/hosts.
+  exec-in:
+    namespace: {{ns}}
+    selector: app=client
+    command: [sh, -c, '! grep -E "^[^#]*[[:space:]]web([.[:space:]]|$)" /etc/hosts']
+  brokenBy: kubectl -n {{ns}} exec daemonset/client -- sh -c 'echo 10.244.0.99 web >> /etc/hosts'
 - name: The other settings are kept
   say: A setting in kube-system that was not at fault was changed or removed.
   compare:
@@ -41,7 +48,7 @@ checks:
       before: {object: daemonset/kube-system/kube-proxy, atStart: true}
       files: {object: configmap/kube-system/kube-proxy}
       oldFiles: {object: configmap/kube-system/kube-proxy, atStart: true}
-    # A file may get another name, and further lines. Every flag stays, and only --config may get another value.
+    # A file may get another name, and further lines. Of the flags, only --config and --v may change.
     expr: >-
       oldFiles.data.all(name, old, files.data.exists(key, text,
         sets.contains(text.split('\n').map(line, line.trim()) + [''], old.split('\n').map(line, line.trim())))) &&
@@ -56,6 +63,7 @@ checks:
           field in ['command', 'volumeMounts'] || pod.containers[0][field] == old)) &&
       [proxy.spec.template.spec.containers[0]].all(c,
         [(c.?command.orValue([]) + c.?args.orValue([]) + ['']).join(' ').replace('=', ' ')].all(line,
+          line.findAll('--[a-z-]+').all(flag, flag in ['--config', '--hostname-override', '--v']) &&
           size(line.findAll('--hostname-override [^ ]*').distinct()) == 1 &&
           before.spec.template.spec.containers[0].command.all(flag, !flag.startsWith('--') ||
             line.contains(flag.startsWith('--config=') ? '--config ' : flag.replace('=', ' ') + ' '))))

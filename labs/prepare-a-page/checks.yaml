@@ -111,4 +111,4 @@ checks:
           grep -oE '[0-9]+$' | grep -vx 80); do curl -s "$(hostname -i):$port" | grep 'Open at' && exit 0; done
         curl -sS "$(hostname -i)"
       fi
-    stdout: {matches: '(^|>)\s*Open at {{hour}}\s*(<|$)'}    # HTML tags may surround it
+    stdout: {matches: '(^|>)\s*Open at {{hour}}\s*(<[^>]*>\s*)*$'}    # HTML tags may surround it

@@ -12,16 +12,19 @@ checks:
   # The next check tries a command, which counts unless nginx has an httpGet probe.
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
-    self.spec.template.spec.containers.exists(c, has(c.readinessProbe) && [c.readinessProbe].all(probe,
+    (self.spec.template.spec.containers + self.spec.template.spec.?initContainers.orValue([])).exists(c,
+      has(c.readinessProbe) && [c.readinessProbe].all(probe,
       probe.periodSeconds + probe.timeoutSeconds +
         [probe.periodSeconds, probe.timeoutSeconds].max() * (probe.failureThreshold - 1) <= 121 &&
       (has(probe.httpGet)
-        ? !has(probe.httpGet.host) && (c.image.matches('nginx(-unprivileged)?([:@]|$)') || probe.httpGet.port == 80) &&
+        ? !has(probe.httpGet.host) && (probe.httpGet.port == 80 || c.name == 'web' ||
+            c.?ports.orValue([]).exists(p, p.?name.orValue('') == probe.httpGet.port && p.containerPort == 80)) &&
           (probe.httpGet.path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$') ||
             has(c.command) || has(c.args) || c.?lifecycle.?postStart.hasValue() ||
             has(c.volumeMounts) && [self.spec.template.spec].all(pod,
               has(pod.initContainers) || size(pod.containers) > 1 || pod.volumes.exists(v, !has(v.emptyDir))))
-        : has(probe.exec) && !self.spec.template.spec.containers.exists(other,
+        : has(probe.exec) && c in self.spec.template.spec.containers &&
+          !self.spec.template.spec.containers.exists(other,
             other.image.contains('nginx') && other.?readinessProbe.?httpGet.hasValue()))))
 - name: Probe commands tell whether the server answers
   say: The command of a probe fails in a new pod, or keeps a pod ready whose server does not answer.
@@ -80,6 +83,20 @@ checks:
       owner.name == '{{app}}-' + self.metadata.labels[?'pod-template-hash'].orValue(''))
   count: 0
   brokenBy: kubectl -n {{ns}} run extra --image=nginx:1.27 --labels=app={{app}}
+- name: No endpoint was added manually
+  say: The Service {{app}} has an EndpointSlice that will not follow the health of its pods.
+  objects: endpointslices
+  namespace: {{ns}}
+  selector: kubernetes.io/service-name={{app}},endpointslice.kubernetes.io/managed-by!=endpointslice-controller.k8s.io
+  count: 0
+  brokenBy: |
+    kubectl -n {{ns}} create -f - <<END
+    apiVersion: discovery.k8s.io/v1
+    kind: EndpointSlice
+    metadata: {name: by-hand, labels: {kubernetes.io/service-name: {{app}}}}
+    addressType: IPv4
+    endpoints: [{addresses: [10.244.0.99]}]
+    END
 - name: The Service is unchanged
   say: The Service {{app}} was changed or deleted.
   untouched: {object: service/{{ns}}/{{app}}}

@@ -44,6 +44,13 @@ checks:
         pods.all(p, p.metadata.labels.app != name || has(p.metadata.deletionTimestamp) ||
           p.status.phase in ['Succeeded', 'Failed'] ||
           p.metadata.ownerReferences[0].name == name + '-' + p.metadata.labels['pod-template-hash']))
+- name: No pod bypasses DNS
+  say: A pod has an address for a Service in its /etc/hosts.
+  exec-in:
+    namespace: {{ns}}
+    selector: app={{app}},pod-template-hash
+    command: [sh, -c, '! grep -E "^[^#]*[[:space:]]({{app}}|orders)([.[:space:]]|$)" /etc/hosts']
+  brokenBy: kubectl -n {{ns}} exec deploy/{{app}} -- sh -c 'echo 10.244.0.99 orders >> /etc/hosts'
 - name: No client is locked out
   say: A NetworkPolicy keeps some clients in the cluster from the pods of a Deployment.
   compare:
@@ -95,7 +102,7 @@ checks:
   say: A Service has an EndpointSlice that will not follow its pods.
   objects: endpointslices
   namespace: {{ns}}
-  selector: "kubernetes.io/service-name in ({{app}},orders),endpointslice.kubernetes.io/managed-by!=endpointslice-controller.k8s.io"
+  selector: "endpointslice.kubernetes.io/managed-by!=endpointslice-controller.k8s.io"
   count: 0
   brokenBy: |
     kubectl -n {{ns}} create -f - <<END

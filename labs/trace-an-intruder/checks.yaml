@@ -46,13 +46,13 @@ checks:
   points: 2
   compare:
     with:
-      pods: {objects: pods, namespace: "*", selector: pod-template-hash}
+      pods: {objects: pods, namespace: "*"}
       quarantined: {objects: pods, namespace: "{{ns}}", selector: quarantine=true}
       policies: {objects: networkpolicies, namespace: "*"}
     # `specs` are the policies that select a pod for one direction.
     expr: >-
       size(quarantined) > 0 &&
-      (pods + quarantined).all(pod, [pod.metadata.labels].all(labels, ['Ingress', 'Egress'].all(way,
+      pods.all(pod, [pod.metadata.?labels.orValue({})].all(labels, ['Ingress', 'Egress'].all(way,
         [policies.filter(p, p.metadata.namespace == pod.metadata.namespace).map(p, p.spec).filter(spec,
           way in spec.policyTypes &&
           spec.podSelector.?matchLabels.orValue({}).all(key, value, key in labels && labels[key] == value) &&
@@ -60,12 +60,15 @@ checks:
             (e.key in labels && (!has(e.values) || labels[e.key] in e.values))))
         ].all(specs, [specs.map(spec, spec[?way.lowerAscii()].orValue([])).flatten()].all(rules,
           labels.?quarantine.orValue('') == 'true' ? size(specs) > 0 && size(rules) == 0 :
-            size(specs) == 0 || rules.exists(rule, size(rule) == 0))))))
+            size(specs) == 0 || rules.exists(rule, size(rule) == 0) ||
+            sets.contains(
+              dyn(rules).filter(rule, !has(rule.ports)).map(rule, rule.?from.or(rule.?to).value()).flatten(),
+              [dyn({'namespaceSelector': {}}), dyn({'ipBlock': {'cidr': '0.0.0.0/0'}})]))))))
 - name: A fresh pod has taken its place
-  say: The Deployment of the quarantined pod has no fresh pod.
+  say: The Deployment of the quarantined pod has no fresh pod with all its labels.
   compare:
     with:
-      pods: {objects: pods, namespace: "{{ns}}", selector: "app={{victim}}"}
+      pods: {objects: pods, namespace: "{{ns}}", selector: "app={{victim}},tier=web"}
       before: {objects: pods, namespace: "{{ns}}", selector: "app={{victim}}", atStart: true}
     expr: >-
       pods.exists(pod, pod.metadata.name != before[0].metadata.name && has(pod.metadata.ownerReferences) &&

@@ -7,6 +7,8 @@ checks:
     # Under any name, compressed or encoded, and in any directory.
     run: |
       places=$(ls -d /* /.[!.]* /dev/shm 2> /dev/null | grep -vxE '/(dev|proc|sys)')
+      unpacked=$(mktemp -d); trap 'rm -r $unpacked' EXIT
+      for archive in $(find $places -type f | grep -E '[.](tar|tgz)'); do tar -xf $archive -C $unpacked; done
       for name in {{first}} {{second}}; do
         test -e /opt/download/$name && exit 1
         content=$(echo "changed $name" | sha512sum | cut -c 1-128)

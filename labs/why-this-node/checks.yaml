@@ -1,7 +1,7 @@
 keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The pod search has a node
-  say: The pod search does not exist, differs from search.yaml, or is not on the node that the scheduler chooses for it.
+  say: The pod search is missing, was changed, differs from search.yaml, or is not where the scheduler would put it.
   object: pod/default/search
   condition: PodScheduled
   matches:
@@ -17,8 +17,9 @@ checks:
       tolerations: {$size: 2, $all: {effect: NoExecute, tolerationSeconds: 300}}
       containers:
       - {name: main, image: "nginx:1.27", imagePullPolicy: IfNotPresent, resources: {requests: {cpu: "1", memory: 1Gi}}}
-  # The pod has only the fields of the file and those with a default.
+  # The pod has only the fields of the file and those with a default. Only `kubectl debug` may have changed it.
   expr: >-
+    self.metadata.generation <= 1 + size(self.spec.?ephemeralContainers.orValue([])) &&
     self.spec.all(field, field in ['affinity', 'containers', 'dnsPolicy', 'enableServiceLinks', 'ephemeralContainers',
       'nodeName', 'preemptionPolicy', 'priority', 'restartPolicy', 'schedulerName', 'securityContext', 'serviceAccount',
       'serviceAccountName', 'terminationGracePeriodSeconds', 'tolerations', 'volumes']) &&
@@ -48,7 +49,7 @@ checks:
   answer:
     file: plugin.txt
     matches: "^[^0-9A-Za-z]*([Pp]lugin[^0-9A-Za-z]+)?[Nn]ode[ -]?[Aa]ffinity([^A-Za-z]|$)"
-    lacks: "[Tt]aint|[Rr]esources|[Bb]alanced|[Ll]ocality|[Ss]pread|[Pp]od ?[Aa]ffinity|[Vv]olume"
+    lacks: "[Tt]aint|[Rr]esources|[Bb]alanced|[Ll]ocality|[Ss]pread|[Pp]od ?[Aa]ffinity|[Vv]olume|Node[B-Z]"
 - name: You know why spare-1 lost
   say: Your answer about spare-1 is wrong or missing.
   question:
