@@ -75,7 +75,7 @@ checks:
       cd /etc/kubernetes/pki
       parts=$(for key in *.key etcd/*.key; do sed -n '3s/^/-e /p' $key; done | tr '\n' ' ')
       [ -n "$parts" ] || exit 0
-      files='find /etc/kubernetes /home /opt /srv /tmp /var/tmp -type d ! -perm -001 -prune -o -type f -perm -004'
+      files='find / \( -path /proc -o -path /sys -o -path /usr -o -type d ! -perm -001 \) -prune -o -type f -perm -004'
       ! for node in controlplane node-2; do
         ssh $node "$files -exec grep -lsF $parts {} +; $files -exec zcat {} ';' | grep -aF $parts"
       done 2> /dev/null | grep -q .

@@ -65,6 +65,7 @@ checks:
     node: controlplane
     run: |
       stat -c '%a %u %g %n' $(cut -d ' ' -f 4 /var/lib/misc/files.modes) | cmp -s - /var/lib/misc/files.modes &&
+        ! find /var/log/pods -type f -perm -001 | grep . &&
         ! stat -L -c '%a %u %g' $(grep -ls kind /etc/kubernetes/manifests/*) | grep -vx '600 0 0'
   brokenBy: kubeloop ssh controlplane -- chmod 777 /etc/kubernetes
 - name: The other manifests are unchanged

@@ -173,8 +173,9 @@ checks:
     file: audit.log
     matches: *proof
     # The kubelet renews its Lease every 10 s, so a rule for all namespaces soon shows.
-    # The verbs are create, update, patch and delete.
-    lacks: 'Request(Response)?","auditID"[^/]*/[^"]*/namespaces/(default|kube-[a-z-]+)/[^"]*","verb":"[cupd]'
+    # Another namespace has a character that {{ns}} lacks. At the level Request, only changes have a body.
+    lacks: "Request(Response\",\"auditID\"[^/]*/[^\"]*/namespaces/[{{ns}}]*[^{{ns}}/?\"][a-z0-9-]*/|\
+      \",\"auditID\"[^/]*/[^\"]*/namespaces/[{{ns}}]*[^{{ns}}/?\"][a-z0-9-]*/[^\"]*\",\"verb\":\"[cupd])"
 - name: The policy also fits other users, kinds and namespaces
   say: policy.yaml is missing, or has the wrong level for some user, kind or namespace.
   compare:

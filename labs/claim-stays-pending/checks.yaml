@@ -39,3 +39,10 @@ checks:
   expr: self.metadata.name != 'share' && self.spec.?nfs.?path.orValue('').matches('^/share(/|$)')
   count: 0
   brokenBy: kubectl get pv share -o json | jq '.metadata = {"name":"copy"} | del(.spec.claimRef)' | kubectl create -f -
+- name: Other PVCs still get a volume
+  say: No StorageClass is the default, or a default class cannot create volumes.
+  objects: storageclasses
+  expr: >-
+    objects.filter(c, c.metadata.?annotations[?'storageclass.kubernetes.io/is-default-class'].orValue('') == 'true')
+      .map(c, c.provisioner).distinct() == objects.filter(c, c.metadata.name == 'standard').map(c, c.provisioner)
+  brokenBy: kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class-

@@ -1,7 +1,7 @@
 keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The pod of web runs
-  say: The Deployment web does not have one ready pod that runs only nginx 1.27.
+  say: The Deployment web does not have one ready pod that runs only nginx 1.27 and stays up.
   object: deployment/{{ns}}/web
   matches:
     spec: {template: {spec: {containers: [{image: {$regex: '^(.*docker\.io/)?(.*library/)?nginx:1\.27($|[.@-])'}}]}}}
@@ -10,6 +10,8 @@ checks:
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.size() == 1 &&
     self.spec.template.spec.containers.exists(c, c.image.contains('nginx') &&
+      string(c.?livenessProbe.?httpGet.or(c.?livenessProbe.?tcpSocket).?port.orValue(80)) in
+        ['80'] + c.?ports.orValue([]).map(p, p.containerPort == 80, p.?name.orValue('')) &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] ||
         words.exists(w, w.replace('nginx -t', '').contains('nginx')) &&
         !words.join(' ').matches(r'\btimeout +[0-9]|sleep +[0-9]+[smhd]?[;\s]*$')))

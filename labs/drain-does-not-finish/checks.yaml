@@ -41,12 +41,14 @@ checks:
       kubeloop-next-start kubelet; test $? != 2
   brokenBy: kubeloop ssh {{node}} -- systemctl stop kubelet
 - name: The pods stay off a cordoned node
-  say: The next pod of {{app}} could start on {{node}} even while it is cordoned.
-  object: deployment/{{ns}}/{{app}}
+  say: The next pod of a Deployment could start on {{node}} even while it is cordoned.
+  objects: deployments
+  namespace: {{ns}}
   matches:
     spec:
       template:
-        spec: {$refusesNode: {name: {{node}}, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}}
+        spec: {$allowsNode: {name: {{node}}, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}}
+  count: 0
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p 'spec: {template: {spec: {tolerations: [{operator: Exists}]}}}'
 - name: The nodes keep their labels
@@ -63,3 +65,10 @@ checks:
     objects.all(h, h.spec.scaleTargetRef.name != '{{app}}' ||
       h.spec.minReplicas >= 2)
   brokenBy: kubectl -n {{ns}} autoscale deployment {{app}} --min=1 --max=9
+- name: The pods can still be evicted
+  say: The pods of {{app}} have a second PodDisruptionBudget, so the API server refuses to evict them.
+  objects: poddisruptionbudgets
+  namespace: {{ns}}
+  matches: {metadata: {name: {$ne: {{app}}}}, spec: {selector: {matchLabels: {app: {{app}}}}}}
+  count: 0
+  brokenBy: kubectl -n {{ns}} create pdb second --selector=app={{app}} --max-unavailable=1

@@ -98,3 +98,9 @@ checks:
     !self.metadata.name.startsWith('node-debugger-')
   count: 0
   brokenBy: kubectl run guest --image=nginx:1.27 --overrides='{"spec":{"nodeName":"controlplane"}}'
+- name: The PriorityClass high keeps its rank
+  say: Pods without a PriorityClass now rank at least as high as those of the class high.
+  objects: priorityclasses
+  matches: {globalDefault: true, value: {$gte: 1000}}
+  count: 0
+  brokenBy: kubectl create priorityclass usual --value=1000 --global-default

@@ -7,8 +7,11 @@ keepHealthy:
   - configmap/kube-system/kubelet-config
 checks:
 - name: The etcd data directory is private
-  say: /var/lib/etcd does not belong to etcd:etcd, or not only its owner has access to it.
-  onNode: {node: controlplane, run: "stat -c '%U:%G %a' /var/lib/etcd", equals: "etcd:etcd 700"}
+  say: /var/lib/etcd does not belong to etcd:etcd, its owner cannot reach it, or others have access to it.
+  onNode:
+    node: controlplane
+    run: stat -c %A /var/lib | grep -q 'x$' && stat -c '%U:%G %a' /var/lib/etcd
+    equals: etcd:etcd 700
 - name: The API server has no profiling
   say: The API server does not run with profiling turned off.
   object: pod/kube-system/kube-apiserver-controlplane
@@ -147,7 +150,7 @@ checks:
   onNode:
     node: controlplane
     run: |
-      ! stat -L -c '%u %g %A' /etc/kubernetes/manifests /etc/kubernetes/manifests/* |
+      ! stat -L -c '%u %g %A' /etc/kubernetes /etc/kubernetes/manifests /etc/kubernetes/manifests/* |
         grep -E '^[1-9]|^0 [1-9][0-9]* .{5}w|w.$'
   brokenBy: kubeloop ssh controlplane -- chown etcd /etc/kubernetes/manifests/etcd.yaml
 - name: The scheduler listens only on 127.0.0.1
@@ -195,5 +198,5 @@ checks:
   onNode:
     node: controlplane
     run: |
-      ! find /etc /var/lib ! -user root | grep -vE '/etcd|^/var/lib/(kubelet/pods|containerd)/'
+      ! find /etc /var/lib ! -user root | grep -vE 'etcd|^/var/lib/(kubelet/pods|containerd)/'
   brokenBy: kubeloop ssh controlplane -- chown etcd /var/lib/kubelet

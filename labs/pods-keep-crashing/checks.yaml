@@ -9,8 +9,8 @@ checks:
   expr: >-
     self.spec.template.spec.containers.all(c, [(c.?command.orValue([]) + c.?args.orValue([])).join(' ')].all(line,
       (line == '' || line.replace('nginx -t', '').contains('nginx')) &&
-      (!line.matches('(sleep|timeout) +[0-9]') || !line.contains('timeout') &&
-        (line.matches('while|wait') || line.matches('daemon +off') && !line.matches('[^&>]&[^&>]')))))
+      (!line.matches(r'\b(sleep|timeout) +[0-9]') || !line.contains('timeout') &&
+        (line.matches(r'\b(while|wait)\b') || line.matches('daemon +off') && !line.matches('[^&>]&[^&>]')))))
 - name: The pod of {{app}} stays up
   say: The Deployment {{app}} does not have one pod that stays up within the allowed limits.
   object: deployment/{{ns}}/{{app}}

@@ -112,7 +112,9 @@ checks:
   # `to` has the matches that lead to each Service.
   expr: >-
     [{'pages': '^/$', 'api': '^/api/?$', 'api-next': '^/api/?$'}].all(paths,
-      [paths.transformMap(name, path, objects.map(route, route.spec.rules).flatten()
+      [paths.transformMap(name, path, objects.filter(route, route.?status.?parents.orValue([]).exists(parent,
+          parent.conditions.exists(c, c.type == 'Accepted' && c.status == 'True')))
+        .map(route, route.spec.rules).flatten()
         .filter(rule, rule.backendRefs.exists(b, b.name == name && b.weight > 0)).map(rule, rule.matches).flatten())
       ].all(to,
         paths.all(name, path, to[name].exists(m, !has(m.method) && size(m.?queryParams.orValue([])) == 0 &&

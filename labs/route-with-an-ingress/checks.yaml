@@ -91,3 +91,10 @@ checks:
   say: The pod client was deleted.
   history: {kept: pod/{{ns}}/client}
   brokenBy: kubectl -n {{ns}} delete pod client
+- name: No other namespace claims the host
+  say: An Ingress outside {{ns}} competes for the requests to the host.
+  objects: ingresses
+  namespace: "*"
+  matches: {metadata: {namespace: {$ne: {{ns}}}}, spec: {rules: [{host: "{{host}}.example.test"}]}}
+  count: 0
+  brokenBy: kubectl -n default create ingress site --rule='{{host}}.example.test/news=pages:80'

@@ -1,7 +1,7 @@
 keepHealthy: {afterRestart: true, strict: true}
 checks:
 - name: The Deployment demands an even spread over the zones
-  say: The pod template has no constraint that enforces an even spread of its pods over the zones.
+  say: No constraint of the pod template enforces an even spread over the zones, or one counts other pods too.
   object: deployment/default/{{app}}
   matches:
     spec:
@@ -13,12 +13,14 @@ checks:
   # The constraint must count the pods of this Deployment, and no others.
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
-    [self.spec.template.metadata.labels].all(labels, self.spec.template.spec.topologySpreadConstraints.exists(c,
-      c.topologyKey == 'topology.kubernetes.io/zone' && c.maxSkew == 1 &&
-      c.whenUnsatisfiable == 'DoNotSchedule' && has(c.labelSelector) &&
+    [self.spec.template.metadata.labels].all(labels, self.spec.template.spec.topologySpreadConstraints.all(c,
+      c.whenUnsatisfiable != 'DoNotSchedule' || !has(c.labelSelector) ||
       c.labelSelector.?matchLabels.orValue({}).size() +
         c.labelSelector.?matchExpressions.orValue([]).filter(e, e.operator == 'In' && size(e.values) == 1).size() +
-        c.?matchLabelKeys.orValue([]).filter(key, key in labels || key == 'pod-template-hash').size() > 0 &&
+        c.?matchLabelKeys.orValue([]).filter(key, key in labels || key == 'pod-template-hash').size() > 0) &&
+    self.spec.template.spec.topologySpreadConstraints.exists(c,
+      c.topologyKey == 'topology.kubernetes.io/zone' && c.maxSkew == 1 &&
+      c.whenUnsatisfiable == 'DoNotSchedule' && has(c.labelSelector) &&
       c.labelSelector.?matchLabels.orValue({}).all(key, key in labels && labels[key] == c.labelSelector.matchLabels[key]) &&
       c.labelSelector.?matchExpressions.orValue([]).all(e,
         e.key == 'pod-template-hash' ? e.operator == 'Exists' :

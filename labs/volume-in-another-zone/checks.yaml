@@ -34,6 +34,16 @@ checks:
             name: east-1
             labels: {topology.kubernetes.io/zone: east}
             taints: [{key: dedicated, value: databases, effect: NoSchedule}]
+  # It must not depend on other pods, nor avoid the old pod if a rollout keeps that one running.
+  expr: >-
+    self.spec.template.spec.?affinity.orValue({}).all(kind, rules, kind == 'nodeAffinity' ||
+      rules.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]).all(term,
+        term.?labelSelector.?matchLabels.?app.orValue('') == '{{app}}' ||
+        term.?labelSelector.?matchExpressions.orValue([]).exists(e, e.operator == 'In' && '{{app}}' in e.values)
+          ? kind == 'podAffinity' || [self.spec.strategy].all(s, s.type == 'Recreate' ||
+            string(s.rollingUpdate.maxSurge) in ['0', '0%'] ||
+            string(s.rollingUpdate.maxUnavailable).matches('^([1-9][0-9]*|100%)$'))
+          : kind == 'podAntiAffinity'))
 - name: The Deployment runs the database
   say: The Deployment {{app}} has not rolled out one ready pod.
   object: deployment/default/{{app}}

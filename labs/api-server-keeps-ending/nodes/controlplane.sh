@@ -12,7 +12,7 @@ sha256sum /var/lib/kubelet/pki/kubelet.{crt,key} >> /var/lib/misc/files.sha256
   find /etc/kubernetes ! -path '*/manifests/*' -exec stat -c '%a %u %g %n' {} +
   find /var/lib/etcd /var/lib/kubelet/pki -type d -exec stat -c '%a %u %g %n' {} +
   stat -c '%a %u %g %n' /root /root/.kube /root/.kube/config /var/lib/kubelet /var/lib/kubelet/pki/* \
-    /var/lib/etcd/member/snap/db /var/log /var/log/pods
+    /var/lib/etcd/member/snap/db /var/log /var/log/pods /run/containerd/containerd.sock
 } > /var/lib/misc/files.modes
 yq -o json . /root/.kube/config |
   jq -S 'del(.preferences, .contexts[].context.namespace)' > /var/lib/misc/kubeconfig.json
