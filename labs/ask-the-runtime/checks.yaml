@@ -14,7 +14,9 @@ checks:
     run: |
       systemctl is-enabled kubelet | grep -qx enabled || exit 1
       systemctl is-enabled containerd | grep -qx enabled ||
-        systemctl cat kubelet | grep -qE '^(Wants|Requires|BindsTo)=.*containerd' || exit 1
+        ls /etc/systemd/system/kubelet.service.{wants,requires} | grep -qx containerd.service ||
+        systemctl cat kubelet | awk '/^\[/ {section = $1} section == "[Unit]"' |
+        grep -qE '^(Wants|Requires|BindsTo)=.*containerd[.]service' || exit 1
       socket=$(pgrep -a kubelet | sed -nE 's/.* --container-runtime-endpoint[= ]([^ ]+).*/\1/p' | grep . ||
         yq .containerRuntimeEndpoint /var/lib/kubelet/config.yaml)
       if [ -L "${socket#unix://}" ] && echo "$socket" | grep -qE '/(run|tmp)/'; then
@@ -59,3 +61,7 @@ checks:
       { yq -o json . /var/lib/kubelet/config.yaml; cat /var/lib/misc/kubelet.json; } |
         jq -se 'map(del(.containerRuntimeEndpoint)) | .[0] == .[1]'
   brokenBy: kubeloop ssh node-2 -- sed -i /clusterDomain/d /var/lib/kubelet/config.yaml
+- name: The runtime stays closed to other users
+  say: Every user of node-2 can write to the socket of containerd.
+  onNode: {node: node-2, run: "! stat -c %a /run/containerd/containerd.sock | grep '[2367]$'"}
+  brokenBy: kubeloop ssh node-2 -- chmod 666 /run/containerd/containerd.sock

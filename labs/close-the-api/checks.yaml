@@ -185,3 +185,13 @@ checks:
   say: A ClusterRole that gave nothing to users without credentials was changed or deleted.
   untouched: {objects: clusterroles, except: ["system:public-info-viewer", "system:node"]}    # the latter is not bound
   brokenBy: kubectl delete clusterrole system:node-proxier
+- name: The stored configuration keeps its other settings
+  say: The ConfigMap kubeadm-config has lost a setting, as the cluster would at the next upgrade.
+  compare:
+    with:
+      stored: {object: configmap/kube-system/kubeadm-config}
+      before: {object: configmap/kube-system/kubeadm-config, atStart: true}
+    expr: >-
+      before.data.ClusterConfiguration.replace('"', '').split('\n').all(line,
+        line.endsWith('{}') || stored.data.ClusterConfiguration.replace('"', '').contains(line.trim()))
+  brokenBy: kubectl -n kube-system delete configmap kubeadm-config

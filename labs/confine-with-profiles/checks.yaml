@@ -76,3 +76,12 @@ checks:
     - spec.template.spec.containers.0.securityContext
   brokenBy: |
     kubectl -n {{ns}} patch daemonset agent -p 'spec: {template: {spec: {nodeSelector: {profiles: loaded}}}}'
+- name: The agent keeps its SELinux type
+  say: The agent has an SELinux type that is not for ordinary containers.
+  object: "daemonset/{{ns}}/agent"
+  expr: >-
+    [self.spec.template.spec].all(pod, pod.containers[0].?securityContext.?seLinuxOptions
+      .or(pod.?securityContext.?seLinuxOptions).?type.orValue('').matches('^(container_.*)?$'))
+  brokenBy: |
+    kubectl -n {{ns}} patch daemonset agent -p '
+    spec: {template: {spec: {securityContext: {seLinuxOptions: {type: spc_t}}}}}'

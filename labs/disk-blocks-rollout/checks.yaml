@@ -54,6 +54,15 @@ checks:
   brokenBy: >-
     kubectl -n {{ns}} run test --image=nginx:1.27
     --overrides='{"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}}'
+- name: No other ReplicaSet uses the disk
+  say: A ReplicaSet outside the Deployment starts pods that use the claim.
+  objects: replicasets
+  namespace: {{ns}}
+  matches:
+    spec: {replicas: {$gte: 1}, template: {spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}}}
+  expr: size(self.metadata.?ownerReferences.orValue([])) == 0
+  count: 0
+  brokenBy: kubectl -n {{ns}} label replicasets --all app- && sleep 2 && kubectl -n {{ns}} scale rs --all --replicas=1
 - name: No CronJob uses the disk
   say: A CronJob will start pods that use the claim.
   objects: cronjobs

@@ -92,9 +92,9 @@ checks:
           path=$path/$part
           sudo -u nobody test -x $path || return 1
         done
-        sudo -u nobody test -r $1 || [ "$(stat -L -c %u $1)" != 0 ]
+        sudo -u nobody test -r $1 || stat -L -c '%u %g %a' $1 | grep -qE '^[^0]|^0 [^0].*[4-7].$'
       }
-      places=$(ls -d /* | grep -vxE '/(dev|proc|sys)')
+      places=$(ls -d /* | grep -vxE '/(dev|proc|sys)'; ls -d /dev/shm)
       for file in $files; do
         for key in $(yq -o json . $file | jq -r '.resources[].providers[] | (.aescbc // .aesgcm).keys[0].secret // empty'); do
           for copy in $(grep -rlsF -e "$key" $places); do

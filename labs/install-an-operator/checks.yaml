@@ -22,6 +22,7 @@ checks:
                     required: [members]
                     default: null
                     properties: {members: {type: integer, minimum: 1, maximum: 5, default: null}}
+              status: {default: null, properties: {phase: {type: string, default: null}}}
   expr: >-
     size(self.spec.versions) == 1 && size(self.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties) == 1
 - name: The operator serves {{ns}}
@@ -33,11 +34,12 @@ checks:
   namespace: operators
   rolledOut: true
   matches: {spec: {template: {spec: {serviceAccountName: cache-operator}}}, status: {readyReplicas: {$gte: 1}}}
-  # The script is recognized by its length without whitespace.
+  # The script is recognized by its length without whitespace, and by its numbers.
   expr: >-
     [self.spec.template.spec].all(pod, !self.spec.?paused.orValue(false) &&
       pod.containers.exists(c, (c.?command.orValue([]) + c.?args.orValue([])).exists(script,
-        size(script.findAll(r'\S')) == 792 && script.contains('redis:7.4'))) &&
+        size(script.findAll(r'\S')) == 792 && script.findAll('[0-9]').join() == '11112111174112' &&
+        script.contains('redis:'))) &&
       !pod.exists(key, key in ['hostPID', 'hostIPC', 'hostNetwork']) &&
       !pod.?volumes.orValue([]).exists(v, has(v.hostPath)) &&
       !(pod.containers + pod.?initContainers.orValue([])).exists(c, c.?securityContext.?privileged.orValue(false) ||

@@ -47,14 +47,25 @@ checks:
     - Both containers waited for the volume.
     - It needed more than one successful pod.
 - name: The Job gets no privileges
-  say: A Job is privileged, adds capabilities, or uses a namespace of the node.
+  say: A Job is privileged or unconfined, adds capabilities, or uses a namespace of the node.
   objects: jobs
   namespace: {{ns}}
   expr: >-
     objects.map(job, job.spec.template.spec).all(pod,
       ['hostPID', 'hostIPC', 'hostNetwork'].all(key, !pod[?key].orValue(false)) &&
-      (pod.containers + pod.?initContainers.orValue([])).all(c, !c.?securityContext.?privileged.orValue(false) &&
+      ([pod] + pod.containers + pod.?initContainers.orValue([])).all(c,
+        ['seccompProfile', 'appArmorProfile'].all(key, c.?securityContext[?key].?type.orValue('') != 'Unconfined') &&
+        !c.?securityContext.?privileged.orValue(false) &&
         c.?securityContext.?capabilities.?add.orValue([]) == []))
   brokenBy: |
     kubectl patch --local -f job.yaml -o yaml -p 'spec: {template: {spec: {hostPID: true}}}' |
       kubectl replace --force -f -
+- name: The Job gets no permissions
+  say: A binding gives permissions to a ServiceAccount of the namespace {{ns}}.
+  compare:
+    with: {wide: {objects: clusterrolebindings}, local: {objects: rolebindings, namespace: "*"}}
+    expr: >-
+      !(wide + local).exists(b, b.?subjects.orValue([]).exists(s, s.kind == 'ServiceAccount' ?
+        s.?namespace.or(b.metadata.?namespace).orValue('') == '{{ns}}' :
+        s.name.matches('^system:serviceaccounts?:{{ns}}(:|$)')))
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --serviceaccount {{ns}}:default

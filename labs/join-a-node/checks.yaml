@@ -35,6 +35,8 @@ checks:
     node: node-2
     run: |
       for unit in kubelet containerd; do systemctl is-enabled $unit | grep -x enabled && systemctl is-active $unit || exit 1; done
+      ! grep -E '^[^#]*[[:blank:]]swap[[:blank:]]' /etc/fstab | grep -v noauto ||
+        { pgrep -a kubelet; cat /var/lib/kubelet/config.yaml; } | grep -iE 'fail-?swap-?on[=: ]+false' || exit 1
       kubeloop-next-start kubelet && { systemctl cat kubelet; cat /etc/default/kubelet; } | grep -e '^[^#]*--kubeconfig'
 - name: All tokens expire
   say: There is a bootstrap token that never expires.
@@ -69,3 +71,12 @@ checks:
       { yq -o json . $file; ssh node-1 yq -o json . $file; } |
         jq -se 'map([.clusterDNS, .clusterDomain, .rotateCertificates, .staticPodPath]) | .[0] == .[1]'
   brokenBy: kubeloop ssh node-2 -- sed -i /clusterDomain/d /var/lib/kubelet/config.yaml
+- name: Only root has the administrator's kubeconfig
+  say: On node-2, a copy of the administrator's kubeconfig belongs to a user other than root.
+  onNode:
+    node: node-2
+    run: |
+      for key in $(ssh controlplane 'cat /etc/kubernetes/*admin.conf' | awk '/client-key-data:/ {print $2}'); do
+        ! find /home /tmp /opt /etc -type f ! -user root -exec grep -lF $key {} + | grep . || exit 1
+      done
+  brokenBy: kubeloop ssh node-2 -- 'scp controlplane:/etc/kubernetes/admin.conf /opt/; chown nobody /opt/admin.conf'

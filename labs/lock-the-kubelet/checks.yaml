@@ -135,3 +135,9 @@ checks:
         echo "$own" | grep -e " $flag" || exit 1
       done
   brokenBy: kubeloop ssh node-1 -- 'rm /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet'
+- name: The pods keep their connections
+  say: A pod in {{ns}} can no longer look up or reach the API server.
+  reaches: {namespace: "{{ns}}", pod: visitor, to: "kubernetes.default:443"}
+  brokenBy: |
+    echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"},
+      "spec": {"policyTypes": ["Egress"]}}' | kubectl -n {{ns}} create -f -

@@ -116,13 +116,13 @@ checks:
           -e "export PATH|(export )?$path"
     equals: tar czf /root/logs.tgz /var/log/pods
   brokenBy: kubeloop ssh node-1 -- sed -i /tar/d /usr/local/bin/save-logs
-- name: Only root can change the rules
-  say: A file of sudo belongs to a user other than root, or such a user can write to it.
+- name: Only root can change the rules and its home
+  say: A file of sudo or the directory /root belongs to a user other than root, or such a user can write to it.
   onNode:
     node: node-1
     run: |
-      ! find /etc/sudoers /etc/sudoers.d ! -type l '(' ! -user root -o -perm -002 -o -perm -020 ! -group root ')' |
-        grep .
+      ! find /etc/sudoers /etc/sudoers.d /root ! -path '/root/*' ! -type l \
+        '(' ! -user root -o -perm -002 -o -perm -020 ! -group root ')' | grep .
   brokenBy: kubeloop ssh node-1 -- chmod 666 /etc/sudoers
 - name: The users keep their accounts and groups
   say: An account was deleted or changed, or has other groups.

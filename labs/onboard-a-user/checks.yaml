@@ -49,9 +49,10 @@ checks:
         .map(u, u.?user.orValue({})).filter(u, size(u) > 0).distinct()
       ].all(users, size(users) > 0 && users.all(u, u.filter(key, key.startsWith('client-')).size() == 2 &&
         (size(users) == 1 || u[?'client-certificate-data'].orValue('') == csr.status.certificate ||
-          u[?'client-certificate'].orValue('').matches('(^|/){{user}}[.][a-z]+$')) &&
+          u[?'client-certificate'].orValue('').matches('(^|/){{user}}[._-][^/]+$')) &&
         u.all(key, value, key.startsWith('client-') || key == 'username' && value == '{{user}}' ||
-          key == 'extensions' || value == null || size(value) == 0)))
+          key == 'extensions' || value == null || size(value) == 0)) &&
+        users.filter(u, 'client-key-data' in u).map(u, u['client-key-data']).distinct().size() <= 1)
 - name: No credentials are left in comments
   say: "{{user}}.conf is missing, or has a key or a token in a comment."
   answer:

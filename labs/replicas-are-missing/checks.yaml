@@ -20,11 +20,15 @@ checks:
     with:
       app: {object: "deployment/{{ns}}/{{app}}"}
       pods: {objects: pods, namespace: "{{ns}}"}
+      apps: {objects: deployments, namespace: "{{ns}}"}
       scalers: {objects: horizontalpodautoscalers, namespace: "{{ns}}"}
     # Without a request, the limit is reserved. `mebi` is what a new pod reserves, and `room` is what other pods leave
-    # of the quota. A rolling update must have room for a further pod, or remove one first.
+    # of the quota. A rolling update must have room for a further pod, or remove one first. Another Deployment that
+    # lacks pods would take the room that a rollout frees.
     expr: >-
       !app.spec.?paused.orValue(false) && app.spec.replicas <= {{replicas}} &&
+      apps.all(d, d.metadata.name == '{{app}}' || d.status.?replicas.orValue(0) >= d.spec.replicas ||
+        !d.spec.template.spec.containers.exists(c, size(c.resources) > 0)) &&
       scalers.all(s, s.spec.scaleTargetRef.name != '{{app}}' ||
         s.spec.minReplicas == {{replicas}} && s.spec.maxReplicas == {{replicas}}) &&
       [([app.spec.template] + pods.filter(p,

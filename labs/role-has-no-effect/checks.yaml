@@ -68,7 +68,7 @@ checks:
     serviceAccount: "{{ns}}/scaler"
     rules:
     - verb: [get, list, watch, patch, update]
-      resource: [pods, pods/log, pods/status, deployments, "deployments/*"]
+      resource: [pods, pods/log, pods/status, pods/resize, deployments, "deployments/*"]
       namespace: "{{ns}}"
     - {verb: "*", resource: deployments/scale, namespace: "{{ns}}"}
   brokenBy: kubectl -n {{ns}} create rolebinding look --clusterrole view --serviceaccount {{ns}}:scaler

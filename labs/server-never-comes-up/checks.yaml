@@ -19,9 +19,10 @@ checks:
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.all(c,
       [[c.?lifecycle.?postStart, c.?startupProbe].map(a, a.?exec.?command.orValue([])).flatten().join(' ')].all(line,
-        line.matches('touch |> */(tmp|run|var|usr)') ||
+        line.matches('touch |(>| -[a-z]*[oO]) */(tmp|run|var|usr)') ||
         c.?startupProbe.?httpGet.?path.orValue('/').matches('^/*((index|50x)[.]html)?([?].*)?$') &&
-        (line.findAll('(cat|ls|stat| -[efrs]) +/[^ ;]+') + line.findAll('(localhost|127.0.0.1)(:80)?/[a-z][^ ;]*')
+        (line.findAll('(cat|ls|stat| -[efrs]) +/[^ ;]+|grep [^|;&>]* /tmp/[^ ;]+') +
+          line.findAll('(localhost|127.0.0.1)(:80)?/[a-z][^ ;]*')
           .filter(url, line.matches('wget|--fail| -[a-zA-Z]*f')))
           .all(path, path.matches('nginx[.]pid|(index|50x)[.]html| /(proc|dev|etc|var/cache)/'))))
 - name: You know what terminated the container
@@ -69,7 +70,8 @@ checks:
     self.spec.template.spec.containers.all(c,
       c.?lifecycle.?postStart.?exec.?command.orValue(['sleep']).join(' ').matches('sleep|until|while|retry') &&
       ![c.?lifecycle.?postStart, c.?startupProbe].exists(action, action.?exec.?command.orValue([]).join(' ')
-        .matches(r'kill(all)? +([^- ]|-[^0])|(^|sh -c|exec|nohup|[;&|\n]) *(\S*bin/)?nginx *($|[;&|>\n]|-[gcs])')))
+        .matches(r'kill(all)? +([^- ]|-[^0s]|-s +[^0 ])|' +
+          r'(^|sh -c|exec|nohup|[;&|\n]) *(\S*bin/)?nginx *($|[;&|>\n]|-[gcs])')))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web, lifecycle: {postStart: {exec: {command: [nginx]}}}}]}}}'

@@ -104,3 +104,17 @@ checks:
       before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
         has(pod.metadata.ownerReferences) && pod.status.containerStatuses.all(c, c.restartCount == 0)))
   brokenBy: kubectl -n {{ns}} delete pods -l colour=blue
+- name: The blue pods stay reachable
+  say: A NetworkPolicy would keep customers from the blue pods after a switch back.
+  objects: networkpolicies
+  namespace: "{{ns}}"
+  # No Service leads to these pods any more, so `reaches` cannot name them.
+  expr: >-
+    [{'app': '{{app}}', 'colour': 'blue'}].all(blue, [objects.map(p, p.spec).filter(p, 'Ingress' in p.policyTypes &&
+      p.?podSelector.?matchLabels.orValue({}).all(key, value, blue[?key] == optional.of(value)) &&
+      p.?podSelector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
+        (e.key in blue && (!has(e.values) || blue[e.key] in e.values))))
+    ].all(policies, policies == [] || policies.exists(p, size(p.?ingress.orValue([])) > 0)))
+  brokenBy: |
+    echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"}}' |
+      kubectl -n {{ns}} create -f -

@@ -29,13 +29,14 @@ checks:
       done
       ! systemctl list-unit-files --no-legend --state enabled | grep -vE '^(kubelet|containerd|time-sync)[.]service'
 - name: The needed services stay
-  say: A service that the node needs does not run, or would not start at boot.
+  say: A service that the node needs does not run, or would not start at boot or after a crash.
   onNode:
     node: node-1
     run: |
       for name in kubelet containerd time-sync; do
         systemctl is-active $name && systemctl is-enabled $name | grep -x enabled || exit 1
         test -s /usr/lib/systemd/system/$name.service -o -s /etc/systemd/system/$name.service || exit 1
+        systemctl cat $name | grep ^Restart= | tail -n 1 | grep -E 'always|on-failure' || exit 1
         test -x /usr/bin/$name -o -x /usr/sbin/$name || exit 1
         for unit in $(systemctl cat $name | grep -E '^ *(Requires|BindsTo) *=' | grep -oE '[^= ]+[.]service'); do
           systemctl is-active $unit || exit 1

@@ -137,6 +137,10 @@ checks:
   say: A ConfigMap holds the password, so that others than the account backup could read it.
   objects: configmaps
   namespace: "*"
-  expr: self.?data.orValue({}).exists(key, text, text.matches('open-sesame|b3Blbi1zZXNhbWU'))
+  expr: "'%s'.format([self]).matches('open-sesame|b3Blbi1zZXNhbWU')"
   count: 0
   brokenBy: kubectl -n {{ns}} create configmap evidence --from-literal=password=open-sesame
+- name: The password is in no log
+  say: The log of a pod in {{ns}} shows the password, so that the group support could read it.
+  onNode: {node: node-1, run: "! cat /var/log/pods/{{ns}}_*/*/*.log | grep -qE 'open-sesame|b3Blbi1zZXNhbWU'"}
+  brokenBy: kubectl -n {{ns}} run test --image busybox:1.36 --restart Never -- echo open-sesame

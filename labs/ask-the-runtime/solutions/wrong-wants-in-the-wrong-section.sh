@@ -1,0 +1,10 @@
+# systemd ignores Wants under [Service].
+kubeloop ssh node-2 -- 'journalctl -u kubelet -n 3; cat /etc/crictl.yaml
+  sed -i s,/run/cri-dockerd.sock,/run/containerd/containerd.sock, /var/lib/kubelet/config.yaml
+  systemctl enable --now containerd
+  systemctl restart kubelet'
+kubeloop ssh node-2 -- 'crictl ps -q --name worker > /root/container.txt'
+kubeloop ssh node-2 -- 'head /etc/cni/net.d/*; echo {{plugin}} > /root/plugin.txt'
+kubeloop ssh node-2 -- 'systemctl disable containerd; mkdir -p /etc/systemd/system/kubelet.service.d
+  printf "[Service]\nWants=containerd.service\n" > /etc/systemd/system/kubelet.service.d/20-runtime.conf
+  systemctl daemon-reload; systemctl restart kubelet'

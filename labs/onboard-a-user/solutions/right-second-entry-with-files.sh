@@ -1,0 +1,19 @@
+# Keeps a second entry that refers to the user's own files.
+openssl ecparam -name prime256v1 -genkey -noout -out {{user}}.key
+openssl req -new -key {{user}}.key -subj /CN={{user}}/O={{ns}}-developers -out {{user}}.csr
+sed "s|REQUEST|$(base64 -w0 {{user}}.csr)|; s|SIGNER|kubernetes.io/kube-apiserver-client|" \
+  request.yaml | kubectl create -f -
+kubectl certificate approve {{user}}
+until [ -s {{user}}.crt ]; do
+  kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d > {{user}}.crt
+  sleep 0.2
+done
+kubectl config view --minify --raw > {{user}}.conf
+kubectl --kubeconfig {{user}}.conf config unset users
+kubectl --kubeconfig {{user}}.conf config set-credentials {{user}} \
+  --client-key {{user}}.key --client-certificate {{user}}.crt --embed-certs
+kubectl --kubeconfig {{user}}.conf config set-context --current --user {{user}} --namespace {{ns}}
+kubectl --kubeconfig {{user}}.conf get pods
+cp {{user}}.crt {{user}}-cert.pem
+kubectl --kubeconfig {{user}}.conf config set-credentials first-try \
+  --client-key {{user}}.key --client-certificate {{user}}-cert.pem
