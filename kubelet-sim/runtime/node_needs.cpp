@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "kubelet-sim/runtime/used_volumes.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/os/kernel/confinement.hpp"
 
@@ -54,7 +55,7 @@ std::vector<MissingVolume> missing_host_paths(const api::Pod& pod, const Referen
   for (const auto& volume : pod.spec.volumes) {
     const auto* bound = objects && volume.persistentVolumeClaim ? objects->bound_volume(pod, volume) : nullptr;
     const auto& host = bound ? bound->spec.hostPath : volume.hostPath;
-    if (!host) continue;
+    if (!host || !is_used_volume(pod, volume)) continue;
     if (auto error = host_path_error(*host, files); !error.empty())
       missing.push_back({bound ? bound->metadata.name : volume.name, std::move(error)});
   }

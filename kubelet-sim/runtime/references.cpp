@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "kubelet-sim/runtime/used_volumes.hpp"
 #include "libs/api/device_rules.hpp"
 #include "libs/base/text.hpp"
 
@@ -64,11 +65,7 @@ bool can_mount_claim(const api::Pod& pod, const api::PersistentVolumeClaim& clai
 
 bool is_mounted_block_volume(const api::Pod& pod, const api::Volume& volume, const ReferencedObjects& objects) {
   const auto* bound = objects.bound_volume(pod, volume);
-  if (!bound || bound->spec.volumeMode != "Block") return false;
-  const auto mounts_it = [&](const api::Container& container) {
-    return std::ranges::count(container.volumeMounts, volume.name, &api::VolumeMount::name) > 0;
-  };
-  return std::ranges::any_of(pod.spec.containers, mounts_it) || std::ranges::any_of(pod.spec.initContainers, mounts_it);
+  return bound && bound->spec.volumeMode == "Block" && is_in_volume_mounts(pod, volume);
 }
 
 }  // namespace
@@ -105,7 +102,7 @@ std::vector<MissingVolume> missing_volumes(const api::Pod& pod, const Referenced
     missing.push_back(std::move(one));
   };
   for (const auto& volume : pod.spec.volumes) {
-    if (volume.name.starts_with(kTokenVolume)) continue;
+    if (volume.name.starts_with(kTokenVolume) || !is_used_volume(pod, volume)) continue;
     if (const auto& map = volume.configMap) {
       add(volume, volume_error(pod, objects, ReferencedKind::kConfigMap, map->name, map->optional, map->items));
     }

@@ -89,6 +89,14 @@ Finding volume_cause(const PodCase& at) {
     if (!cause) return cause;
     return reached_by(fmt::format("its PVC {} is {}", name, claim["status"]["phase"].text()), *cause);
   };
+  const auto is_mounted = [&](const Part& volume) {
+    for (const char* list : {"initContainers", "containers"}) {
+      for (const Part& container : at.pod["spec"][list].items()) {
+        if (container["volumeMounts"].find("name", volume["name"].text())) return true;
+      }
+    }
+    return false;
+  };
   for (const Part& model : at.spec.object()["spec"]["volumeClaimTemplates"].items()) {
     if (auto cause = of_claim(model["metadata"]["name"].text() + "-" + at.pod.name(), model["spec"])) return cause;
   }
@@ -104,7 +112,8 @@ Finding volume_cause(const PodCase& at) {
     auto sources = volume["projected"]["sources"].items();
     sources.push_back(volume);
     for (const Part& source : sources) {
-      if (!cause && at.pod["spec"]["nodeName"]) cause = either_data_cause(at.evidence, source, "");
+      if (!cause && at.pod["spec"]["nodeName"] && is_mounted(volume))
+        cause = either_data_cause(at.evidence, source, "");
     }
     if (cause) return cause;
   }

@@ -151,6 +151,12 @@ class Manifests(Case):
         break_field("site", objects, "MAIN/resources", {"limits": {"memory": "128m"}})
         self.assertIn("limits.memory", self.causes(objects)[0]["fields"][0]["field"])
 
+    def test_a_volume_that_no_container_mounts_is_not_blamed(self):
+        volumes = [{"name": name, "secret": {"secretName": name}} for name in ("spare", "needed")]
+        spec = pod_spec("sleep", "9999", volumes=volumes)
+        spec["containers"][0]["volumeMounts"] = [{"name": "needed", "mountPath": "/data"}]
+        self.assertIn("needed", self.cause_of(manifest("v1", "Pod", "a", spec=spec)))
+
     def test_a_startup_probe_gets_its_time(self):
         spec = pod_spec("sh", "-c", "sleep 400; exec nginx -g 'daemon off;'", image="nginx")
         spec["containers"][0]["startupProbe"] = {"tcpSocket": {"port": 80}, "failureThreshold": 60}
