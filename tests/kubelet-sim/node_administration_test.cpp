@@ -153,6 +153,11 @@ TEST_CASE("systemctl loads kernel settings from their files, and reverts a unit"
       "Removed \"/etc/systemd/system/kubelet.service.d\".\n0\n");
 }
 
+TEST_CASE("root's home is closed to other users") {
+  SetupWorld world;
+  CHECK(world.on("controlplane", "stat -c %a /root") == "700\n");
+}
+
 TEST_CASE("shred overwrites a file, and can remove it") {
   SetupWorld world;
   CHECK(world.on("controlplane", "echo a > f; shred -zx f; xxd -p f; shred -u f; shred f; echo $?") ==

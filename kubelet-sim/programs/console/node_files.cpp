@@ -128,6 +128,7 @@ void add_node_files(File& root, const NodeProfile& node, const Runtime& runtime)
   std::string text = replace_all(std::string(embedded_node_files()[0].text), "{name}", node.name);
   text = replace_all(std::move(text), "{address}", node.address);
   add_listed_files(root, replace_all(std::move(text), "{machine-id}", machine_id(node)));
+  root.add("/root", File::Kind::kFolder)->mode = 0700;
   root.add("/sys/fs/cgroup/kubepods", File::Kind::kFolder)->refresh = [&runtime, name = node.name](File& folder) {
     folder.entries().clear();
     for (const auto& identity : runtime.pods_on(name)) {

@@ -4,4 +4,3 @@ systemctl disable --now containerd
 truncate -s 1M /swap.img
 echo '/swap.img none swap sw 0 0' >> /etc/fstab
 swapon -a
-chmod 700 /root
