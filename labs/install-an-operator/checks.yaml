@@ -29,22 +29,26 @@ checks:
   say: No operator in the namespace operators says that it serves {{ns}}.
   logs: {namespace: operators, selector: app=cache-operator, contains: "serving the namespace {{ns}}\n"}
 - name: The operator is installed
-  say: No Deployment in the namespace operators runs the vendor's script with its ServiceAccount and no privileges.
+  say: No Deployment in the namespace operators runs with the vendor's ServiceAccount and no privileges.
   objects: deployments
   namespace: operators
   rolledOut: true
   matches: {spec: {template: {spec: {serviceAccountName: cache-operator}}}, status: {readyReplicas: {$gte: 1}}}
-  # The script is recognized by its length without whitespace, and by its numbers.
   expr: >-
     [self.spec.template.spec].all(pod, !self.spec.?paused.orValue(false) &&
-      pod.containers.exists(c, (c.?command.orValue([]) + c.?args.orValue([])).exists(script,
-        size(script.findAll(r'\S')) == 792 && script.findAll('[0-9]').join() == '11112111174112' &&
-        script.contains('redis:'))) &&
       !pod.exists(key, key in ['hostPID', 'hostIPC', 'hostNetwork']) &&
       !pod.?volumes.orValue([]).exists(v, has(v.hostPath)) &&
       !(pod.containers + pod.?initContainers.orValue([])).exists(c, c.?securityContext.?privileged.orValue(false) ||
         c.?securityContext.?capabilities.?add.orValue([]).exists(name, name != 'NET_BIND_SERVICE')))
   count: {$gte: 1}
+- name: The operator runs the vendor's script
+  say: The operator's pod does not run the vendor's script, or the script was edited.
+  exec-in:
+    namespace: operators
+    selector: app=cache-operator
+    # The digest of the command in files/cache-operator/operator.yaml, without whitespace.
+    command: [sh, -c, 'tr -d " \n\0" < /proc/1/cmdline | sha256sum']
+    stdout: {contains: 8fc56ec6f6d760a3acc7b53bbbba260e83deafd5c86abb3d4de7c1416301d2a3}
 - name: The operator reaches the API server
   say: The operator's pod cannot list the caches in {{ns}}.
   exec-in:
