@@ -1,6 +1,5 @@
 # A first attempt records the ConfigMaps of all namespaces. It is tried in a new one, and the log is kept.
-yq -i '.rules = [.rules[2], .rules[0], {"level": "RequestResponse", "resources": [{"resources": ["configmaps"]}]}]' \
-  policy.yaml
+echo '- {level: RequestResponse, resources: [{resources: [configmaps]}]}' >> policy.yaml
 kubeloop up --apiserver-flag audit-policy-file=policy.yaml
 kubectl create namespace test
 kubectl -n test create configmap login --from-literal=password=secret

@@ -1,5 +1,5 @@
-# A first attempt records the responses to reads in all namespaces, and the log is kept.
-yq -i '.rules = [.rules[2], {"level": "RequestResponse", "verbs": ["get"]}, .rules[1]]' policy.yaml
+# A first attempt records the responses to reads of ConfigMaps in all namespaces, and the log is kept.
+sed -i 's/^rules:/&\n- {level: RequestResponse, verbs: [get], resources: [{resources: [configmaps]}]}/' policy.yaml
 kubeloop up --apiserver-flag audit-policy-file=policy.yaml
 kubectl -n default get configmap kube-root-ca.crt
 cat > policy.yaml <<END
