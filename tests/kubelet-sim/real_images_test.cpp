@@ -155,7 +155,8 @@ TEST_CASE("a pod needs its host paths, profiles and runtime handler on its node"
   const auto root = std::make_shared<File>(File::Kind::kFolder, nullptr, WallTime());
   const NodeFiles files = [&](const std::string& path) { return FileSystem(root).find(path); };
   const api::Pod pod = pod_of(
-      "{image: a, securityContext: {appArmorProfile: {type: Localhost, localhostProfile: quiet}}}",
+      "{image: a, securityContext: {appArmorProfile: {type: Localhost, localhostProfile: quiet}}, "
+      "volumeMounts: [{name: v, mountPath: /v}, {name: w, mountPath: /w}]}",
       "runtimeClassName: safe, securityContext: {seccompProfile: {type: Localhost, localhostProfile: a/b.json}}, "
       "volumes: [{name: v, hostPath: {path: /data, type: Directory}}, {name: w, hostPath: {path: /new}}]");
   const auto& container = pod.spec.containers[0];
