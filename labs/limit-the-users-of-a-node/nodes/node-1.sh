@@ -8,5 +8,5 @@ cp /etc/containerd/config.toml /var/lib/misc/containerd.toml
 printf '\n[grpc]\n  gid = %s\n' "$(grep ^containerd: /etc/group | cut -d: -f3)" >> /etc/containerd/config.toml
 chown root:containerd /run/containerd/containerd.sock
 chmod 660 /run/containerd/containerd.sock
-while IFS=: read -r user rest; do echo "$rest $(id $user)"; done < /etc/passwd |
+while IFS=: read -r user rest; do echo "$rest $(id "$user")"; done < /etc/passwd |
   grep -vE ':/home/(admin|{{former}}|{{operator}}):' | sort > /var/lib/misc/accounts
