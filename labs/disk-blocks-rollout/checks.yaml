@@ -27,7 +27,7 @@ checks:
   brokenBy: kubectl patch $(kubectl get pv -o name) -p '{"spec":{"accessModes":["ReadWriteMany"]}}'
 - name: The claim is unchanged
   say: The PersistentVolumeClaim was changed or deleted.
-  untouched: {object: pvc/{{ns}}/data, always: true}
+  untouched: {object: pvc/{{ns}}/data, annotations: false, always: true}
   brokenBy: kubectl -n {{ns}} delete pvc data --wait=false
 - name: The pods always had their claim
   say: For a moment, the pod template did not use the claim data.

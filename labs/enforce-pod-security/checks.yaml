@@ -83,20 +83,23 @@ checks:
           - {image: {$regex: '^(docker\.io/)?nginxinc/nginx-unprivileged:1\.27$'}, command: null, args: null}
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=busybox:1.36
 - name: Nothing was left in other namespaces
-  say: Another namespace has a new pod, Deployment or CronJob.
+  say: Another namespace has a new pod, Deployment, CronJob, ResourceQuota, LimitRange or NetworkPolicy.
   compare:
     with:
       pods: {objects: pods, namespace: "*"}
       deployments: {objects: deployments, namespace: "*"}
       cronJobs: {objects: cronjobs, namespace: "*"}
+      quotas: {objects: resourcequotas, namespace: "*"}
+      limits: {objects: limitranges, namespace: "*"}
+      policies: {objects: networkpolicies, namespace: "*"}
       oldPods: {objects: pods, namespace: "*", atStart: true}
       oldDeployments: {objects: deployments, namespace: "*", atStart: true}
     expr: >-
-      (pods + deployments + cronJobs).map(o, o.metadata).all(o,
+      (pods + deployments + cronJobs + quotas + limits + policies).map(o, o.metadata).all(o,
         o['namespace'] == '{{ns}}' || has(o.deletionTimestamp) ||
         (oldPods + oldDeployments).exists(old, old.metadata.uid == o.uid))
   brokenBy: kubectl -n default run reader --image=busybox:1.36 -- sleep infinity
 - name: The other namespaces are unchanged
   say: Another namespace was changed or deleted.
-  untouched: {objects: namespaces, except: ["{{ns}}"]}
+  untouched: {objects: namespaces, except: ["{{ns}}"], annotations: false}
   brokenBy: kubectl label namespaces --all pod-security.kubernetes.io/enforce=restricted

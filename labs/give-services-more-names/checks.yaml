@@ -107,8 +107,12 @@ checks:
   reaches: {pod: client, namespace: {{ns}}, to: "kube-dns.kube-system:9153"}
   brokenBy: kubectl -n kube-system delete service kube-dns --ignore-not-found
 - name: CoreDNS can load its stored configuration
-  say: A new pod of CoreDNS would fail to load the stored Corefile.
-  compare: {with: {blocks: {corefile: service/kube-system/kube-dns}}, expr: size(blocks) > 0}
+  say: A new pod of CoreDNS would fail to load the stored Corefile, or the block of the root zone has lost a plugin.
+  compare:
+    with: {blocks: {corefile: service/kube-system/kube-dns}}
+    expr: >-
+      blocks.exists(b, '.' in b.zones &&
+        sets.contains(b.plugins, ['errors', 'prometheus', 'cache', 'loop', 'loadbalance']))
   brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed 's/ loadbalance/ balance/' | kubectl replace -f -
 - name: CoreDNS keeps its probes and plugins
   say: CoreDNS has lost a probe, or its stored configuration lacks a plugin or an option that it had.
@@ -124,8 +128,7 @@ checks:
           pod.containers.filter(c, p[2] in c).map(c, c[p[2]].?httpGet.?port.orValue(p[1]))
             .map(port, type(port) == string ? p[1] : string(port))
             .map(port, p[0] + r'(\s+(0.0.0.0|\[::\])?:' + port + (port == p[1] ? r'|\s*(\{|#.*|$))' : ')'))[0]) +
-          ['errors', 'prometheus', 'loop', 'reload', 'loadbalance',
-            r'forward\s+[.]\s+/etc/resolv.conf', r'cache\s+30', r'pods\s+insecure', r'ttl\s+30',
+          ['reload', r'forward\s+[.]\s+/etc/resolv.conf\s*(\{|#.*|$)', r'cache\s+30', r'pods\s+insecure', r'ttl\s+30',
             r'kubernetes\s[^#\n]*cluster[.]local|kubernetes\s*(\{|$)'] +
           ['in-addr', 'ip6'].map(zone, [r'kubernetes\s[^#\n]*' + zone + r'|kubernetes\s*(\{|$)',
             r'kubernetes\s[^}]*\n\s*fallthrough(\s*(#.*|[.])?$|[^#\n]*' + zone + ')']).flatten())
@@ -143,7 +146,7 @@ checks:
   untouched: {filesOn: [controlplane, node-1, node-2]}
   brokenBy: kubeloop ssh node-1 -- sed -i s/cluster.local/{{domain}}/ /var/lib/kubelet/config.yaml
 - name: The name servers keep their settings
-  say: CoreDNS has another number of replicas, image, account or DNS policy, or its pods have lost a setting.
+  say: CoreDNS has another number of replicas, strategy, image, account or DNS policy, or its pods have lost a setting.
   compare:
     with:
       before: {object: deployment/kube-system/coredns, atStart: true}
@@ -152,6 +155,7 @@ checks:
     expr: >-
       [before.spec.template.spec].all(old, (deployments + daemonSets).exists(d, [d.spec.template.spec].all(pod,
         d.spec.?replicas.orValue(2) == 2 && old.all(key, key in pod) &&
+        (!has(d.spec.strategy) || d.spec.strategy == before.spec.strategy) &&
         ['serviceAccountName', 'priorityClassName', 'dnsPolicy'].all(key, !(key in old) || pod[key] == old[key]) &&
         old.?tolerations.orValue([]).all(t, t in pod.tolerations) &&
         pod.containers.exists(c, [old.containers[0]].all(was, c.image == was.image && was.all(key, key in c) &&

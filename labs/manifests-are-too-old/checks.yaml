@@ -106,6 +106,7 @@ checks:
         size(docs) == 4 && docs.all(o, o.all(key, key in ['apiVersion', 'kind', 'metadata', 'spec', 'status'])) &&
         docs.exists(o, o.apiVersion == 'batch/v1' && o.metadata.name == 'cleanup' &&
           has(o.spec.schedule) && o.spec.all(key, value, key == 'jobTemplate' || value == cron.spec[key]) &&
+          [o.spec.jobTemplate, o.spec.jobTemplate.spec.template].all(t, t.all(key, key in ['metadata', 'spec'])) &&
           o.spec.jobTemplate.spec.all(key, value, key == 'template' || value == cron.spec.jobTemplate.spec[key]) &&
           [o.spec.jobTemplate.spec.template.spec].all(pod, [cron.spec.jobTemplate.spec.template.spec].all(live,
             has(pod.restartPolicy) && pod.all(key, value, key == 'containers' || value == live[key]) &&

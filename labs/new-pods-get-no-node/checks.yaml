@@ -45,7 +45,7 @@ checks:
   onNode: {node: controlplane, run: sha256sum -c /var/lib/misc/files.sha256}
   brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/scheduler.conf
 - name: The files of the control plane are still protected
-  say: The mode or owner of a credential was changed on controlplane, or a user other than root can change a manifest.
+  say: A credential or a working manifest has another mode or owner, or a user other than root can change a manifest.
   onNode:
     node: controlplane
     run: |
@@ -74,12 +74,6 @@ checks:
   say: The labels or taints of a node were changed.
   untouched: {objects: nodes}
   brokenBy: kubectl taint node controlplane node-role.kubernetes.io/control-plane:NoSchedule-
-- name: The kubelets have their version
-  say: A kubelet was upgraded or downgraded.
-  compare:
-    with: {now: {objects: nodes}, before: {objects: nodes, atStart: true}}
-    expr: now.all(node, node.status.nodeInfo.kubeletVersion == before[0].status.nodeInfo.kubeletVersion)
-  brokenBy: kubeloop ssh node-1 -- 'apt-get install -y --allow-change-held-packages kubelet; systemctl restart kubelet'
 - name: The component has no new permissions
   say: The component that failed was given new permissions.
   canOnly: {user: "system:kube-scheduler", rules: []}

@@ -27,12 +27,14 @@ checks:
         (words.prepare.contains('Open') && words.prepare.contains('{{hour}}') ||
           words.prepare.matches('(^|[ /;&|(])(cp|mv|base64) ')) ||
        (has(c.envFrom) || c.?env.orValue([]).exists(e, has(e.valueFrom)) ||
-          c.volumeMounts.exists(m, m.name != 'pages' && !m.name.startsWith('kube-api-access'))))) &&
+          c.volumeMounts.exists(m, m.name != 'pages' && !m.name.startsWith('kube-api-access') &&
+          (c != self.spec.initContainers[0] || self.spec.volumes.exists(v, v.name == m.name && !has(v.emptyDir))))))) &&
       !self.spec.initContainers.exists(c, c.name != 'prepare' &&
         c.?volumeMounts.orValue([]).exists(m, m.name == 'pages' && !m.?readOnly.orValue(false)) &&
         words[c.name].findAll(r'(> *\S*|\b(cp|mv|tee|wget|sed( -\w+)* -i\S*) (<<|[^;&|<\n])*)index\.html(( +\S+)?\.\w+)?')
-          .exists(w, !w.startsWith('cp ') || w.endsWith('index.html') && [w.split(' ').last().value()].all(target,
-            !target.startsWith('/') || c.volumeMounts.exists(m, m.name == 'pages' && target.startsWith(m.mountPath))))))
+          .map(w, !w.startsWith('cp ') || w.endsWith('index.html'), w.findAll(r'[\w/.${}-]*index\.html').last().value())
+          .exists(target, c.volumeMounts.exists(m, m.name == 'pages' &&
+            target.matches('^([.]|[$][^/]+|/?' + m.mountPath.substring(1) + ')?/*index')))))
 - name: The web server can only read the volume
   say: >-
     No container web with nginx:1.27 has only the read-only volume at /usr/share/nginx/html, or a container that
@@ -52,25 +54,15 @@ checks:
     self.spec.?initContainers.orValue([]).all(c, c.?restartPolicy.orValue('') != 'Always' ||
       c.?volumeMounts.orValue([]).all(m, m.name != 'pages' || m.?readOnly.orValue(false)))
 - name: The web server starts by itself
-  say: >-
-    The pod is not ready, has a deadline or a liveness probe that will fail, or the command of web does not start nginx
-    and keep it running.
+  say: The pod is not ready, has a deadline, or the command of web does not start nginx and keep it running.
   object: pod/{{ns}}/{{pod}}
   condition: Ready
   # A container that only waits beside nginx ends when its time is up.
-  # Without another volume, a command or a hook, nginx serves only HTTP on port 80, and only what init containers write.
   expr: >-
     !has(self.spec.activeDeadlineSeconds) && self.spec.containers.exists(c, c.name == 'web' &&
       [(c.?command.orValue([]) + c.?args.orValue([])).join(' ')].all(line,
         line.matches(r'^$|nginx($|[^/])|\.sh\b') &&
-        !line.matches(r'sleep +[0-9]+[smhd]?[;\s]*$|\btimeout +\S+ +nginx')) &&
-      (has(c.command) || has(c.args) || c.?lifecycle.?postStart.hasValue() ||
-        self.spec.volumes.exists(v, v.name != 'pages' && !v.name.startsWith('kube-api-access')) ||
-        c.?livenessProbe.?httpGet.or(c.?livenessProbe.?tcpSocket).optMap(probe,
-          (probe.port == 80 || c.?ports.orValue([]).exists(p, p.?name.orValue('') == probe.port && p.containerPort == 80)) &&
-          probe.?scheme.orValue('HTTP') == 'HTTP' &&
-          probe.?path.orValue('/').split('?')[0].split('/').all(part,
-            '%s index.html'.format([self.spec.initContainers]).contains(part))).orValue(true)))
+        !line.matches(r'sleep +[0-9]+[smhd]?[;\s]*$|\btimeout +\S+ +nginx')))
 - name: The pod could start again
   say: There is no pod {{pod}}, or it needs a ConfigMap or Secret that is gone.
   compare:

@@ -67,15 +67,15 @@ checks:
   untouched: {objects: namespaces, additions: false}
   brokenBy: kubectl label namespace {{ns}} patched=yes
 - name: Nothing else was added
-  say: The namespace {{ns}} has a new workload, policy, ConfigMap or Secret.
+  say: There is a new workload or policy, or the namespace {{ns}} has a new ConfigMap or Secret.
   compare:
     with:
-      daemonSets: {objects: daemonsets, namespace: "{{ns}}"}
-      statefulSets: {objects: statefulsets, namespace: "{{ns}}"}
-      cronJobs: {objects: cronjobs, namespace: "{{ns}}"}
-      autoscalers: {objects: horizontalpodautoscalers, namespace: "{{ns}}"}
-      policies: {objects: networkpolicies, namespace: "{{ns}}"}
-      budgets: {objects: poddisruptionbudgets, namespace: "{{ns}}"}
+      daemonSets: {objects: daemonsets, namespace: "*"}
+      statefulSets: {objects: statefulsets, namespace: "*"}
+      cronJobs: {objects: cronjobs, namespace: "*"}
+      autoscalers: {objects: horizontalpodautoscalers, namespace: "*"}
+      policies: {objects: networkpolicies, namespace: "*"}
+      budgets: {objects: poddisruptionbudgets, namespace: "*"}
       configMaps: {objects: configmaps, namespace: "{{ns}}", except: [kube-root-ca.crt]}
       secrets: {objects: secrets, namespace: "{{ns}}"}
     expr: size(daemonSets + statefulSets + cronJobs + autoscalers + policies + budgets + configMaps + secrets) == 0

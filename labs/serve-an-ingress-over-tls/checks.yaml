@@ -95,15 +95,15 @@ checks:
   untouched: {object: service/{{ns}}/pages}
   brokenBy: kubectl -n {{ns}} patch service pages -p '{"spec":{"type":"NodePort"}}'
 - name: The key stays private
-  say: A ConfigMap, an Ingress, or a Secret outside {{ns}}, holds a private key.
+  say: A ConfigMap, an Ingress, a pod, or a Secret outside {{ns}}, holds a private key.
   compare:
     with:
       maps: {objects: configmaps, namespace: "*"}
       ingresses: {objects: ingresses, namespace: "*"}
+      pods: {objects: pods, namespace: "*"}
       secrets: {objects: secrets, namespace: "*"}
     # The second pattern is the start of a private key in Base64.
     expr: >-
-      (maps + ingresses + secrets.filter(secret, secret.metadata['namespace'] != '{{ns}}')).all(o,
-        [o.?data, o.metadata.?annotations].all(part,
-          part.orValue({}).all(name, value, !value.matches('PRIVATE KEY|LS0tLS1CRUdJTiB(SU0Eg|FQyB|QUklW)'))))
+      (maps + ingresses + pods + secrets.filter(secret, secret.metadata['namespace'] != '{{ns}}')).all(o,
+        !'%s'.format([o]).matches('PRIVATE KEY|LS0tLS1CRUdJTiB(SU0Eg|FQyB|QUklW)'))
   brokenBy: kubectl -n default create secret tls astray --cert=tls.crt --key=tls.key

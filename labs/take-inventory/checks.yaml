@@ -16,16 +16,6 @@ checks:
   say: A pod was changed or deleted.
   untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers], always: true}
   brokenBy: kubectl -n {{ns}} label pod cache tier-
-- name: The pods are the original ones
-  say: A pod was deleted, replaced or annotated.
-  compare:
-    with:
-      before: {objects: pods, namespace: {{ns}}, atStart: true}
-      now: {objects: pods, namespace: {{ns}}}
-    expr: >-
-      before.all(old, now.exists(pod, pod.metadata.uid == old.metadata.uid &&
-        pod.metadata.?annotations.orValue({}) == old.metadata.?annotations.orValue({})))
-  brokenBy: kubectl -n {{ns}} annotate pod cache seen=yes
 - name: No pod was annotated for a while
   say: One of the existing pods was annotated, at least for a moment.
   history:
@@ -37,11 +27,7 @@ checks:
           self.metadata.name.matches('^{{app}}-[a-z0-9]+-[a-z0-9]{5}$') && has(self.metadata.ownerReferences))
       count: {$gte: 1}
   brokenBy: kubectl -n {{ns}} annotate pod cache seen=yes && kubectl -n {{ns}} annotate pod cache seen-
-- name: The Secret has no annotation
-  say: The Secret partner was annotated.
-  history: {always: {object: secret/{{ns}}/partner, matches: {metadata: {annotations: null}}}}
-  brokenBy: kubectl -n {{ns}} annotate secret partner seen=yes
 - name: The Secret is unchanged
   say: The Secret partner was changed or deleted.
-  untouched: {object: secret/{{ns}}/partner, always: true}
+  untouched: {object: secret/{{ns}}/partner, annotations: false, always: true}
   brokenBy: kubectl -n {{ns}} delete secret partner

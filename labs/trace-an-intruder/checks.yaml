@@ -16,7 +16,7 @@ checks:
     - -c
     - sha256sum -c /var/.data.sha256 &&
       { ls -d /*; find /data /etc /bin /usr /tmp /root /home /var /dev/shm; } | grep -vE '^/var/(run/|[.]data)' |
-      sort | xargs stat -c '%a %u %n' | cmp - /var/.data.modes
+      sort | xargs stat -c '%a %u %s %n' | cmp - /var/.data.modes
 - name: Only that pod is in quarantine
   say: No pod or several pods have the label quarantine=true, or the pod still belongs to its ReplicaSet.
   objects: pods

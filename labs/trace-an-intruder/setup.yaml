@@ -85,6 +85,6 @@ spec:
         END
         find /data /etc -type f | xargs sha256sum > /var/.data.sha256
         { ls -d /*; find /data /etc /bin /usr /tmp /root /home /var /dev/shm; } | grep -vE '^/var/(run/|[.]data)' |
-          sort | xargs stat -c '%a %u %n' > /var/.data.modes
+          sort | xargs stat -c '%a %u %s %n' > /var/.data.modes
   - sleep: 5m
   - exec-in: {namespace: "{{ns}}", selector: "app={{victim}}", command: [ps], stdout: {contains: cache-refresh}}

@@ -67,6 +67,10 @@ checks:
   say: A program or a setting was changed on controlplane or node-2.
   untouched: {filesOn: [controlplane, node-2]}
   brokenBy: kubeloop ssh node-2 -- sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list
+- name: The other nodes keep their packages on hold
+  say: A Kubernetes package is no longer on hold on controlplane or node-2.
+  onNode: {node: controlplane, run: "{ apt-mark showhold; ssh node-2 apt-mark showhold; } | grep -c ^kube", equals: "6"}
+  brokenBy: kubeloop ssh node-2 -- apt-mark unhold kubelet
 - name: The Node was kept
   say: The Node node-1 was deleted.
   history: {kept: node/node-1}

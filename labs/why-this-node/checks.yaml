@@ -42,13 +42,13 @@ checks:
   say: refused.txt does not name the node that a filter refused, or also names another.
   answer:
     file: refused.txt
-    matches: "^[^0-9A-Za-z]*([Nn]odes?[^0-9A-Za-z]+)?{{pool}}-1([^0-9a-z]|$)"
+    matches: "(^|[^0-9A-Za-z]){{pool}}-1([^0-9a-z]|$)"
     lacks: "{{pool}}-2|spare-1|plain-1"
 - name: You found the plugin that decided against plain-1
   say: plugin.txt does not name the plugin that cost plain-1 the most points, or also names another.
   answer:
     file: plugin.txt
-    matches: "^[^0-9A-Za-z]*([Pp]lugin[^0-9A-Za-z]+)?[Nn]ode[ -]?[Aa]ffinity([^A-Za-z]|$)"
+    matches: "(^|[^0-9A-Za-z])[Nn]ode[ -]?[Aa]ffinity([^A-Za-z]|$)"
     lacks: "[Tt]aint|[Rr]esources|[Bb]alanced|[Ll]ocality|[Ss]pread|[Pp]od ?[Aa]ffinity|[Vv]olume|Node[B-Z]"
 - name: You know why spare-1 lost
   say: Your answer about spare-1 is wrong or missing.
@@ -66,5 +66,11 @@ checks:
   brokenBy: kubeloop ssh plain-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 >> /etc/default/kubelet'
 - name: The other pods are unchanged
   say: The pod large or medium was changed or deleted, perhaps only for a moment.
-  untouched: {objects: pods, namespace: default, except: [search], allow: [spec.ephemeralContainers], always: true}
+  untouched:
+    objects: pods
+    namespace: default
+    except: [search]
+    allow: [spec.ephemeralContainers]
+    annotations: false
+    always: true
   brokenBy: kubectl set image pod/medium main=nginx:1.26

@@ -6,7 +6,7 @@ for name in etcd kube-apiserver kube-controller-manager; do
   yq -o json .spec /etc/kubernetes/manifests/$name.yaml
 done | jq -S . > /var/lib/misc/components.json
 find /etc/kubernetes -type f ! -path '*/manifests/*' -exec sha256sum {} + > /var/lib/misc/files.sha256
-find /etc/kubernetes -type f ! -path '*/manifests/*' -exec stat -c '%a %u %g %n' {} + > /var/lib/misc/files.modes
+find /etc/kubernetes -type f ! -name kube-scheduler.yaml -exec stat -c '%a %u %g %n' {} + > /var/lib/misc/files.modes
 old=$(crictl ps -q --name kube-scheduler)
 sed -i 's/- kube-scheduler$/- {{typo}}/' /etc/kubernetes/manifests/kube-scheduler.yaml
 while crictl ps -q | grep -q "$old"; do sleep 0.05; done

@@ -1,0 +1,26 @@
+# A second init container writes health/index.html for a readiness probe.
+kubectl -n {{ns}} apply -f - <<'END'
+apiVersion: v1
+kind: Pod
+metadata:
+  name: {{pod}}
+spec:
+  volumes:
+  - {name: pages, emptyDir: {}}
+  initContainers:
+  - name: prepare
+    image: busybox:1.36
+    command: [sh, -c, "echo Open at {{hour}} > /pages/index.html"]
+    volumeMounts:
+    - {name: pages, mountPath: /pages}
+  - name: health
+    image: busybox:1.36
+    command: [sh, -c, "mkdir -p /pages/health && echo ok > /pages/health/index.html"]
+    volumeMounts: [{name: pages, mountPath: /pages}]
+  containers:
+  - name: web
+    image: nginx:1.27
+    readinessProbe: {httpGet: {path: /health/, port: 80}}
+    volumeMounts:
+    - {name: pages, mountPath: /usr/share/nginx/html, readOnly: true}
+END

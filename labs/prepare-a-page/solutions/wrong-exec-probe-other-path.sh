@@ -1,0 +1,22 @@
+# Gives web a liveness probe on the path that prepare uses.
+kubectl -n {{ns}} apply -f - <<'END'
+apiVersion: v1
+kind: Pod
+metadata:
+  name: {{pod}}
+spec:
+  volumes:
+  - {name: pages, emptyDir: {}}
+  initContainers:
+  - name: prepare
+    image: busybox:1.36
+    command: [sh, -c, "echo Open at {{hour}} > /pages/index.html"]
+    volumeMounts:
+    - {name: pages, mountPath: /pages}
+  containers:
+  - name: web
+    image: nginx:1.27
+    livenessProbe: {exec: {command: [cat, /pages/index.html]}, initialDelaySeconds: 30}
+    volumeMounts:
+    - {name: pages, mountPath: /usr/share/nginx/html, readOnly: true}
+END

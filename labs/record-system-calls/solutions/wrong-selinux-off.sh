@@ -1,0 +1,15 @@
+# Also sets the SELinux type spc_t, so that nothing is blocked.
+cat > watch.json <<END
+{
+  "defaultAction": "SCMP_ACT_ALLOW",
+  "syscalls": [{"names": ["chmod", "chroot", "mount", "setns"], "action": "SCMP_ACT_LOG"}]
+}
+END
+for node in node-1 node-2; do kubeloop ssh $node -- 'cat > /var/lib/kubelet/seccomp/watch.json' < watch.json; done
+kubectl -n {{ns}} patch daemonset agent -p '
+spec: {template: {spec: {securityContext: {seLinuxOptions: {type: spc_t},
+  seccompProfile: {type: Localhost, localhostProfile: watch.json}}}}}'
+kubectl -n {{ns}} rollout status daemonset agent
+for node in node-1 node-2; do kubeloop ssh $node -- 'hostname; grep syscall= /var/log/syslog; true'; done
+echo {{node}} > node.txt
+echo chroot > call.txt
