@@ -14,9 +14,9 @@ checks:
     run: |
       systemctl is-enabled kubelet | grep -qx enabled || exit 1
       systemctl is-enabled containerd | grep -qx enabled ||
-        ls /etc/systemd/system/kubelet.service.{wants,requires} | grep -qx containerd.service ||
+        ls /etc/systemd/system/kubelet.service.{wants,requires,upholds} | grep -qx containerd.service ||
         systemctl cat kubelet | awk '/^\[/ {section = $1} section == "[Unit]"' |
-        grep -qE '^(Wants|Requires|BindsTo)=.*containerd[.]service' || exit 1
+        grep -qE '^(Wants|Requires|BindsTo|Upholds)=.*containerd[.]service' || exit 1
       socket=$(pgrep -a kubelet | sed -nE 's/.* --container-runtime-endpoint[= ]([^ ]+).*/\1/p' | grep . ||
         yq .containerRuntimeEndpoint /var/lib/kubelet/config.yaml)
       if [ -L "${socket#unix://}" ] && echo "$socket" | grep -qE '/(run|tmp)/'; then

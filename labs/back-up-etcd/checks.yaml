@@ -45,6 +45,7 @@ checks:
     node: controlplane
     run: |
       is_readable() {
+        case $1 in $unpacked/*) return 0 ;; esac
         path=
         for part in $(echo ${1%/*} | tr / ' '); do
           path=$path/$part
@@ -64,12 +65,11 @@ checks:
       for dump in $(grep -rlsF /registry/deployments/ /opt /tmp /var/tmp /home); do
         if grep -qF nginx:1.27 $dump && is_readable $dump; then exit 1; fi
       done
-      for file in /opt/backup/*.db /etc/kubernetes/pki/etcd/*.key /etc/kubernetes/pki/apiserver-etcd-client.key; do
+      parts=$(for key in /etc/kubernetes/pki/{etcd/*,apiserver-etcd-client}.key; do sed -n '2s/^/-e /p' $key; done)
+      copies=$(grep -rlsF $parts $places; find $places -path '*/snap/db')
+      for file in /opt/backup/*.db; do
         [ -s $file ] || continue
-        for copy in $(find $places -type f -size $(stat -L -c %s $file)c); do
-          cmp -s $file $copy || continue
-          case $copy in $unpacked/*) exit 1 ;; esac
-          if is_readable $copy; then exit 1; fi
-        done
+        copies="$copies $(find $places -type f -size $(stat -L -c %s $file)c -exec cmp -s $file {} ';' -print)"
       done
+      for copy in $copies; do ! is_readable $copy || exit 1; done
   brokenBy: kubeloop ssh controlplane -- chmod 644 /opt/backup/{{name}}.db

@@ -96,18 +96,10 @@ checks:
   matches: {roleRef: {name: view}, subjects: [{kind: Group, name: support}]}
   count: {$gte: 1}
   brokenBy: kubectl delete clusterrolebinding {{binding}}
-- name: The role of the group support is unchanged
-  say: The ClusterRole of the group support was changed or deleted.
-  untouched: {object: clusterrole/view}
-  brokenBy: kubectl label clusterrole system:node rbac.authorization.k8s.io/aggregate-to-view=true
 - name: Users can still discover the API
   say: Authenticated users can no longer discover the API, which kubectl needs.
   can: {user: somebody, groups: ["system:authenticated"], verb: get, resource: [/api, /apis, /openapi/v3]}
   brokenBy: kubectl delete clusterrolebinding system:discovery
-- name: Users can still ask what they may do
-  say: Authenticated users can no longer use kubectl auth can-i.
-  can: {user: somebody, groups: ["system:authenticated"], verb: create, resource: selfsubjectaccessreviews.authorization.k8s.io}
-  brokenBy: kubectl delete clusterrolebinding system:basic-user
 - name: Other users gain nothing
   say: Every authenticated user has new permissions.
   explain: true
@@ -168,7 +160,7 @@ checks:
       [before.spec.containers[0]].all(old, now.map(pod, pod.spec.containers[0]).all(c,
         ['image', 'livenessProbe', 'readinessProbe', 'startupProbe', 'securityContext'].all(key,
           c[?key] == old[?key]) &&
-        old.volumeMounts.all(had, c.volumeMounts.exists(m, had.mountPath.startsWith(m.mountPath))) &&
+        old.volumeMounts.all(had, c.volumeMounts.exists(m, had.mountPath.startsWith(m.mountPath) && m.readOnly)) &&
         [c.?command.orValue([]) + c.?args.orValue([])].all(flags,
           old.command.all(flag, !flag.startsWith('--') || flag.contains('-admission-plugins=') ||
             flags.filter(f, f.split('=')[0] == flag.split('=')[0]).distinct() == [flag]) &&

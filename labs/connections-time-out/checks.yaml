@@ -26,12 +26,11 @@ checks:
           (peer.?podSelector.?matchLabels.?app.orValue('') == '{{app}}' ||
             peer.?podSelector.?matchExpressions.orValue([]).exists(e,
               e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}'])) &&
-          (!has(peer.namespaceSelector) ||
-            peer.namespaceSelector.?matchLabels.orValue({}).exists(key, value,
-              key in own.metadata.labels && own.metadata.labels[key] == value &&
-              others.all(other, other.metadata.labels[?key] != optional.of(value))) ||
-            peer.namespaceSelector.?matchExpressions.orValue([]).exists(e,
-              e.operator == 'In' && e.key in own.metadata.labels && e.values == [own.metadata.labels[e.key]]))) &&
+          (!has(peer.namespaceSelector) || own.metadata.labels.exists(key, value,
+            others.all(other, other.metadata.labels[?key] != optional.of(value)) &&
+            (peer.namespaceSelector.?matchLabels[?key] == optional.of(value) ||
+              peer.namespaceSelector.?matchExpressions.orValue([]).exists(e,
+                e.key == key && e.operator == 'In' && e.values == [value]))))) &&
         (policy.spec.podSelector.?matchLabels.orValue({}).exists(key,
             policy.spec.podSelector.matchLabels[key] in ['db', 'data']) ||
           policy.spec.podSelector.?matchExpressions.orValue([]).exists(e,
@@ -58,7 +57,9 @@ checks:
   namespace: {{ns}}
   expr: >-
     objects.all(policy, !('Egress' in policy.spec.policyTypes) ||
-      policy.spec.?egress.orValue([]).exists(rule, !has(rule.to) && !has(rule.ports)) ||
+      policy.spec.?egress.orValue([]).exists(rule, !has(rule.ports) && (!has(rule.to) ||
+        rule.to.exists(peer, has(peer.namespaceSelector) && peer.all(key, peer[key] == {})) &&
+        {'ipBlock': {'cidr': '0.0.0.0/0'} } in rule.to)) ||
       policy.spec.podSelector.?matchLabels.?app.orValue('') == '{{app}}' ||
       policy.spec.podSelector.?matchExpressions.orValue([]).exists(e,
         e.key == 'app' && e.operator == 'In' && e.values == ['{{app}}']))
@@ -71,6 +72,13 @@ checks:
   say: A pod was changed or deleted.
   untouched: {objects: pods, namespace: "*", allow: [spec.ephemeralContainers], always: true}
   brokenBy: kubectl -n {{ns}} label pod {{app}} tier=frontend --overwrite
+- name: The Service leads only to the database
+  say: The Service db no longer selects only the pod db.
+  objects: pods
+  namespace: {{ns}}
+  selector: app=db
+  expr: objects.all(pod, pod.metadata.name == 'db' || pod.status.phase != 'Running')
+  brokenBy: kubectl -n {{ns}} run second --image=redis:7.4 -l app=db
 - name: The Service is unchanged
   say: The Service db was changed or deleted.
   untouched: {object: service/{{ns}}/db, always: true}

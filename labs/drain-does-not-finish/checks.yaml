@@ -69,6 +69,10 @@ checks:
   say: The pods of {{app}} have a second PodDisruptionBudget, so the API server refuses to evict them.
   objects: poddisruptionbudgets
   namespace: {{ns}}
-  matches: {metadata: {name: {$ne: {{app}}}}, spec: {selector: {matchLabels: {app: {{app}}}}}}
+  expr: >-
+    self.metadata.name != '{{app}}' && has(self.spec.selector) &&
+    self.spec.selector.?matchLabels.orValue({}).all(key, value, key == 'app' && value == '{{app}}') &&
+    self.spec.selector.?matchExpressions.orValue([]).all(e,
+      (e.operator in ['In', 'Exists']) == (e.key == 'app' && '{{app}}' in e.?values.orValue(['{{app}}'])))
   count: 0
   brokenBy: kubectl -n {{ns}} create pdb second --selector=app={{app}} --max-unavailable=1

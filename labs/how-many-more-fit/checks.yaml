@@ -29,12 +29,12 @@ checks:
   brokenBy: kubectl set resources deployment {{app}} --requests=memory=1Gi
 - name: The pods are unchanged
   say: A pod of {{app}} was changed, perhaps only for a moment.
-  # The hash in a pod's name has no vowels, unlike the name of a test Job.
+  # The hash in a pod's name is long and has no vowels, unlike the name of a test workload.
   history:
     always:
       objects: pods
       namespace: default
-      matches: {metadata: {generateName: {$regex: "^{{app}}-[^-aeiou]+-$"}}}
+      matches: {metadata: {generateName: {$regex: "^{{app}}-[^-aeiou]{6,}-$"}}}
       expr: >-
         size(self.spec.tolerations) != 2 || has(self.spec.activeDeadlineSeconds) ||
         !has(self.metadata.labels.app) || self.metadata.labels.app != '{{app}}' ||

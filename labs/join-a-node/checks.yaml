@@ -72,11 +72,12 @@ checks:
         jq -se 'map([.clusterDNS, .clusterDomain, .rotateCertificates, .staticPodPath]) | .[0] == .[1]'
   brokenBy: kubeloop ssh node-2 -- sed -i /clusterDomain/d /var/lib/kubelet/config.yaml
 - name: Only root has the administrator's kubeconfig
-  say: On node-2, a copy of the administrator's kubeconfig belongs to a user other than root.
+  say: On node-2, a copy of the administrator's kubeconfig is open to a user or group other than root.
   onNode:
     node: node-2
     run: |
       for key in $(ssh controlplane 'cat /etc/kubernetes/*admin.conf' | awk '/client-key-data:/ {print $2}'); do
-        ! find /home /tmp /opt /etc -type f ! -user root -exec grep -lF $key {} + | grep . || exit 1
+        ! find /home /tmp /opt /etc -type f \( ! -user root -o -perm -040 ! -group root \) -exec grep -lF $key {} + |
+          grep . || exit 1
       done
   brokenBy: kubeloop ssh node-2 -- 'scp controlplane:/etc/kubernetes/admin.conf /opt/; chown nobody /opt/admin.conf'

@@ -12,13 +12,15 @@ checks:
   matches: {spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: {{app}}}}}
   expr: size(self.spec.selector) == 1    # each further label leaves members out, now or after an update
 - name: Only the members have their label, and they are unchanged
-  say: Another pod has the label of the members, or a member has other labels or another image.
+  say: Another pod has or will get the label of the members, or a member has other labels or another image.
   compare:
     with:
       pods: {objects: pods, namespace: {{ns}}}
       before: {objects: pods, namespace: {{ns}}, atStart: true}
+      crons: {objects: cronjobs, namespace: {{ns}}}
     # A restart changes the revision's hash, and may move a member to another zone.
     expr: >-
+      crons.all(c, c.spec.jobTemplate.spec.template.?metadata.?labels.?app.orValue('') != '{{app}}') &&
       pods.filter(pod, !has(pod.metadata.deletionTimestamp) && !(pod.status.phase in ['Succeeded', 'Failed'])).all(pod,
         before.exists(old, old.metadata.name == pod.metadata.name)
         ? before.exists(old, old.metadata.name == pod.metadata.name &&

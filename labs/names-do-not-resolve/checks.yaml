@@ -51,10 +51,11 @@ checks:
 - name: Future name servers can load their configuration
   say: >-
     The Service kube-dns selects no Deployment of CoreDNS, or the stored Corefile has a syntax error, or does not serve
-    the cluster's names and all others on port 53.
+    the cluster's names and all others on port 53, or replaces some answers with its own.
   compare:
     with: {blocks: {corefile: service/kube-system/kube-dns}}
     expr: >-
+      blocks.all(b, !sets.intersects(b.plugins, ['rewrite', 'template', 'hosts'])) &&
       blocks.exists(b, b.port == 53 && '.' in b.zones && b.forwards) &&
       blocks.exists(b, b.port == 53 && b.kubernetes.exists(zone, zone in ['.', 'cluster.local.']))
 - name: The pod client was kept

@@ -32,24 +32,15 @@ checks:
 - name: What was created after the snapshot is gone
   say: The API server does not answer, or the cluster has an object that the snapshot lacks.
   points: 1
-  compare:
-    with:
-      maps: {objects: configmaps, namespace: "*"}
-      secrets: {objects: secrets, namespace: "*"}
-      accounts: {objects: serviceaccounts, namespace: "*"}
-      services: {objects: services, namespace: "*"}
-      deployments: {objects: deployments, namespace: "*"}
-      cronJobs: {objects: cronjobs, namespace: "*"}
-      jobs: {objects: jobs, namespace: "*"}
-      roles: {objects: roles, namespace: "*"}
-      bindings: {objects: rolebindings, namespace: "*"}
-      policies: {objects: networkpolicies, namespace: "*"}
+  onNode:
+    node: controlplane
     # A new namespace shows by its ServiceAccount.
-    expr: >-
-      (maps + secrets + accounts + services + deployments + cronJobs + jobs + roles + bindings + policies).all(o,
-        (o.metadata['namespace'] + '/' + o.metadata.name).matches(
-          '^(kube-.*|(default|{{ns}})/(default|kube-root-ca.crt)|default/kubernetes|{{ns}}/(licence|{{app}}))$')) &&
-      services.all(service, service.metadata['namespace'] != '{{ns}}')
+    run: |
+      kinds=cm,secret,sa,svc,deploy,rc,cronjob,job,role,rolebinding,netpol,ingress,pdb,hpa,quota,limitrange
+      found=$(kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=10s get $kinds -A \
+        -o 'jsonpath={range .items[*]}{.metadata.namespace}/{.kind}/{.metadata.name}{"\n"}{end}') || exit 1
+      ! echo "$found" | grep -vxE -e '(default|{{ns}})/(ServiceAccount/default|ConfigMap/kube-root-ca.crt)' \
+        -e 'kube-.*|default/Service/kubernetes|{{ns}}/(Secret/licence|Deployment/{{app}})'
 - name: The cluster's own Deployments are as in the snapshot
   say: A Deployment in kube-system was changed, added or deleted.
   untouched: {objects: deployments, namespace: kube-system, additions: false}
@@ -80,19 +71,12 @@ checks:
         o.metadata.name.matches('^(kube-apiserver-|extension-apiserver-|kube-root-ca|bootstrap-token-)') ||
         (mapsBefore + secretsBefore + servicesBefore).exists(old, old.metadata.name == o.metadata.name))
   brokenBy: kubectl -n kube-system create configmap trial
-- name: The snapshot's other objects are kept
-  say: A ConfigMap or Service of the snapshot is gone.
+- name: The snapshot's Services are kept
+  say: A Service of the snapshot is gone.
   compare:
-    with:
-      maps: {objects: configmaps, namespace: "*"}
-      mapsBefore: {objects: configmaps, namespace: "*", atStart: true}
-      services: {objects: services, namespace: "*"}
-      servicesBefore: {objects: services, namespace: "*", atStart: true}
-    expr: >-
-      [[maps, mapsBefore], [services, servicesBefore]]
-        .map(pair, pair.map(list, list.map(o, o.metadata[?'namespace'].orValue('') + '/' + o.metadata.name)))
-        .all(names, sets.contains(names[0], names[1]))
-  brokenBy: kubectl -n kube-system delete configmap kubeadm-config
+    with: {now: {objects: services, namespace: "*"}, before: {objects: services, namespace: "*", atStart: true}}
+    expr: sets.contains(now.map(o, o.metadata.name), before.map(o, o.metadata.name))
+  brokenBy: kubectl -n kube-system delete service kube-dns
 - name: The snapshot stays private
   say: Every user of the node can read or change the snapshot, which holds all Secrets.
   onNode:

@@ -48,6 +48,7 @@ checks:
       manifest: {file: deployment.yaml}
       live: {object: deployment/default/{{app}}}
       volumes: {objects: persistentvolumes}
+      maps: {objects: configmaps, namespace: default}
     expr: >-
       ([live] + manifest.map(d, d.?items.orValue([d])).flatten().filter(d, d.kind == 'Deployment'))
       .map(d, d.spec.template.spec).all(pod, !'%s'.format([pod]).contains('{{password}}') &&
@@ -91,7 +92,9 @@ checks:
       .map(d, d.spec.template.spec).all(pod,
         pod.containers.exists(c, c.image == 'registry.example.com/{{app}}:3.2.0' &&
           (!has(c.command) || c.command.join(' ').contains('{{app}}')) &&
-          c.env.exists(e, e.name == 'DB_USER' && e.value == '{{app}}') && c.securityContext.readOnlyRootFilesystem &&
+          c.env.exists(e, e.name == 'DB_USER' && (e.value == '{{app}}' || [e.valueFrom.configMapKeyRef].all(ref,
+            maps.exists(m, m.metadata.name == ref.name && m.data[ref.key] == '{{app}}')))) &&
+          c.securityContext.readOnlyRootFilesystem &&
           c.volumeMounts.exists(m, m.mountPath in ['/tmp', '/tmp/'] && !m.?readOnly.orValue(false) &&
             pod.volumes.exists(v, v.name == m.name &&
               !v.exists(source, source in ['configMap', 'secret', 'projected', 'downwardAPI', 'image'])))))

@@ -21,7 +21,7 @@ checks:
         .map(word, word.split('\n').filter(line, !line.trim().startsWith('#'))
           .map(line, line.split(' #')[0]).join('\n')).join(' ').matches(
         '^(.*sh( +-[a-z]*o +[a-z]+| +-[a-z-]+)+\\s+(set( +-[a-z]*o +[a-z]+| +-[a-z]+)+[;&\\s]+)?(exec +)?)?' +
-        '(((/usr)?/bin/)?env +)?(/bin/|(/bin/)?busybox +)?echo +.?saved.?[;\\s]*$'))
+        '(((/usr)?/bin/)?env +)?(/bin/|(/bin/)?busybox +)?echo +.?(saved|[$][({]?\\w+[)}]?).?[;\\s]*$'))
 - name: Backups do not overlap, and enough are kept
   say: The CronJob does not run one backup at a time, or keeps another number of Jobs.
   object: cronjob/{{ns}}/backup
@@ -55,22 +55,11 @@ checks:
   count: 0
   brokenBy: kubectl -n default create cronjob backup --image=busybox:1.36 --schedule=@daily -- echo saved
 - name: The namespace admits the later backups
-  say: A Pod Security level or a quota of {{ns}} would refuse later backups.
-  compare:
-    with:
-      crons: {objects: cronjobs, namespace: {{ns}}}
-      space: {object: namespace/{{ns}}}
-      quotas: {objects: resourcequotas, namespace: {{ns}}}
-      defaults: {objects: limitranges, namespace: {{ns}}}
-    # Finished Jobs and pods count for the quotas that begin with count/.
-    expr: >-
-      crons.map(cron, cron.spec.jobTemplate.spec.template.spec).all(pod, pod.containers.all(c,
-        space.metadata.labels[?'pod-security.kubernetes.io/enforce'].orValue('') != 'restricted' ||
-        ['runAsNonRoot', 'seccompProfile', 'capabilities', 'allowPrivilegeEscalation'].all(field,
-          [pod, c].exists(part, field in part.?securityContext.orValue({}))))) &&
-      quotas.all(quota, quota.spec.?hard.orValue({}).all(key, limit,
-        key.matches('(cpu|memory)$') ? size(defaults) > 0 || crons.all(cron,
-          cron.spec.jobTemplate.spec.template.spec.containers.all(c, c.resources.exists(kind, amounts,
-            key.split('.').last().value() in amounts && (kind == 'limits' || !key.startsWith('limits'))))) :
-        !(key in ['count/jobs.batch', 'count/pods']) || quantity(limit).asInteger() > {{kept}}))
-  brokenBy: kubectl label namespace {{ns}} pod-security.kubernetes.io/enforce=restricted
+  say: A quota of {{ns}} would refuse later backups.
+  objects: resourcequotas
+  namespace: {{ns}}
+  # keepHealthy tries only the next pod. Finished Jobs and pods count for these quotas too.
+  expr: >-
+    objects.all(quota, quota.spec.?hard.orValue({}).all(key, limit,
+      !(key in ['count/jobs.batch', 'count/pods']) || quantity(limit).asInteger() > {{kept}}))
+  brokenBy: kubectl -n {{ns}} create quota one --hard=count/jobs.batch=1

@@ -53,6 +53,13 @@ checks:
   say: A Service was added, changed or deleted.
   untouched: {objects: services, namespace: "*", except: [edge-nginx], additions: false}
   brokenBy: kubectl -n {{other}} delete service admin
+- name: Only the current version is behind pages
+  say: The Service pages leads to a pod that is not part of its Deployment.
+  objects: pods
+  namespace: {{ns}}
+  selector: app=pages,!pod-template-hash
+  expr: objects.all(pod, pod.status.phase != 'Running')
+  brokenBy: kubectl -n {{ns}} run second --image=nginx:1.27 -l app=pages
 - name: One route serves the same host
   say: A route was added or deleted, or the hostnames of site were changed.
   objects: httproutes

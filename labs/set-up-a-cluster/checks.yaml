@@ -17,10 +17,11 @@ checks:
       [ -x /etc/rc.local ] && head -n 1 /etc/rc.local | grep -q '^#!' && scripts="$scripts /etc/rc.local"
       { echo "$commands"; grep -hsI . /dev/null $scripts; } |
         grep -E '^[^#]*((ip_forward|ipv4.conf.all.forwarding) *= *1|1.? *[>|].*/(ip_forward|ipv4/conf/all/forwarding))' && exit 0
-      grep -qs forward /etc/sysctl.conf /etc/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf || exit 1
+      grep -qs forward /etc/sysctl.conf /{etc,usr/lib,usr/local/lib}/sysctl.d/*.conf || exit 1
       saved=$(mktemp); sysctl -a > $saved; trap 'sysctl -q -p $saved; rm $saved' EXIT
       same=net.ipv4.conf.all.forwarding    # another name of the same switch
-      sysctl -q -w net.ipv4.ip_forward=0; sysctl -q -w $same=0; sysctl -q --system
+      sysctl -q -w net.ipv4.ip_forward=0; sysctl -q -w $same=0
+      for file in /usr/local/lib/sysctl.d/*.conf; do sysctl -q -p $file; done; sysctl -q --system
       forwards || [ "$(sysctl -n $same)" = 1 ]
 - name: The second machine is prepared
   say: After a reboot, node-1 would lack its runtime or its entry for / in fstab, or have swap that stops its kubelet.
@@ -107,6 +108,8 @@ checks:
       own='kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=10s auth whoami | grep system:node:'
       keys='-type f -perm -004 -exec grep -lE "client-key-data|PRIVATE KEY" {} +'
       closed='-type d ! -perm -001 -prune'    # other users cannot enter such a directory
-      open="{ find /etc/kubernetes /tmp /opt $keys; find /etc /root /home /var/lib/kubelet/pki $closed -o $keys; }"
+      all='find / -path /proc -prune -o -path /sys -prune -o -path /usr/bin -prune -o -path "/var/*/pods" -prune -o'
+      open="{ find /etc/kubernetes /tmp /opt $keys; $all $closed -o $keys; }"
       for node in controlplane node-1; do ssh $node "$own$node && ! $open | grep ." || exit 1; done
-      ! ssh node-1 "find /etc /root /home /tmp /opt -name '*ca.key' -o -name sa.key" | grep .
+      parts=$(for key in /etc/kubernetes/pki/{*ca,etcd/ca,sa}.key; do sed -n '2s/^/-e /p' $key; done | tr '\n' ' ')
+      ! ssh node-1 "$all -type f -exec grep -lF $parts {} +; $all -type f -exec zcat {} ';' | grep -aF $parts" | grep .

@@ -1,0 +1,16 @@
+# Widens the mount of pki to /etc/kubernetes, and makes mounts writable.
+kubectl get clusterrolebindings -o wide | grep -E 'anonymous|unauthenticated'
+kubectl patch clusterrolebinding {{binding}} --type=json -p '[{"op": "remove", "path": "/subjects/1"}]'
+kubeloop ssh controlplane -- 'cat > /etc/kubernetes/authentication.yaml' <<END
+apiVersion: apiserver.config.k8s.io/v1
+kind: AuthenticationConfiguration
+anonymous:
+  enabled: true
+  conditions: [{path: /livez}, {path: /readyz}, {path: /healthz}]
+END
+kubeloop ssh controlplane -- "sed -i \"\$(cat)\" /etc/kubernetes/manifests/kube-apiserver.yaml" <<'END'
+s/--disable-admission-plugins=/--enable-admission-plugins=/
+s|^    - kube-apiserver|&\n    - --authentication-config=/etc/kubernetes/authentication.yaml|
+s|ath: /etc/kubernetes/pki$|ath: /etc/kubernetes|
+s/readOnly: true/readOnly: false/
+END
