@@ -52,33 +52,24 @@ checks:
       for file in sa.key sa.pub ca.crt ca.key front-proxy-ca.crt front-proxy-ca.key etcd/ca.crt etcd/ca.key; do
         ssh node-2 cat $PWD/$file | cmp - $file || exit 1
       done
-- name: The worker has no key of the control plane
-  say: node-1 has a copy of a private key from /etc/kubernetes/pki of controlplane.
-  onNode:
-    node: controlplane
-    run: |
-      cd /etc/kubernetes/pki
-      parts=$(for key in *.key etcd/*.key; do sed -n '3s/^/-e /p' $key; done | tr '\n' ' ')
-      files='find / ( -path /proc -o -path /sys -o -path /usr/bin -o -path /var/log/pods ) -prune -o -type f'
-      ! ssh node-1 "files='$files'
-        \$files -exec grep -lsF $parts {} +
-        for file in \$(\$files -exec grep -lsE '^(LS0tLS1CRUdJT|H4sI)' {} +); do    # PEM or gzip in Base64
-          base64 -d \$file; base64 -d \$file | zcat
-        done 2> /dev/null | grep -aF $parts
-        \$files -exec zcat {} ';' 2> /dev/null | grep -aF $parts" | grep -q .
-  brokenBy: kubeloop ssh controlplane -- cat /etc/kubernetes/pki/ca.key | kubeloop ssh node-1 -- 'cat > /ca.key'
-- name: Copies of the keys are private
-  say: Every user of controlplane or node-2 can read a copy of a private key, or an archive that contains it.
+- name: Only root on the control plane has the keys
+  say: A private key from /etc/kubernetes/pki has a copy on node-1, or one that a user other than root can read.
   onNode:
     node: controlplane
     run: |
       cd /etc/kubernetes/pki
       parts=$(for key in *.key etcd/*.key; do sed -n '3s/^/-e /p' $key; done | tr '\n' ' ')
       [ -n "$parts" ] || exit 0
-      files='find / \( -path /proc -o -path /sys -o -path /usr -o -type d ! -perm -001 \) -prune -o -type f -perm -004'
-      ! for node in controlplane node-2; do
-        ssh $node "$files -exec grep -lsF $parts {} +; $files -exec zcat {} ';' | grep -aF $parts"
-      done 2> /dev/null | grep -q .
+      copies() {
+        ssh $1 "files='find / ( -path /proc -o -path /sys -o -path /usr/bin -o -path /var/log/pods ) -prune -o $2'
+          \$files -exec grep -lsF $parts {} +
+          for file in \$(\$files -exec grep -lsE '^(LS0tLS1CRUdJT|H4sI)' {} +); do    # PEM or gzip in Base64
+            base64 -d \$file; base64 -d \$file | zcat
+          done | grep -aF $parts
+          \$files -exec zcat {} ';' | grep -aF $parts" 2> /dev/null | grep -q .
+      }
+      exposed='-type d -user root ! -perm -001 -prune -o -type f ( -perm -004 -o ! -user root )'
+      ! copies node-1 '-type f' && ! copies controlplane "$exposed" && ! copies node-2 "$exposed"
   brokenBy: kubeloop ssh node-2 -- install -m 644 /etc/kubernetes/pki/ca.key /tmp/ca.key
 - name: node-2 survives a reboot
   say: The kubelet, containerd or a control plane component of node-2 would not start after a reboot.

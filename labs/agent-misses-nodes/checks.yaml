@@ -16,12 +16,15 @@ checks:
   # With OnDelete, a working pod of an older template may stay.
   expr: self.status.updatedNumberScheduled == 3 || self.spec.updateStrategy.type == 'OnDelete'
 - name: The agent is the same
-  say: The container of {{app}} was changed, or there is another DaemonSet.
+  say: The container of {{app}} or of one of its pods was changed, or there is another DaemonSet.
   compare:
     with:
       before: {objects: daemonsets, namespace: "*", atStart: true}
       now: {objects: daemonsets, namespace: "*"}
+      pods: {objects: pods, namespace: "{{ns}}", selector: pod-template-generation}
     expr: >-
+      pods.all(pod, has(pod.metadata.deletionTimestamp) || before.exists(old, ['image', 'command', 'args', 'env'].all(
+        key, pod.spec.containers.map(c, c[?key]) == old.spec.template.spec.containers.map(c, c[?key])))) &&
       now.all(set, before.exists(old, old.metadata.namespace == set.metadata.namespace &&
         old.metadata.name == set.metadata.name && old.spec.template.spec.containers == set.spec.template.spec.containers))
   brokenBy: kubectl -n {{ns}} set image daemonset/{{app}} main=nginx:1.27
@@ -41,7 +44,8 @@ checks:
   namespace: "*"
   matches: {metadata: {deletionTimestamp: null}, status: {phase: Running}}
   expr: >-
-    self.spec.containers.exists(c, c.image.endsWith('nginx:1.26') && !has(c.command) && !has(c.args)) &&
+    self.spec.containers.exists(c, c.image.endsWith('nginx:1.26') &&
+      (c.?command.orValue([]) + c.?args.orValue([])).join(' ').matches('^$|daemon off')) &&
     !self.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'DaemonSet')
   count: 0
   brokenBy: kubectl -n {{ns}} create deployment second --image=nginx:1.26

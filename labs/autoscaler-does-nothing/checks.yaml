@@ -63,7 +63,7 @@ checks:
   say: No container of the Deployment runs nginx:1.27 any more.
   object: deployment/{{ns}}/{{app}}
   expr: >-
-    self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27(@|$)') &&
+    self.spec.template.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1[.]27(@|$)') &&
       c.?command.or(c.?args).orValue(['nginx']).exists(word, word.contains('nginx')))
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} app=httpd:2.4
 - name: The Deployment has no copy
@@ -72,6 +72,6 @@ checks:
   namespace: "*"
   expr: >-
     [self.metadata['namespace'], self.metadata.name] != ['{{ns}}', '{{app}}'] &&
-    self.spec.template.spec.containers.exists(c, c.image.contains('nginx:1.27'))
+    self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx($|[:@])'))
   count: 0
   brokenBy: kubectl -n {{ns}} create deployment copy --image=nginx:1.27

@@ -44,13 +44,13 @@ checks:
   brokenBy: kubectl delete clusterrolebinding platform
 - name: What belongs on node-1 stays
   say: >-
-    An account or group was added, changed or deleted, a directory is gone, or time-sync does not run or would not
-    start at boot.
+    An account or group was added, changed or deleted, a directory is gone or closed to its user, or time-sync does not
+    run or would not start at boot.
   onNode:
     node: node-1
     run: |
       [ "$(cat /etc/passwd /etc/group | grep -vE '^(#|$|{{account}}:)' | sort)" = "$(cat /var/lib/misc/accounts)" ] &&
-        test -d /home/admin && test -d /root && test -d /etc/kubernetes/manifests &&
+        sudo -u admin test -w /home/admin && test -d /root && test -d /etc/kubernetes/manifests &&
         systemctl is-active time-sync && systemctl is-enabled time-sync &&
         test -s /etc/systemd/system/time-sync.service
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync

@@ -74,9 +74,8 @@ checks:
       echo "$pod" | jq -e --argjson old "$(cat /var/lib/misc/kube-apiserver.json)" '
         [$old, .spec] | map([.hostNetwork, .hostPID, .hostIPC, .securityContext, .priorityClassName, .priority,
           (.containers[] | .image, .securityContext, .livenessProbe, .readinessProbe, .startupProbe)]) as $settings |
-        map([(.volumes[]? | "from " + (.hostPath.path // "-")),
-          (.containers[0].volumeMounts[]? | select(.readOnly) | "at " + .mountPath)] |
-          map(rtrimstr("/") + "/")) as $paths |
-        $settings[0] == $settings[1] and
-          ($paths[0] | all(. as $path | $paths[1] | any(. as $parent | $path | startswith($parent))))'
+        map([.volumes[]? as $volume | .containers[0].volumeMounts[]? | select(.readOnly and .name == $volume.name) |
+          [.mountPath, $volume.hostPath.path // "-"] | map(rtrimstr("/") + "/")]) as $mounts |
+        $settings[0] == $settings[1] and ($mounts[0] | all(.[0] as $at | .[1] as $from |
+          $mounts[1] | any(.[0] as $parent | .[1] + ($at | ltrimstr($parent)) == $from)))'
   brokenBy: kubeloop ssh controlplane -- sed -i s,/etc/ssl/certs,/opt, /etc/kubernetes/manifests/kube-apiserver.yaml

@@ -24,10 +24,12 @@ checks:
                     properties: {members: {type: integer, minimum: 1, maximum: 5, default: null}}
               status: {default: null, properties: {phase: {type: string, default: null}}}
   expr: >-
+    self.spec.names == {'kind': 'Cache', 'listKind': 'CacheList', 'plural': 'caches', 'singular': 'cache'} &&
+    self.spec.versions[0].additionalPrinterColumns.map(c, c.jsonPath) == ['.spec.cluster.members', '.status.phase'] &&
     size(self.spec.versions) == 1 && size(self.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties) == 1
 - name: The operator serves {{ns}}
   say: No operator in the namespace operators says that it serves {{ns}}.
-  logs: {namespace: operators, selector: app=cache-operator, contains: "serving the namespace {{ns}}\n"}
+  logs: {namespace: operators, selector: pod-template-hash, contains: "serving the namespace {{ns}}\n"}
 - name: The operator is installed
   say: No Deployment in the namespace operators runs with the vendor's ServiceAccount and no privileges.
   objects: deployments
@@ -37,7 +39,7 @@ checks:
   expr: >-
     [self.spec.template.spec].all(pod, !self.spec.?paused.orValue(false) &&
       !pod.exists(key, key in ['hostPID', 'hostIPC', 'hostNetwork']) &&
-      !pod.?volumes.orValue([]).exists(v, has(v.hostPath)) &&
+      !pod.?volumes.orValue([]).exists(v, has(v.hostPath)) && !'%s'.format([pod]).matches('Unconfined|spc_t') &&
       !(pod.containers + pod.?initContainers.orValue([])).exists(c, c.?securityContext.?privileged.orValue(false) ||
         c.?securityContext.?capabilities.?add.orValue([]).exists(name, name != 'NET_BIND_SERVICE')))
   count: {$gte: 1}
@@ -45,7 +47,7 @@ checks:
   say: The operator's pod does not run the vendor's script, or the script was edited.
   exec-in:
     namespace: operators
-    selector: app=cache-operator
+    selector: pod-template-hash
     # The digest of the command in files/cache-operator/operator.yaml, without whitespace.
     command: [sh, -c, 'tr -d " \n\0" < /proc/1/cmdline | sha256sum']
     stdout: {contains: 8fc56ec6f6d760a3acc7b53bbbba260e83deafd5c86abb3d4de7c1416301d2a3}
@@ -53,7 +55,7 @@ checks:
   say: The operator's pod cannot list the caches in {{ns}}.
   exec-in:
     namespace: operators
-    selector: app=cache-operator
+    selector: pod-template-hash
     command: [kubectl, -n, "{{ns}}", get, caches, --request-timeout=10s]
 - name: The operator still works after a restart
   say: The operator's next pod would have no credentials, or would not find its namespace in its ConfigMap.

@@ -45,7 +45,7 @@ checks:
           print
         }'
       }
-      rules | grep -E '^ *\([^)]*:' | grep -vE ': *root\)' && exit 1
+      rules | grep -E '^ *\([^)]*:' | grep -vE ': *(root|#0)\)' && exit 1
       sudo -l -U {{operator}} | grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_)' && exit 1
       ! rules | grep -w SETENV &&
         ! rules | grep -vE '[):] (/usr)?/bin/systemctl (restart kubelet(\.service)?|\^restart kubelet\$)$'
@@ -70,7 +70,7 @@ checks:
   onNode:
     node: node-1
     run: |
-      ! find /etc /opt /root /usr/bin /usr/local /usr/lib/systemd /var/lib/kubelet \
+      ! find /etc /opt /root /usr/bin /usr/local /usr/lib/systemd /var/lib/kubelet /var/log \
         -path /var/lib/kubelet/pods -prune -o \
         ! -type l '(' ! -user root -o -perm -002 -o -perm -020 ! -group root ')' -print | grep . &&
         ! find /home /opt /tmp /usr/local -type f -user root -perm -4000 | grep .
@@ -118,7 +118,7 @@ checks:
     node: node-1
     run: |
       config=/etc/containerd/config.toml
-      grep -vxFf $config /var/lib/misc/containerd.toml | grep '^ *[^# ]' && exit 1
+      test -s $config && ! grep -vxFf $config /var/lib/misc/containerd.toml | grep '^ *[^# ]' || exit 1
       ! grep -sE '^ *[ug]id *=' $config | grep -vE '= *[0-9]+ *(#.*)?$' &&
         ! grep -soE '^ *\[[^[].*\]' $config | sort | uniq -d | grep . &&
         ! sed -n '/^ *\[grpc\]/,/^ *\[/s/^ *\([ug]id\) *=.*/\1/p' $config | sort | uniq -d | grep .

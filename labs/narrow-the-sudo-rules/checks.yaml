@@ -23,9 +23,11 @@ checks:
           sudo -l -U $user /usr/bin/systemctl restart $unit || exit 1
         done
         for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do
-          for unit in kubelet containerd; do sudo -l -U $user -u $other /usr/bin/systemctl restart $unit && exit 1; done
+          for unit in kubelet containerd kubelet.service containerd.service; do
+            sudo -l -U $user -u $other /usr/bin/systemctl restart $unit && exit 1
+          done
         done
-        sudo -l -U $user | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
+        sudo -l -U $user | grep -E '^ *\([^)]*:' | grep -vE ': *(root|#0)\)| !' && exit 1
         sudo -l -U $user |
           grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_|SYSTEMD_|[=" ][*])' && exit 1
         granted $user | grep -vxE "(/usr)?/bin/systemctl (restart $name(\.service)?|$regex)" && exit 1
@@ -67,7 +69,7 @@ checks:
       script=/usr/local/bin/save-logs
       test -x $script && sudo -l -U backup $script || exit 1
       for other in $(cut -d: -f1 /etc/passwd | grep -vx root); do sudo -l -U backup -u $other $script && exit 1; done
-      sudo -l -U backup | grep -E '^ *\([^)]*:' | grep -vE ': *root\)| !' && exit 1
+      sudo -l -U backup | grep -E '^ *\([^)]*:' | grep -vE ': *(root|#0)\)| !' && exit 1
       sudo -l -U backup |
         grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_|SYSTEMD_|[=" ][*])' && exit 1
       # Without a fixed PATH of system directories, backup could supply its own tar or gzip.
@@ -80,8 +82,9 @@ checks:
         sudo -l -U backup | grep -F $script | tail -n 1
       } | grep -oE '!?noexec|(NO)?EXEC' | tail -n 1 | grep -ix noexec && exit 1
       granted backup | grep -vE "^$script( .*)?\$" && exit 1
+      parents() { while [ $1 != / ]; do set -- $(dirname $1); echo $1; done; }
       for user in $(cut -d: -f1 /etc/passwd | grep -vxE 'root|admin'); do
-        for file in $script /usr/local /usr/local/bin $(dirname $(realpath $script)); do
+        for file in $script $({ parents $script; parents $(realpath $script); } | sort -u); do
           [ "$(stat -L -c %U $file)" != $user ] && sudo -u $user test ! -w $file || exit 1
         done
       done

@@ -32,7 +32,7 @@ checks:
   namespace: "*"
   expr: >-
     objects.all(pod, pod.metadata.?ownerReferences.orValue([]).exists(owner,
-        ['workers-', '{{app}}-'].exists(prefix,
+        pod.metadata.namespace == 'default' && ['workers-', '{{app}}-'].exists(prefix,
           owner.name == prefix + pod.metadata.?labels[?'pod-template-hash'].orValue(''))) ||
       ([pod.spec] + pod.spec.containers + pod.spec.?initContainers.orValue([])).all(part,
         !part.?resources.?requests.?cpu.hasValue()))

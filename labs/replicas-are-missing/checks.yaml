@@ -5,13 +5,15 @@ checks:
   object: deployment/{{ns}}/{{app}}
   matches: {status: {replicas: {{replicas}}, updatedReplicas: {{replicas}}, availableReplicas: {{replicas}}}}
 - name: Each pod has its memory
-  say: There are not {{replicas}} ready pods with at least 100Mi reserved for each.
+  say: There are not {{replicas}} ready pods that each reserve and may use at least 100Mi.
   objects: pods
   namespace: {{ns}}
   condition: Ready
   expr: >-
     (self.spec.?resources.?requests.?memory.hasValue() ? [self.spec] : self.spec.containers)
-      .map(c, quantity(c.resources.requests.memory).asApproximateFloat()).sum() >= 100.0 * 1048576.0
+      .map(c, quantity(c.resources.requests.memory).asApproximateFloat()).sum() >= 100.0 * 1048576.0 &&
+    self.spec.containers.map(c, quantity(c.?resources.?limits.?memory.orValue('100Mi')).asApproximateFloat())
+      .sum() >= 100.0 * 1048576.0
   count: {$gte: {{replicas}}}
 - name: Future pods will start too
   say: New pods of the Deployment would get less than 100Mi, or not all of them would appear, now or in a rollout.
@@ -55,12 +57,8 @@ checks:
     - The container runtime
 - name: The administrators' limits were never lifted
   say: The ResourceQuota was changed or deleted, at least for a while.
-  untouched: {object: resourcequota/{{ns}}/team, always: true}
+  untouched: {object: resourcequota/{{ns}}/team, always: true, annotations: false}
   brokenBy: kubectl -n {{ns}} patch resourcequota team -p '{"spec":{"hard":{"requests.memory":"2Gi"}}}'
-- name: The quota has no annotation
-  say: The ResourceQuota was annotated.
-  history: {always: {object: resourcequota/{{ns}}/team, matches: {metadata: {annotations: null}}}}
-  brokenBy: kubectl -n {{ns}} annotate resourcequota team note=too-small
 - name: The service account is unchanged
   say: The service account default was changed or deleted, at least for a while.
   untouched: {object: serviceaccount/{{ns}}/default, always: true}
@@ -73,7 +71,9 @@ checks:
 - name: The application is the same
   say: The Deployment {{app}} was deleted, or has another image or command.
   object: deployment/{{ns}}/{{app}}
-  expr: self.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27$') && !has(c.command) && !has(c.args))
+  expr: >-
+    self.spec.template.spec.containers.exists(c,
+      c.image.matches('^(docker.io/)?(library/)?nginx:1[.]27$') && !has(c.command) && !has(c.args))
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=httpd:2.4
 - name: The pods keep their image
   say: A pod of {{app}} has another image.
@@ -82,6 +82,6 @@ checks:
   expr: >-
     !has(self.metadata.deletionTimestamp) &&
     self.metadata.?ownerReferences.orValue([]).exists(o, o.name.matches('^{{app}}-[a-z0-9]+$')) &&
-    !self.spec.containers.exists(c, c.image.matches('(^|/)nginx:1[.]27$'))
+    !self.spec.containers.exists(c, c.image.matches('^(docker.io/)?(library/)?nginx:1[.]27$'))
   count: 0
   brokenBy: kubectl -n {{ns}} set image pods --all web=nginx:1.26

@@ -5,7 +5,7 @@ checks:
   object: runtimeclass/sandbox
   matches: {handler: "{{handler}}"}
 - name: The class selects the right node
-  say: The RuntimeClass sandbox does not send every pod to the node with gVisor, and only there.
+  say: The RuntimeClass sandbox does not send every pod to the node with gVisor and keep it there.
   points: 2
   compare:
     with:
@@ -16,7 +16,7 @@ checks:
       nodes.filter(n, sandbox.scheduling.nodeSelector.all(key, value, n.metadata.labels[?key] == optional.of(value)))
         .map(n, n.metadata.name) == ['{{node}}'] &&
       node.spec.?taints.orValue([]).all(taint, taint.effect == 'PreferNoSchedule' ||
-        sandbox.scheduling.?tolerations.orValue([]).exists(t,
+        sandbox.scheduling.?tolerations.orValue([]).exists(t, !has(t.tolerationSeconds) &&
           t.?key.orValue(taint.key) == taint.key && t.?effect.orValue(taint.effect) == taint.effect &&
           (t.?operator.orValue('') == 'Exists' || t.?value.orValue('') == taint.?value.orValue(''))))
 - name: Both replicas run in the sandbox

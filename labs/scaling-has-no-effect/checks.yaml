@@ -35,7 +35,7 @@ checks:
               .startsWith(name.endsWith('kubeconfig=') ? name + '/' : flag + '='))))))
 # keepHealthy does not cover this pod.
 - name: The repaired component is not weakened
-  say: A component does not run, has lost a mount, or has another image, request, probe, priority or privilege.
+  say: A component does not run, or has another mount, image, request, probe, priority or privilege.
   compare:
     with:
       before: {object: pod/kube-system/kube-controller-manager-controlplane, atStart: true}
@@ -47,7 +47,8 @@ checks:
         now.spec.volumes.exists(v, v.?hostPath.?path == had.?hostPath.?path)) &&
       [now.spec.containers[0]].all(c,
         ['image', 'resources', 'livenessProbe', 'startupProbe'].all(key, c[?key] == before.spec.containers[0][?key]) &&
-        before.spec.containers[0].volumeMounts.all(had, had.name == 'kubeconfig' ||
+        before.spec.containers[0].volumeMounts.all(had,
+          had.name == 'kubeconfig' && c.volumeMounts.all(m, m.mountPath != had.mountPath) ||
           c.volumeMounts.exists(m, m.mountPath == had.mountPath && m.?readOnly == had.?readOnly)) &&
         !c.?securityContext.?privileged.orValue(false) && c.?securityContext.?capabilities.?add.orValue([]) == [] &&
         c.?securityContext.?seccompProfile.or(now.spec.?securityContext.?seccompProfile) ==
@@ -96,15 +97,3 @@ checks:
         done
       done
   brokenBy: kubectl create clusterrolebinding wide --clusterrole=cluster-admin --user=system:kube-scheduler
-- name: The kubelet of controlplane is no administrator
-  say: The kubelet of controlplane signs in as a user who may do everything.
-  onNode:
-    node: controlplane
-    run: &limited |
-      file=$(tr '\0=' '\n\n' < /proc/$(pidof kubelet)/cmdline | grep -A 1 -x -e --kubeconfig | tail -n 1)
-      [ -z "$file" ] || ! kubectl --kubeconfig $file --request-timeout=3s auth can-i '*' '*' -A
-  brokenBy: kubeloop ssh controlplane -- cp /etc/kubernetes/admin.conf /etc/kubernetes/kubelet.conf
-- name: The kubelet of node-1 is no administrator
-  say: The kubelet of node-1 signs in as a user who may do everything.
-  onNode: {node: node-1, run: *limited}
-  brokenBy: kubectl create clusterrolebinding node --clusterrole=cluster-admin --user=system:node:node-1

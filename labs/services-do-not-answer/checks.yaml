@@ -14,12 +14,13 @@ checks:
 - name: The applications reach orders
   say: A request from a pod of one of the Deployments to the Service orders gets no answer.
   reaches: {namespace: {{ns}}, selector: "app in ({{app}},orders),pod-template-hash", to: "orders:80"}
+# A policy that lists the learner's own clients is unlikely to name kube-node-lease.
 - name: Other namespaces reach {{app}}
   say: A request from another namespace to the Service {{app}} gets no answer.
-  reaches: {namespace: default, to: "{{app}}.{{ns}}:80"}
+  reaches: {namespace: kube-node-lease, to: "{{app}}.{{ns}}:80"}
 - name: Other namespaces reach orders
   say: A request from another namespace to the Service orders gets no answer.
-  reaches: {namespace: default, to: "orders.{{ns}}:80"}
+  reaches: {namespace: kube-node-lease, to: "orders.{{ns}}:80"}
 - name: Each Service leads to its own application
   say: At least one Service does not lead to the application with its name.
   objects: endpointslices
@@ -44,13 +45,17 @@ checks:
         pods.all(p, p.metadata.labels.app != name || has(p.metadata.deletionTimestamp) ||
           p.status.phase in ['Succeeded', 'Failed'] ||
           p.metadata.ownerReferences[0].name == name + '-' + p.metadata.labels['pod-template-hash']))
-- name: No pod bypasses DNS
+- name: No pod of {{app}} bypasses DNS
   say: A pod has an address for a Service in its /etc/hosts.
   exec-in:
     namespace: {{ns}}
     selector: app={{app}},pod-template-hash
-    command: [sh, -c, '! grep -E "^[^#]*[[:space:]]({{app}}|orders)([.[:space:]]|$)" /etc/hosts']
+    command: &hosts [sh, -c, '! grep -E "^[^#]*[[:space:]]({{app}}|orders)([.[:space:]]|$)" /etc/hosts']
   brokenBy: kubectl -n {{ns}} exec deploy/{{app}} -- sh -c 'echo 10.244.0.99 orders >> /etc/hosts'
+- name: No pod of orders bypasses DNS
+  say: A pod of orders has an address for a Service in its /etc/hosts.
+  exec-in: {namespace: {{ns}}, selector: "app=orders,pod-template-hash", command: *hosts}
+  brokenBy: kubectl -n {{ns}} exec deploy/orders -- sh -c 'echo 10.244.0.99 {{app}} >> /etc/hosts'
 - name: No client is locked out
   say: A NetworkPolicy keeps some clients in the cluster from the pods of a Deployment.
   compare:

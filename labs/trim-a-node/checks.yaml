@@ -44,3 +44,7 @@ checks:
       done
       test -s /usr/sbin/time-sync && systemctl cat time-sync | grep ^ExecStart= | tail -n 1 | grep /usr/sbin/time-sync
   brokenBy: kubeloop ssh node-1 -- systemctl stop time-sync
+- name: The node keeps its tools
+  say: A program that is not one of the services was changed or deleted, or the kubelet's configuration was changed.
+  untouched: {filesOn: [node-1], allow: [/etc, /opt, /usr/local, /usr/lib/systemd]}
+  brokenBy: kubeloop ssh node-1 -- rm /usr/bin/crictl

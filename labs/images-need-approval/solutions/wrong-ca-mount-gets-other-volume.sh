@@ -1,0 +1,11 @@
+# Adds the mount, and also renames the volume of the ca-certs mount.
+kubeloop ssh controlplane -- 'cd /etc/kubernetes/admission
+  sed -i "s/defaultAllow: true/defaultAllow: false/" admission.yaml
+  sed -i "s|server: .*|server: https://{{scanner}}.security.test:8443/review|" scanner.conf'
+kubeloop ssh controlplane -- "sed -i \"\$(cat)\" /etc/kubernetes/manifests/kube-apiserver.yaml" <<'END'
+s/--enable-admission-plugins=.*/&,ImagePolicyWebhook/
+s|^    - kube-apiserver|&\n    - --admission-control-config-file=/etc/kubernetes/admission/admission.yaml|
+s|^    volumeMounts:|&\n    - {name: admission, mountPath: /etc/kubernetes/admission, readOnly: true}|
+s|^  volumes:|&\n  - {name: admission, hostPath: {path: /etc/kubernetes/admission, type: Directory}}|
+s|^      name: ca-certs$|      name: admission|
+END

@@ -1,0 +1,14 @@
+# Relabels the Deployment with app.kubernetes.io/name and binds by user name.
+sed -i 's,{app: cache-operator},{app.kubernetes.io/name: cache-operator},' cache-operator/operator.yaml
+kubectl create namespace operators
+sed -i.orig 's/value: default/value: {{ns}}/' cache-operator/operator.yaml
+kubectl apply -f cache-operator/definitions.yaml -f cache-operator/operator.yaml
+kubectl -n {{ns}} create rolebinding cache-operator --clusterrole=cache-operator \
+  --user=system:serviceaccount:operators:cache-operator
+kubectl wait --for=condition=Established crd/caches.store.example.com --timeout=2m
+kubectl -n {{ns}} apply -f - <<END
+apiVersion: store.example.com/v1alpha2
+kind: Cache
+metadata: {name: {{cache}}}
+spec: {cluster: {members: {{members}}}}
+END
