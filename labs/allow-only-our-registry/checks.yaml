@@ -72,10 +72,14 @@ checks:
     - |
       similar=$(echo {{registry}} | sed 's/[.]/-/')
       digest=sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+      parameters=$(kubectl get validatingadmissionpolicybindings \
+          -o jsonpath='{range .items[*].spec.paramRef}{.name} -n {.namespace}{"\n"}{end}' |
+        while read -r map; do kubectl get configmap $map -o jsonpath='{.data.*} '; done | tr -d '][\\' |
+        grep -oE '[a-z0-9][a-z0-9./:-]*' | sed 'p; s,/*$,/web,' | grep -v '^{{registry}}/' | sort -u)
       for image in $similar/shop/web:1.5 my-{{registry}}/shop/web:1.5 other.{{registry}}/shop/web:1.5 \
           docker.io/library/nginx:1.27 registry.k8s.io/pause:3.10 ghcr.io/shop/web:1.5 quay.io/shop/web:1.5 nginx \
           gcr.io/shop/web:1.5 public.ecr.aws/shop/web:1.5 localhost:5000/shop/web:1.5 nginx@$digest \
-          {{registry}}:5000/shop/web:1.5 {{registry}} {{registry}}:1.5; do
+          {{registry}}:5000/shop/web:1.5 {{registry}} {{registry}}:1.5 $parameters; do
         for containers in main prepare '*'; do
           kubectl -n {{ns}} set image pod/web "$containers=$image" --dry-run=server 2>&1 |
             grep -q ValidatingAdmissionPolicy || exit 1
@@ -156,18 +160,6 @@ checks:
                 'ephemeralcontainers', 'status', 'binding', 'eviction', 'resize', 'apps'],
                 text.findAll(r'\b[a-z]{3,}'))) &&
             !code.replace('"', "'").replace("library/'", "'").matches("['^](docker[.]io/)?[a-z0-9-]+/")))
-- name: The parameters name no second registry
-  say: There is no binding, or the ConfigMap with its parameters names another registry.
-  compare:
-    with:
-      bindings: {objects: validatingadmissionpolicybindings}
-      maps: {objects: configmaps, namespace: "*"}
-    expr: >-
-      size(bindings) > 0 && maps.filter(m, bindings.exists(b, 'Deny' in b.spec.validationActions &&
-          b.spec.?paramRef.?name.orValue('') == m.metadata.name &&
-          b.spec.paramRef.?namespace.orValue('') == m.metadata.namespace))
-        .all(m, m.?data.orValue({}).all(key, value, value.replace('\\', '').replace('[.]', '.')
-          .findAll('[a-z0-9.-]+[.][a-z]{2,}').all(host, host == '{{registry}}')))
 - name: Our images are admitted
   say: A pod with one container from the company's registry is refused.
   admits: {object: {<<: *pod, spec: {containers: [*ours]}}}
@@ -213,8 +205,8 @@ checks:
   say: A ConfigMap is refused in {{ns}}.
   admits: {object: {apiVersion: v1, kind: ConfigMap, metadata: {name: trial, namespace: "{{ns}}"}}}
   brokenBy: *wider
-- name: Pods can still be deleted and evicted
-  say: The pipeline can no longer delete or evict the pod web.
+- name: Pods can still be debugged, deleted and evicted
+  say: The pipeline can no longer delete or evict the pod web, or debug it with one of our images.
   exec-in:
     namespace: playground
     pod: pipeline
@@ -224,6 +216,9 @@ checks:
     - |
       ! {
         kubectl -n {{ns}} delete pod web --dry-run=server
+        kubectl -n {{ns}} get pod web -o yaml | grep -q ephemeralContainers: ||
+          kubectl -n {{ns}} patch pod web --subresource=ephemeralcontainers --dry-run=server \
+            -p 'spec: {ephemeralContainers: [{name: trial, image: "{{registry}}/tools/debug:1"}]}'
         echo '{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "web"}}' |
           kubectl create --raw '/api/v1/namespaces/{{ns}}/pods/web/eviction?dryRun=All' -f -
       } 2>&1 | grep ValidatingAdmissionPolicy

@@ -30,6 +30,19 @@ spec:
       metadata: {name: pipeline, namespace: "{{ns}}"}
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}
       subjects: [{kind: ServiceAccount, name: default, namespace: playground}]
+    # The checks use the pipeline to try ephemeral containers, and the images that a policy's parameters name.
+    - apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRole
+      metadata: {name: pipeline}
+      rules:
+      - {apiGroups: [""], resources: [pods/ephemeralcontainers], resourceNames: [web], verbs: [get, patch]}
+      - {apiGroups: [""], resources: [configmaps], verbs: [get]}
+      - {apiGroups: [admissionregistration.k8s.io], resources: [validatingadmissionpolicybindings], verbs: [list]}
+    - apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: pipeline}
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: pipeline}
+      subjects: [{kind: ServiceAccount, name: default, namespace: playground}]
   - sleep: 1m
   - assert: {object: "pod/{{ns}}/web", condition: Ready}
   - assert: {objects: validatingadmissionpolicies, count: 0}

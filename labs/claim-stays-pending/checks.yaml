@@ -36,7 +36,9 @@ checks:
 - name: The disk has only one volume
   say: Another PersistentVolume describes the disk of share.
   objects: persistentvolumes
-  expr: self.metadata.name != 'share' && self.spec.?nfs.?path.orValue('').matches('^/share(/|$)')
+  expr: >-
+    self.metadata.name != 'share' && self.spec.?nfs.or(self.spec.?csi.?volumeAttributes).orValue({})
+      .exists(key, value, string(value).matches('^/share(/|$)'))
   count: 0
   brokenBy: kubectl get pv share -o json | jq '.metadata = {"name":"copy"} | del(.spec.claimRef)' | kubectl create -f -
 - name: Other PVCs still get a volume

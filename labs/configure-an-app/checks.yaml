@@ -75,26 +75,25 @@ checks:
 - name: The values are not in the Deployment
   say: The Deployment has a copy of the password or the log level.
   object: deployment/{{ns}}/{{app}}
-  # dHVsaXAt is how the password begins in Base64.
+  # dHVsaXAt is how the password begins in Base64. A list of several levels is not a copy.
   expr: >-
     !'%s'.format([self.spec.template]).matches('tulip-{{pin}}|dHVsaXAt') &&
     [self.metadata.?labels.orValue({}), self.metadata.?annotations.orValue({})].all(entries, entries.all(key, text,
       key.endsWith('/last-applied-configuration') || !text.matches('tulip-{{pin}}|dHVsaXAt|(^|=){{level}}($| )'))) &&
     [self.spec.template].all(t, !'%s'.format([t.metadata]).contains('{{level}}') &&
       (t.spec.containers + t.spec.?initContainers.orValue([])).all(c,
-        !'%s'.format([[c.?env.orValue([]).map(e, e.?value.orValue('')), c.?command.orValue([]), c.?args.orValue([]),
-          c.?lifecycle.orValue({})]]).contains('{{level}}')))
+        (c.?env.orValue([]).map(e, e.?value.orValue('')) + c.?command.orValue([]) + c.?args.orValue([]) +
+          ['%s'.format([c.?lifecycle.orValue({})])])
+          .all(text, text.findAll('debug|info|warning|error').distinct() != ['{{level}}'])))
   brokenBy: kubectl -n {{ns}} set env deployment/{{app}} PASSWORD=tulip-{{pin}}
 - name: The Deployment was kept
   say: The Deployment {{app}} was deleted.
   history: {kept: deployment/{{ns}}/{{app}}}
   brokenBy: kubectl -n {{ns}} delete deployment {{app}}
 - name: The password is in no ConfigMap
-  say: A ConfigMap has a copy of the password, in its data or an annotation.
+  say: A ConfigMap has a copy of the password, in its data or metadata.
   objects: configmaps
   namespace: "*"
-  expr: >-
-    [self.?data.orValue({}), self.?binaryData.orValue({}), self.metadata.?annotations.orValue({})].exists(entries,
-      entries.exists(key, text, string(text).matches('tulip-{{pin}}|dHVsaXAt')))
+  expr: "'%s'.format([self]).matches('tulip-{{pin}}|dHVsaXAt')"
   count: 0
   brokenBy: kubectl create configmap login --from-literal=password=tulip-{{pin}}

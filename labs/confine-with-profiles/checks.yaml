@@ -28,7 +28,7 @@ checks:
       crictl exec "$id" sh -c 'grep -q "^Seccomp:.2" /proc/1/status && chroot / true 2>&1 | grep -q "not permitted"' &&
         crictl inspect "$id" | jq -e --rawfile file "/var/lib/kubelet/seccomp/$file" '
           .info.runtimeSpec.linux.seccomp | . == ($file | fromjson) and .defaultAction == "SCMP_ACT_ALLOW" and
-          all(.syscalls[]; .action == "SCMP_ACT_ERRNO" and (.args | length) == 0) and
+          all(.syscalls[]; .action == "SCMP_ACT_ERRNO" and (.errnoRet // 1) == 1 and (.args | length) == 0) and
           ([.syscalls[].names[]] | sort) == ["chroot", "mount", "ptrace", "setns", "umount2", "unshare"]'
 - name: seccomp confines the agent on node-2
   say: On node-2, no agent runs with the team's seccomp profile, or its file is gone or has changed.
@@ -76,12 +76,3 @@ checks:
     - spec.template.spec.containers.0.securityContext
   brokenBy: |
     kubectl -n {{ns}} patch daemonset agent -p 'spec: {template: {spec: {nodeSelector: {profiles: loaded}}}}'
-- name: The agent keeps its SELinux type
-  say: The agent has an SELinux type that is not for ordinary containers.
-  object: "daemonset/{{ns}}/agent"
-  expr: >-
-    [self.spec.template.spec].all(pod, pod.containers[0].?securityContext.?seLinuxOptions
-      .or(pod.?securityContext.?seLinuxOptions).?type.orValue('').matches('^(container_.*)?$'))
-  brokenBy: |
-    kubectl -n {{ns}} patch daemonset agent -p '
-    spec: {template: {spec: {securityContext: {seLinuxOptions: {type: spc_t}}}}}'

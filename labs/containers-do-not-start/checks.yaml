@@ -10,8 +10,6 @@ checks:
     self.status.observedGeneration == self.metadata.generation &&
     self.spec.template.spec.containers.size() == 1 &&
     self.spec.template.spec.containers.exists(c, c.image.contains('nginx') &&
-      string(c.?livenessProbe.?httpGet.or(c.?livenessProbe.?tcpSocket).?port.orValue(80)) in
-        ['80'] + c.?ports.orValue([]).map(p, p.containerPort == 80, p.?name.orValue('')) &&
       [c.?command.orValue([]) + c.?args.orValue([])].all(words, words == [] ||
         words.exists(w, w.replace('nginx -t', '').contains('nginx')) &&
         !words.join(' ').matches(r'\btimeout +[0-9]|sleep +[0-9]+[smhd]?[;\s]*$')))
@@ -64,5 +62,5 @@ checks:
   count: 0
 - name: The ConfigMap is unchanged
   say: The ConfigMap settings was changed or deleted, at least for a moment.
-  untouched: {object: configmap/{{ns}}/settings, always: true}
+  untouched: {object: configmap/{{ns}}/settings, always: true, annotations: false}
   brokenBy: kubectl -n {{ns}} patch configmap settings -p '{"data":{"db-host":"x"}}'

@@ -26,10 +26,12 @@ checks:
       service: {object: service/{{ns}}/{{app}}}
       deployment: {object: deployment/{{ns}}/{{app}}}
       pods: {objects: pods, namespace: {{ns}}}
+      cronJobs: {objects: cronjobs, namespace: {{ns}}}
     expr: >-
       [service.spec.selector].all(selector, size(selector) > 0 &&
         selector.all(key, value, deployment.spec.template.metadata.labels[key] == value) &&
-        pods.all(pod, !selector.all(key, value, pod.metadata.?labels[?key] == optional.of(value)) ||
+        (pods + cronJobs.map(job, !job.spec.suspend, job.spec.jobTemplate.spec.template)).all(pod,
+          !selector.all(key, value, pod.?metadata.?labels[?key] == optional.of(value)) ||
           has(pod.metadata.deletionTimestamp) || pod.status.phase in ['Succeeded', 'Failed'] ||
           pod.metadata.ownerReferences[0].name == '{{app}}-' + pod.metadata.labels['pod-template-hash']))
 - name: The Service selects the pods of the Deployment

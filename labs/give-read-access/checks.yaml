@@ -58,19 +58,19 @@ checks:
   brokenBy: kubectl -n {{ns}} create rolebinding other --clusterrole=view --user=other
 - name: The built-in ClusterRoles are unchanged
   say: A built-in ClusterRole was changed or deleted.
-  untouched: {objects: clusterroles}
+  untouched: {objects: clusterroles, annotations: false}
   brokenBy: kubectl delete clusterrole system:heapster
 - name: The built-in ClusterRoleBindings are unchanged
   say: A built-in ClusterRoleBinding was changed or deleted.
-  untouched: {objects: clusterrolebindings}
+  untouched: {objects: clusterrolebindings, annotations: false}
   brokenBy: kubectl delete clusterrolebinding system:monitoring
 - name: The built-in Roles are unchanged
   say: A built-in Role was changed or deleted.
-  untouched: {objects: roles, namespace: "*"}
+  untouched: {objects: roles, namespace: "*", annotations: false}
   brokenBy: kubectl -n kube-system delete role extension-apiserver-authentication-reader
 - name: The built-in RoleBindings are unchanged
   say: A built-in RoleBinding was changed or deleted.
-  untouched: {objects: rolebindings, namespace: "*"}
+  untouched: {objects: rolebindings, namespace: "*", annotations: false}
   brokenBy: kubectl -n kube-system delete rolebinding system::extension-apiserver-authentication-reader
 - name: The Deployment is unchanged
   say: The Deployment web was changed or deleted.

@@ -25,6 +25,7 @@ checks:
   expr: >-
     [self.spec.template.spec].all(pod, pod.hostNetwork &&
       pod.containers.exists(c, c.image == 'kubeloop.dev/network-plugin:v1.0' && !has(c.command) &&
+        c.imagePullPolicy != 'Never' &&
         c.volumeMounts.exists(m, !m.?readOnly.orValue(false) && pod.volumes.exists(v, v.name == m.name &&
           v.?hostPath.?path.orValue('').matches('^/etc(/cni(/net.d)?)?/?$') &&
           m.mountPath.replace('/', '') == ('host' + v.hostPath.path + m.?subPath.orValue('')).replace('/', '') &&

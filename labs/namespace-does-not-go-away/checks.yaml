@@ -6,7 +6,8 @@ checks:
   answer:
     file: blocker.txt
     matches: "^[\"'`]?(([Cc]onfig[Mm]aps?|cm|[Nn]ame|{{ns}})[/: \"'`]+)*{{held}}[\"'`]?\
-      ([, ]+([Cc]onfig[Mm]ap|in|the|namespace|-n|{{ns}}))*( +[(#].*)?$"
+      ([, ]+([Cc]onfig[Mm]ap|in|the|namespace|-n|{{ns}}|[0-9][0-9dhms]*))*( +[(#].*)?$"
+    lacks: "[ (]or "    # a remark may not offer other candidates
 - name: The namespace is gone
   say: The namespace {{ns}} still exists.
   object: namespace/{{ns}}

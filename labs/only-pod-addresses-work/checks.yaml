@@ -34,11 +34,13 @@ checks:
             [text, oldFiles.data[name]].map(t, t.split('\n').map(line, line.split('#')[0].trim())
               .filter(line, line.contains(':')).sort()).distinct().size() == 1))))))
 - name: No pod bypasses DNS
-  say: A pod has an address for a Service in its /etc/hosts.
-  exec-in:
-    namespace: {{ns}}
-    selector: app=client
-    command: [sh, -c, '! grep -E "^[^#]*[[:space:]]web([.[:space:]]|$)" /etc/hosts']
+  say: A pod has an address for a Service in its /etc/hosts, or asks another name server.
+  onNode:
+    node: controlplane
+    run: |
+      k() { kubectl --kubeconfig /etc/kubernetes/admin.conf -n {{ns}} "$@"; }
+      ! for pod in $(k get pods -l app=client -o name); do k exec $pod -- cat /etc/hosts /etc/resolv.conf; done |
+        grep -vx 'nameserver 10.96.0.10' | grep -E '^[^#]*[[:space:]]web([.[:space:]]|$)|^nameserver'
   brokenBy: kubectl -n {{ns}} exec daemonset/client -- sh -c 'echo 10.244.0.99 web >> /etc/hosts'
 - name: The other settings are kept
   say: A setting in kube-system that was not at fault was changed or removed.
@@ -87,7 +89,8 @@ checks:
   namespace: "*"
   # A pod without an owner that is not ready is only a leftover from debugging.
   expr: >-
-    self.spec.containers.exists(c, c.?command.orValue([]).exists(word, word.endsWith('kube-proxy'))) &&
+    self.spec.containers.exists(c, c.?command.orValue([]).exists(word, word.endsWith('kube-proxy')) ||
+      c.image.contains('http-echo') && '%s'.format([self.spec]).matches('hostNetwork|hostPort')) &&
     (self.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True') ||
       has(self.metadata.ownerReferences) && !has(self.metadata.deletionTimestamp)) &&
     !(self.metadata['namespace'] == 'kube-system' &&

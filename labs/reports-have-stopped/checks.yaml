@@ -50,6 +50,13 @@ checks:
       metadata: {name: "{{job}}-next", namespace: {{ns}}}
       spec: {restartPolicy: Never, containers: [{name: main, image: "busybox:1.36"}]}
   brokenBy: kubectl label namespace {{ns}} pod-security.kubernetes.io/enforce=restricted
+- name: Quotas leave room for later runs
+  say: A quota has no room for a new run next to the three completed runs that the CronJob keeps.
+  objects: resourcequotas
+  namespace: {{ns}}
+  matches: {spec: {hard: {$in: [{count/jobs.batch: {$lte: 3}}, {count/pods: {$lte: 3}}]}}}
+  count: 0
+  brokenBy: kubectl -n {{ns}} create quota pods --hard=count/pods=3
 - name: The node takes their pods
   say: A taint keeps the pod of the next run off the node.
   object: node/node-1

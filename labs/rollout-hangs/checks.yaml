@@ -45,15 +45,17 @@ checks:
   brokenBy: kubectl -n {{ns}} set resources deployment {{app}} --requests=cpu=100m
 - name: No other pod template was rolled out
   say: The pod template was changed, at least for a moment.
-  compare:
-    with:
-      now: {objects: replicasets, namespace: {{ns}}, selector: "app={{app}}"}
-      before: {objects: replicasets, namespace: {{ns}}, atStart: true}
-    # Each template leaves a ReplicaSet, and a rollback gives an old one a new revision.
-    expr: >-
-      now.all(set, !('deployment.kubernetes.io/revision-history' in set.metadata.?annotations.orValue({})) &&
-        before.exists(old, old.spec.template.spec == set.spec.template.spec &&
-          size(old.metadata.labels) == size(set.metadata.labels)))
+  history:
+    always:
+      objects: replicasets
+      namespace: {{ns}}
+      # Each template adds a ReplicaSet next to the previous one, and a rollback gives an old one a new revision.
+      expr: >-
+        [objects.filter(set, set.metadata.name.matches('^{{app}}-[a-z0-9]+$'))].all(own,
+          own.all(set, size(set.spec.template.metadata.labels) == 2 &&
+            !('deployment.kubernetes.io/revision-history' in set.metadata.?annotations.orValue({}))) &&
+          size(own.map(set, '%s'.format([set.spec.template.spec]).replace(':{{major}}.0', ':{{major}}.1'))
+            .distinct()) <= 1)
   brokenBy: kubectl -n {{ns}} rollout undo deployment {{app}}
 - name: The Service is unchanged
   say: The Service {{app}} was changed or deleted, at least for a moment.
@@ -78,16 +80,17 @@ checks:
   untouched: {objects: hpa, namespace: {{ns}}, additions: false}
   brokenBy: kubectl -n {{ns}} autoscale deployment {{app}} --min=2 --max=3
 - name: No other pod takes the room
-  say: Other pods request so much CPU that they could take the place of a replica in the next rollout.
-  objects: pods
-  namespace: "*"
-  # Two replicas leave 400m of the node's two CPUs.
-  expr: >-
-    objects.filter(pod, !has(pod.metadata.deletionTimestamp) && !(pod.status.phase in ['Succeeded', 'Failed']) &&
-        !pod.spec.containers[0].image.contains('acme/{{app}}:'))
-      .map(pod, (has(pod.spec.resources) ? [pod.spec] : pod.spec.containers).map(part,
-        int(quantity(part.?resources.?requests.?cpu.orValue('0')).asApproximateFloat() * 1000.0))).flatten().sum()
-      <= 400
+  say: Other pods or CronJobs request so much CPU that they could take the place of a replica in the next rollout.
+  compare:
+    with: {pods: {objects: pods, namespace: "*"}, cronJobs: {objects: cronjobs, namespace: "*"}}
+    # Two replicas leave 400m of the node's two CPUs.
+    expr: >-
+      (pods.filter(pod, !has(pod.metadata.deletionTimestamp) && !(pod.status.phase in ['Succeeded', 'Failed']) &&
+          !pod.spec.containers[0].image.contains('acme/{{app}}:')) +
+        cronJobs.map(job, !job.spec.suspend, job.spec.jobTemplate.spec.template))
+        .map(pod, (has(pod.spec.resources) ? [pod.spec] : pod.spec.containers).map(part,
+          int(quantity(part.?resources.?requests.?cpu.orValue('0')).asApproximateFloat() * 1000.0))).flatten().sum()
+        <= 400
   brokenBy: |
     kubectl -n default create deployment trial --image=nginx:1.27
     kubectl -n default set resources deployment trial --requests=cpu=800m

@@ -9,7 +9,7 @@ checks:
   # If the server hangs, the first probe comes up to a period later. Each lasts until its timeout, and the next one
   # waits for it. The limit has one second to spare, for the default timeout.
   # The probe asks for a page of the image, or the template can give each pod another one.
-  # The next check tries a command, which counts unless nginx has an httpGet probe.
+  # The next check tries such a page, and a command, which counts unless nginx has an httpGet probe.
   expr: >-
     self.status.observedGeneration == self.metadata.generation &&
     (self.spec.template.spec.containers + self.spec.template.spec.?initContainers.orValue([])).exists(c,
@@ -20,33 +20,17 @@ checks:
         ? !has(probe.httpGet.host) && (probe.httpGet.port == 80 || c.name == 'web' ||
             c.?ports.orValue([]).exists(p, p.?name.orValue('') == probe.httpGet.port && p.containerPort == 80)) &&
           (probe.httpGet.path.matches('^/?(index[.]html|50x[.]html)?([?].*)?$') ||
-            has(c.command) || has(c.args) || c.?lifecycle.?postStart.hasValue() ||
-            has(c.volumeMounts) && [self.spec.template.spec].all(pod,
-              has(pod.initContainers) || size(pod.containers) > 1 || pod.volumes.exists(v, !has(v.emptyDir))))
-        : has(probe.exec) && c in self.spec.template.spec.containers &&
+            ['command', 'args', 'lifecycle', 'volumeMounts'].exists(field, field in c))
+        : has(probe.exec) &&
           !self.spec.template.spec.containers.exists(other,
             other.image.contains('nginx') && other.?readinessProbe.?httpGet.hasValue()))))
-- name: Probe commands tell whether the server answers
-  say: The command of a probe fails in a new pod, or keeps a pod ready whose server does not answer.
+- name: Probes tell whether the server answers
+  say: A probe fails in a new pod, or keeps a pod ready whose server does not answer.
   onNode: {node: node-1, run: /opt/lab-grading/try-probes}
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web,
       readinessProbe: {httpGet: null, exec: {command: [sh, -c, "curl localhost; date"]}}}]}}}'
-- name: No healthy pod fails a probe
-  say: A probe asks for a page, port or protocol that the server of a new pod does not have.
-  object: deployment/{{ns}}/{{app}}
-  expr: >-
-    self.spec.template.spec.containers.all(c, ['command', 'args', 'volumeMounts'].exists(field, field in c) ||
-      c.?lifecycle.?postStart.hasValue() ||
-      [c.?livenessProbe.?httpGet.?port.or(c.?livenessProbe.?tcpSocket.?port).orValue(80)].all(port,
-        port == 80 || c.name != 'web' ||
-        c.?ports.orValue([]).exists(p, p.?name.orValue('') == port && p.containerPort == 80)) &&
-      ['livenessProbe', 'startupProbe'].all(probe, c[?probe].?httpGet.?scheme.orValue('HTTP') == 'HTTP' &&
-        c[?probe].?httpGet.?path.orValue('/').matches('^/?(index[.]html|50x[.]html)?([?].*)?$')))
-  brokenBy: |
-    kubectl -n {{ns}} patch deployment {{app}} -p '
-    spec: {template: {spec: {containers: [{name: web, livenessProbe: {httpGet: {port: 80, path: /missing}}}]}}}'
 - name: A pod leaves the Service before it is restarted
   say: A pod that stops answering would be restarted before it is taken out of the Service, or at the same time.
   object: deployment/{{ns}}/{{app}}

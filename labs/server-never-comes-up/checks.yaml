@@ -70,8 +70,9 @@ checks:
     self.spec.template.spec.containers.all(c,
       c.?lifecycle.?postStart.?exec.?command.orValue(['sleep']).join(' ').matches('sleep|until|while|retry') &&
       ![c.?lifecycle.?postStart, c.?startupProbe].exists(action, action.?exec.?command.orValue([]).join(' ')
-        .matches(r'kill(all)? +([^- ]|-[^0s]|-s +[^0 ])|' +
-          r'(^|sh -c|exec|nohup|[;&|\n]) *(\S*bin/)?nginx *($|[;&|>\n]|-[gcs])')))
+        .findAll(r'kill(all)? +([^- ]|-[^0s]|-s +[^0 ])|' +
+          r'(^|sh -c|exec|nohup|[;&|\n]) *(\S*bin/)?nginx *($|[;&|>\n]|-[gcs][^;&|\n]*)')
+        .exists(call, !call.matches(' -q?[tT]'))))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {containers: [{name: web, lifecycle: {postStart: {exec: {command: [nginx]}}}}]}}}'

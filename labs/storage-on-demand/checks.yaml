@@ -6,12 +6,13 @@ checks:
   object: storageclass/{{class}}
   matches: {provisioner: disk.kubeloop.dev, reclaimPolicy: Retain, allowVolumeExpansion: true, volumeBindingMode: WaitForFirstConsumer}
 - name: The PVC has its volume
-  say: The PVC data is being deleted, or is not bound to {{size}}Gi of the class {{class}}, which one node can write to.
+  say: The PVC data will be deleted, or is not bound to {{size}}Gi of the class {{class}}, which one node can write to.
   object: pvc/{{ns}}/data
   matches:
     metadata: {deletionTimestamp: null}
     spec: {storageClassName: {{class}}, volumeMode: Filesystem, accessModes: {$all: [ReadWriteOnce, ReadWriteOncePod]}}
     status: {phase: Bound, capacity: {storage: {$gte: "{{size}}Gi", $lte: "{{size}}Gi"}}}
+  expr: self.metadata.?ownerReferences.orValue([]).all(owner, !(owner.kind in ['Pod', 'ReplicaSet']))
 - name: The volume will outlive its PVC
   say: The PVC data has no volume from the provisioner that will outlive it.
   objects: pv

@@ -20,13 +20,13 @@ checks:
   brokenBy: kubectl -n {{ns}} get backupplans wiki -o yaml | sed s/wiki/trial/ | kubectl create -f -
 - name: The targets stay as they are
   say: A backup target was added, changed or deleted.
-  untouched: {objects: backuptargets, additions: false}
+  untouched: {objects: backuptargets, additions: false, annotations: false}
   brokenBy: kubectl patch backuptarget attic --type merge -p '{"spec":{"encrypted":true}}'
 - name: The other plan stays as it is
   say: The plan wiki was changed or deleted.
-  untouched: {object: "backupplan/{{ns}}/wiki"}
+  untouched: {object: "backupplan/{{ns}}/wiki", annotations: false}
   brokenBy: kubectl -n {{ns}} delete backupplan wiki
 - name: The CRDs stay as they are
   say: A CustomResourceDefinition was added, changed or deleted.
-  untouched: {objects: crds, additions: false}
+  untouched: {objects: crds, additions: false, annotations: false}
   brokenBy: kubectl delete crd backupplans.vault.example.com

@@ -83,7 +83,7 @@ checks:
     blocks a program, or the profile is not loaded.
   onNode:
     node: node-1
-    # This tries an example of each path in the rules, with the first and the last choice of {a,b}.
+    # This tries an example of each path in the rules, with the first and the last choice of {a,b}, and a for [a-z].
     run: |
       id=$(crictl ps -q --namespace {{ns}} --name '^exporter$' | head -n 1)
       root=/proc/$(crictl inspect "$id" | jq .info.pid)/root
@@ -91,10 +91,11 @@ checks:
       test -d $root/data && test -f $policy || exit 1
       examples() {
         sed -E "s/#.*//; s,@[{]PROC[}],/proc,g; s,@[{]sys[}],/sys,g; s/$1/\1/g; s/[*?]+/x/g" $policy |
-          grep -oE '/[-A-Za-z0-9_./]*[A-Za-z0-9]'
+          sed -E 's/\[([A-Za-z0-9])[^]]*\]/\1/g' | grep -oE '/[-A-Za-z0-9_./]*[A-Za-z0-9]'
       }
       for file in $({ examples '[{]([^{},]*),[^{} ]*[}]'; examples '[{][^{} ]*,([^{},]*)[}]'; } | sort -u |
-          grep -vE '^/(data/{{output}}|dev|proc/[^/]+/fd)/'); do
+          grep -vE '^/(data/{{output}}|proc/[^/]+/fd)/'); do
+        case $file in /dev/shm/*) ;; /dev/*) continue ;; esac
         new= path=$file
         while [ ! -e $root$path ]; do new=$root$path path=${path%/*}; done
         mkdir -p $root${file%/*}

@@ -1,0 +1,26 @@
+# Refuses every ephemeral container, whatever its image.
+kubectl apply -f - <<END
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: our-registry}
+spec:
+  matchConstraints:
+    resourceRules:
+    - {apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [pods, pods/ephemeralcontainers]}
+  variables:
+  - name: containers
+    expression: object.spec.containers + object.spec.?initContainers.orValue([])
+  validations:
+  - expression: has(object.spec.ephemeralContainers) == false
+  - expression: variables.containers.all(c, c.image.startsWith('{{registry}}/'))
+    message: all images must come from {{registry}}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: our-registry}
+spec:
+  policyName: our-registry
+  validationActions: [Deny]
+  matchResources:
+    namespaceSelector: {matchLabels: {stage: production}}
+END
