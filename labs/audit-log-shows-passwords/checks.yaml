@@ -205,7 +205,7 @@ checks:
               ['*', kind[1], kind[1].split('/')[0] + '/*', kind[1].replace(kind[1].split('/')[0] + '/', '*/')])))))
         ].all(rules, (['{{ns}}', 'later'] + rules.map(rule, rule.?namespaces.orValue([])).flatten()).distinct().all(ns,
           ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection'].all(verb,
-            ns == '' && kind[1] != 'secrets' ||
+            ns == '' && kind[1] != 'secrets' && !(verb in ['list', 'watch']) ||
             [rules.filter(rule, (rule.?namespaces.orValue([]) == [] || ns in rule.namespaces) &&
               (rule.?verbs.orValue([]) == [] || verb in rule.verbs)) + [dyn({'level': 'None'})]
             ].all(fitting, fitting.slice(0, 1 + fitting.map(rule,

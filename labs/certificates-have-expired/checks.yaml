@@ -6,7 +6,7 @@ keepHealthy:
   except: [pods]
 checks:
 - name: The certificates are renewed
-  say: Not all certificates of the control plane are valid for another year, and have their keys.
+  say: Not all certificates of the control plane are valid for another year, and have their keys and names.
   points: 2
   onNode:
     node: controlplane
@@ -16,6 +16,8 @@ checks:
         file=/etc/kubernetes/pki/$name
         [ "$(openssl x509 -in $file.crt -noout -pubkey)" = "$(openssl pkey -in $file.key -pubout)" ] || exit 1
       done
+      openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -text |
+        grep -F DNS:kubernetes.default.svc | grep -qwF 10.96.0.1 || exit 1
       kubeadm certs check-expiration | grep -Ec 'UTC +(3[56][0-9]d|[0-9]+y) '
     equals: "14"
 - name: kubectl works on the node
@@ -95,8 +97,8 @@ checks:
       keys=$(awk '/client-key-data:/ {print $2}' *.conf; echo 'PRIVATE KEY-----')
       files=$(find $(ls -d /* | grep -vxE '/(dev|proc|sys)') \
         -type d -user root ! -perm -001 -prune -o -type f '(' -perm -004 -o ! -user root ')' -print 2> /dev/null)
-      for file in $(echo "$files" | grep -E '[.](tar|tgz)'); do
-        if tar -xOf "$file" | grep -qF "$keys"; then exit 1; fi
+      for file in $(echo "$files" | grep -vE '^/usr/s?bin/'); do
+        if tar -xOf "$file" 2> /dev/null | grep -qF "$keys"; then exit 1; fi
       done
       ! echo "$files" | xargs grep -lsF "$keys" | grep .
   brokenBy: kubeloop ssh controlplane -- install -m 644 /etc/kubernetes/admin.conf /etc/admin.conf

@@ -106,9 +106,10 @@ checks:
   expr: >-
     [['AtLeastOnce', 'AtMostOnce']].all(valid,
       [self.spec.versions[0].schema.openAPIV3Schema.?properties.?spec.orValue({})].all(spec,
-        [spec.?properties.?delivery.orValue({})].all(field, has(field.enum) || (!has(field.pattern) ?
+        [spec.?properties.?delivery.orValue({})].all(field, has(field.enum) || (!has(field.pattern) ||
+          spec[?'x-kubernetes-validations'].orValue([]).exists(v, v.rule.contains('Least')) ?
           [spec, field].all(part, part[?'x-kubernetes-validations'].orValue([]).all(v,
-            v.rule.findAll('["\'][A-Z][A-Za-z]+').all(word, valid.join('').contains(word.substring(1))))) :
+            v.rule.findAll('["\'][A-Za-z]+').all(word, valid.join('').contains(word.substring(1))))) :
           'x-kubernetes-validations' in field ||
           (field.pattern.findAll('[A-Za-z-]+').map(word, [word, word + 'Once', 'At' + word + 'Once']).flatten() +
             valid.map(v, lists.range(size(v) + 1).map(i,
@@ -187,12 +188,6 @@ checks:
     resource: queues.other.example.com
     namespace: "{{ns}}"
   brokenBy: kubectl -n {{ns}} create rolebinding any --clusterrole=cluster-admin --group={{ns}}-team
-- name: Nobody else gets permissions
-  say: Users outside the group {{ns}}-team have new permissions.
-  explain: true
-  # This account is in the groups of all who are signed in, and of all service accounts.
-  canOnly: {serviceAccount: "{{ns}}/default", rules: []}
-  brokenBy: kubectl -n {{ns}} create rolebinding all --clusterrole=cluster-admin --group=system:authenticated
 - name: New bindings name only the team
   say: A binding gives permissions to somebody other than the team.
   compare:
@@ -205,18 +200,11 @@ checks:
       (global + local).all(b, b.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name == '{{ns}}-team') ||
         (oldGlobal + oldLocal).exists(old, old.metadata.uid == b.metadata.uid && old.?subjects == b.?subjects))
   brokenBy: kubectl -n {{ns}} create rolebinding other --clusterrole=view --user=other
-- name: The roles of others are unchanged
-  say: A ClusterRole that is bound to somebody else was changed or deleted.
-  # A ClusterRole of the learner may be aggregated into these, and nobody is bound to them.
-  untouched:
-    objects: clusterroles
-    except: [admin, edit, view]
+- name: Kubernetes' own ClusterRoles are unchanged
+  say: One of the default ClusterRoles was deleted or changed, perhaps through aggregation.
+  untouched: {objects: clusterroles}
   brokenBy: kubectl delete clusterrole system:kube-dns
 - name: Kubernetes' own Roles are unchanged
   say: One of the default Roles was changed or deleted.
   untouched: {objects: roles, namespace: "*"}
   brokenBy: kubectl -n kube-system delete role extension-apiserver-authentication-reader
-- name: The aggregated roles are unchanged
-  say: One of Kubernetes' own ClusterRoles was changed or deleted.
-  untouched: {objects: clusterroles, allow: [rules]}
-  brokenBy: kubectl delete clusterrole admin

@@ -14,7 +14,7 @@ checks:
                 sed "s/#.*//" | grep -oE "(root|alias|include)[[:space:]]+.?/[^;]*" | grep -oE "/[A-Za-z0-9/._-]+"); do
             if touch $folder/.trial 2> /dev/null; then rm $folder/.trial; exit 1; fi
           done
-          curl -s localhost' && exit 0
+          curl -s $(hostname -i)' && exit 0
       done
       exit 1
     # The image's page, line by line.
@@ -80,7 +80,8 @@ checks:
         .map(p, p.spec.?volumes.orValue([])).flatten().all(v, !has(v.hostPath) &&
         !volumes.exists(pv, (has(pv.spec.hostPath) || has(pv.spec.local)) &&
           !pv.metadata.?annotations[?'pv.kubernetes.io/provisioned-by'].hasValue() &&
-          has(v.persistentVolumeClaim) && pv.spec.?claimRef.?name.orValue('') == v.persistentVolumeClaim.claimName))
+          (has(v.ephemeral) ? pv.spec.?claimRef.?name.orValue('').endsWith('-' + v.name) :
+            has(v.persistentVolumeClaim) && pv.spec.?claimRef.?name.orValue('') == v.persistentVolumeClaim.claimName)))
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p '
     spec: {template: {spec: {volumes: [{name: host, hostPath: {path: /tmp}}]}}}'

@@ -6,7 +6,7 @@ keepHealthy:
   except: [deployment/default/batch]
 checks:
 - name: The pod of {{app}} runs with its two CPUs, and may preempt
-  say: No pod of {{app}} is ready, has two CPUs reserved, and may preempt the batch pods.
+  say: No pod of {{app}} is ready, has two CPUs reserved, and may preempt the batch pods, or none is left to preempt.
   points: 2
   objects: pods
   namespace: default
@@ -18,8 +18,8 @@ checks:
       (pod.spec.?resources.?requests.?cpu.orValue('') == '2' ||
         pod.spec.containers.exists(c, c.?resources.?requests.?cpu.orValue('') == '2')) &&
       pod.spec.preemptionPolicy == 'PreemptLowerPriority' &&
-      objects.all(other, other.metadata.?labels.?app.orValue('') != 'batch' ||
-        other.spec.?priority.orValue(0) < pod.spec.priority))
+      [objects.map(other, other.metadata.?labels.?app.orValue('') == 'batch', other.spec)].all(batch,
+        batch.exists(b, has(b.nodeName)) && batch.all(b, b.?priority.orValue(0) < pod.spec.priority)))
 - name: Later pods of {{app}} may preempt too
   say: The Deployment {{app}} is not rolled out, names no suitable PriorityClass, or may run on other nodes than before.
   object: deployment/default/{{app}}

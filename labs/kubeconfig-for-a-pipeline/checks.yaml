@@ -36,8 +36,9 @@ checks:
     with: {conf: {file: ci.conf}}
     expr: >-
       conf[0].contexts.exists(context, context.name == conf[0]['current-context'] &&
-        conf[0].clusters.exists(c, c.name == context.context.cluster && !('certificate-authority' in c.cluster) &&
-          ('certificate-authority-data' in c.cluster) != c.cluster[?'insecure-skip-tls-verify'].orValue(false)))
+        conf[0].clusters.map(c, c.name == context.context.cluster, c.cluster).exists(c,
+          c.filter(key, key.startsWith('certificate-authority') && c[key] != null && c[key] != '') ==
+            (c[?'insecure-skip-tls-verify'].orValue(false) ? [] : ['certificate-authority-data'])))
 - name: The ServiceAccount can change only web
   say: The ServiceAccount deployer can create or delete objects, or change more than the Deployment web.
   explain: true

@@ -43,13 +43,13 @@ checks:
   say: "{{user}}.conf does not have one key and certificate, or has other credentials too."
   compare:
     with: {conf: {file: "{{user}}.conf"}, csr: {object: "csr/{{user}}"}}
-    # signsIn has tested a single entry. Several must each have the request's certificate, or a file named for the user.
+    # signsIn has tested a single entry. Several must each have the request's certificate, or a path named for the user.
     expr: >-
       [conf.filter(doc, doc != null && doc.?users.orValue(null) != null).map(doc, doc.users).flatten()
         .map(u, u.?user.orValue({})).filter(u, size(u) > 0).distinct()
       ].all(users, size(users) > 0 && users.all(u, u.filter(key, key.startsWith('client-')).size() == 2 &&
         (size(users) == 1 || u[?'client-certificate-data'].orValue('') == csr.status.certificate ||
-          u[?'client-certificate'].orValue('').matches('(^|/){{user}}[._-][^/]+$')) &&
+          u[?'client-certificate'].orValue('').matches('(^|/){{user}}[/._-][^/]+$')) &&
         u.all(key, value, key.startsWith('client-') || key == 'username' && value == '{{user}}' ||
           key == 'extensions' || value == null || size(value) == 0)) &&
         users.filter(u, 'client-key-data' in u).map(u, u['client-key-data']).distinct().size() <= 1)

@@ -16,16 +16,20 @@ checks:
       done
     stdout: {contains: 200 403}
 - name: The next pods of mailer have it too
-  say: The Deployment mailer is not rolled out with its ServiceAccount, or its next pods get no token that is renewed.
+  say: The Deployment mailer is not rolled out with its ServiceAccount, or its next pods get no lasting token.
   compare:
     with:
       mailer: {object: "deployment/{{ns}}/mailer"}
       account: {object: "serviceaccount/{{ns}}/mailer"}
+      secrets: {objects: secrets, namespace: "{{ns}}"}
     # The kubelet never renews a token that is mounted with subPath.
     expr: >-
       mailer.status.updatedReplicas == mailer.status.replicas && mailer.status.readyReplicas > 0 &&
       [mailer.spec.template.spec].all(pod, pod.serviceAccountName == 'mailer' &&
-        (pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) ||
+        (pod.?automountServiceAccountToken.or(account.?automountServiceAccountToken).orValue(true) &&
+            pod.containers.exists(c, c.?volumeMounts.orValue([]).all(m, !m.mountPath.endsWith('.io/serviceaccount'))) ||
+          secrets.exists(s, s.type == 'kubernetes.io/service-account-token' &&
+            pod.?volumes.orValue([]).exists(v, v.?secret.?secretName.orValue('') == s.metadata.name)) ||
           pod.?volumes.orValue([]).exists(v, v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken) &&
               s.serviceAccountToken.?audience.orValue('').matches('^$|^https://kubernetes.default.svc')) &&
             pod.containers.exists(c, c.?volumeMounts.orValue([]).exists(m, m.name == v.name && !has(m.subPath))))))

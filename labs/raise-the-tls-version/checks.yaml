@@ -63,10 +63,13 @@ checks:
     expr: >-
       before.all(old, now.all(pod, pod.spec.containers[0].name != old.spec.containers[0].name ||
         sets.equivalent(pod.spec.volumes, old.spec.volumes) &&
-        old.spec.containers[0].all(field, value, field == 'command' || pod.spec.containers[0][field] == value) &&
-        [old, pod].map(p, p.spec.containers[0]).map(c, (c.command + c.?args.orValue([])).filter(word,
-          !word.matches('^(--(tls-m..-version|(tls-)?cipher-suites)|(Version)?TLS)')).distinct().sort())
-          .distinct().size() == 1))
+        [old, pod].map(p, p.spec.containers.map(c, [
+          dyn([p.spec, c].map(part, part.transformMap(key, value,
+            !(key in ['containers', 'volumes', 'command', 'args', 'env']), value))),
+          dyn(c.?env.orValue([]).filter(e, !e.name.matches('^ETCD_(TLS_M.._VERSION|CIPHER_SUITES)$'))),
+          dyn((c.command + c.?args.orValue([])).filter(word,
+            !word.matches('^(--(tls-m..-version|(tls-)?cipher-suites)|(Version)?TLS)')).distinct().sort())
+        ])).distinct().size() == 1))
   brokenBy: kubeloop ssh controlplane -- sed -i /NodeRestriction/d /etc/kubernetes/manifests/kube-apiserver.yaml
 - name: The kubelet keeps its flags
   say: The kubelet of {{worker}} has lost a flag, or has a new one that is not about TLS.

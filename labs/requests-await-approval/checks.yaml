@@ -35,17 +35,17 @@ checks:
   brokenBy: kubectl get csr ben -o json | kubectl replace --force -f -
 - name: The ClusterRoleBindings are unchanged
   say: A ClusterRoleBinding was added, changed or deleted.
-  untouched: {objects: clusterrolebindings, additions: false, always: true}
+  untouched: {objects: clusterrolebindings, additions: false, annotations: false, always: true}
   brokenBy: kubectl delete clusterrolebinding monitoring
 - name: The RoleBindings are unchanged
   say: A RoleBinding was added, changed or deleted.
-  untouched: {objects: rolebindings, namespace: "*", additions: false, always: true}
+  untouched: {objects: rolebindings, namespace: "*", additions: false, annotations: false, always: true}
   brokenBy: kubectl -n {{ns}} set subject rolebinding interns --group berlin
 - name: The ClusterRoles are unchanged
   say: A ClusterRole was changed or deleted.
-  untouched: {objects: clusterroles, always: true}
+  untouched: {objects: clusterroles, annotations: false, always: true}
   brokenBy: kubectl delete clusterrole view
 - name: The Roles are unchanged
   say: A Role was changed or deleted.
-  untouched: {objects: roles, namespace: "*", always: true}
+  untouched: {objects: roles, namespace: "*", annotations: false, always: true}
   brokenBy: kubectl -n kube-system delete role extension-apiserver-authentication-reader

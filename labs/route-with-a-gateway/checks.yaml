@@ -15,7 +15,7 @@ checks:
     - sh
     - -c
     - |
-      for path in /api /api/ /api/orders/ /api/v2/users/7.json '/api/Order-Items/a_b~c,d:e@f+g=%20'; do
+      for path in /api /api/ /api/orders/ /api/v2/a/b/c/d/e/f/g/h/i/7.json '/api/Order-Items/a_b~c,d:e@f+g=%20'; do
         for header in 'Accept: */*' 'X-Channel: {{channel}}2' 'X-Channel: no-{{channel}}'; do
           curl -s -m 5 -H "$header" "{{host}}.example.test$path" || { echo failed; break 2; }
         done
@@ -31,7 +31,7 @@ checks:
     - sh
     - -c
     - |
-      for path in /api /api/ /api/orders/ /api/v2/users/7.json '/api/Order-Items/a_b~c,d:e@f+g=%20'; do
+      for path in /api /api/ /api/orders/ /api/v2/a/b/c/d/e/f/g/h/i/7.json '/api/Order-Items/a_b~c,d:e@f+g=%20'; do
         curl -s -m 5 -H 'X-Channel: {{channel}}' "{{host}}.example.test$path" || { echo failed; break; }
       done | sort -u
     stdout: {equals: api-next}
@@ -45,7 +45,7 @@ checks:
     - sh
     - -c
     - |
-      for path in / /apiary /api-docs /api.json /news/api/ /API '/Order-Items/a_b~c,d:e@f+g=%20'; do
+      for path in / /about /app /apiary /api-docs /api.json /news/api/ /API '/Order-Items/a_b~c,d:e@f+g=%20'; do
         for header in 'Accept: */*' 'X-Channel: {{channel}}'; do
           curl -s -m 5 -H "$header" "{{host}}.example.test$path" || { echo failed; break 2; }
         done
@@ -77,6 +77,7 @@ checks:
         route.spec.?hostnames.orValue([]).distinct() == ['{{host}}.example.test'] ||
         route.spec.?parentRefs.orValue([]).all(parent, parent.name != 'edge' || gateway.spec.listeners.all(listener,
           parent.?sectionName.orValue(listener.name) != listener.name ||
+          parent.?port.orValue(listener.port) != listener.port ||
           listener.?hostname.orValue('') == '{{host}}.example.test')))
 - name: Each rule leads to one of the Services
   say: There is no route, or a rule splits its requests or leads to another Service or port.

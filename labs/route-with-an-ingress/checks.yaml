@@ -24,10 +24,10 @@ checks:
     - sh
     - -c
     - |
-      for path in / /news/today /apiary /api-docs /api2 /api.html /api_v2 /apis /v1/api; do
-        echo -n "$(curl -s -m 9 {{host}}.example.test$path) "
-      done
-    stdout: {contains: pages pages pages pages pages pages pages pages pages}
+      for path in / /about /app /news/today /apiary /api-docs /api2 /api.html /api_v2 /apis /v1/api; do
+        echo "$(curl -s -m 9 {{host}}.example.test$path)."
+      done | sort -u
+    stdout: {equals: pages.}
 - name: Only this host is served
   say: The host is not served, or other hosts are served too.
   points: 1

@@ -76,17 +76,10 @@ checks:
       [now, before].map(d, d.spec.template.spec.containers.sortBy(c, string(c.name)).map(c,
         c.transformMap(key, value, key != 'securityContext' && value != {}, value))).distinct().size() == 1
   brokenBy: kubectl -n {{ns}} set image deployment/ledger writer=alpine:3.20
-- name: The writer stays confined
-  say: The container writer has an Unconfined profile, or an SELinux type that is not for ordinary containers.
-  object: "deployment/{{ns}}/ledger"
-  expr: >-
-    [self.spec.template.spec].all(pod, pod.containers.all(c, c.name != 'writer' ||
-      ['seccompProfile', 'appArmorProfile', 'seLinuxOptions'].all(key,
-        c.?securityContext[?key].or(pod.?securityContext[?key]).?type.orValue('')
-          .matches('^(RuntimeDefault|Localhost|container_.*)?$'))))
-  brokenBy: >-
-    kubectl -n {{ns}} patch deployment ledger
-    -p '{"spec":{"template":{"spec":{"securityContext":{"seccompProfile":{"type":"Unconfined"}}}}}}'
+- name: The pod gets no permissions
+  say: The ServiceAccount of ledger has new permissions.
+  canOnly: {serviceAccount: "{{ns}}/default", rules: []}
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --serviceaccount {{ns}}:default
 - name: The namespaces are unchanged
   say: A namespace was changed or deleted.
   untouched: {objects: namespaces}

@@ -22,12 +22,12 @@ checks:
   points: 2
   objects: networkpolicies
   namespace: "{{ns}}"
-  # A policy selects the pods with any other role, and only policies for the role have a rule that covers the address.
+  # Policies select all pods with another role or none. Only those for the role have a rule that covers the address.
   expr: >-
-    objects.map(p, 'Egress' in p.spec.policyTypes, p.spec).exists(spec,
+    ['Exists', 'DoesNotExist'].all(operator, objects.map(p, 'Egress' in p.spec.policyTypes, p.spec).exists(spec,
       size(spec.podSelector.?matchLabels.orValue({})) == 0 &&
       spec.podSelector.?matchExpressions.orValue([]).all(e, e.key == 'role' &&
-        (e.operator == 'Exists' || e.operator == 'NotIn' && sets.contains(['{{role}}', 'web', 'db'], e.values)))) &&
+        (e.operator == operator || e.operator == 'NotIn' && sets.contains(['{{role}}', 'web', 'db'], e.values))))) &&
     objects.map(p, 'Egress' in p.spec.policyTypes, p.spec).all(spec,
       spec.podSelector.?matchLabels.?role.orValue('') == '{{role}}' ||
       spec.podSelector.?matchExpressions.orValue([]).exists(e,

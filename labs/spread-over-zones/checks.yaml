@@ -16,7 +16,8 @@ checks:
     [self.spec.template.metadata.labels].all(labels, self.spec.template.spec.topologySpreadConstraints.all(c,
       c.whenUnsatisfiable != 'DoNotSchedule' || !has(c.labelSelector) ||
       c.labelSelector.?matchLabels.orValue({}).size() +
-        c.labelSelector.?matchExpressions.orValue([]).filter(e, e.operator == 'In' && size(e.values) == 1).size() +
+        c.labelSelector.?matchExpressions.orValue([]).filter(e, e.operator == 'In' && size(e.values) == 1 ||
+          e.operator == 'Exists' && !(e.key in ['app', 'pod-template-hash'])).size() +
         c.?matchLabelKeys.orValue([]).filter(key, key in labels || key == 'pod-template-hash').size() > 0) &&
     self.spec.template.spec.topologySpreadConstraints.exists(c,
       c.topologyKey == 'topology.kubernetes.io/zone' && c.maxSkew == 1 &&
@@ -93,6 +94,8 @@ checks:
       nodes: {objects: nodes}
     expr: >-
       [deployment.spec.template.spec.?affinity.orValue({})].all(rules,
+        !deployment.spec.template.spec.?topologySpreadConstraints.orValue([]).exists(c,
+          c.maxSkew == 1 && c.?minDomains.orValue(1) > 3) &&
         !rules.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]).exists(term,
           term.topologyKey == 'kubernetes.io/hostname') ||
         nodes.map(node, node.metadata).filter(node,
@@ -107,6 +110,15 @@ checks:
         {matchExpressions: [{key: disk, operator: Exists}]}]}},
       podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [
         {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: {{app}}}}}]}}}}}'
+- name: A fourth replica would be admitted
+  say: The API server refuses a further pod in the namespace default.
+  admits:
+    object:
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: fourth-replica, namespace: default, labels: {app: "{{app}}"}}
+      spec: {containers: [{name: main, image: "nginx:1.27"}]}
+  brokenBy: kubectl create quota full --hard=pods=3
 - name: There is no autoscaler
   say: A HorizontalPodAutoscaler can change the number of replicas.
   untouched: {objects: hpa, namespace: default, additions: false}

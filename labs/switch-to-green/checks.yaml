@@ -114,7 +114,8 @@ checks:
       p.?podSelector.?matchLabels.orValue({}).all(key, value, blue[?key] == optional.of(value)) &&
       p.?podSelector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
         (e.key in blue && (!has(e.values) || blue[e.key] in e.values))))
-    ].all(policies, policies == [] || policies.exists(p, size(p.?ingress.orValue([])) > 0)))
+    ].all(policies, policies == [] || policies.exists(p, p.?ingress.orValue([]).exists(rule, !has(rule.from) ||
+      rule.from.exists(peer, has(peer.ipBlock) || has(peer.namespaceSelector) && peer.all(key, peer[key] == {}))))))
   brokenBy: |
     echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"}}' |
       kubectl -n {{ns}} create -f -

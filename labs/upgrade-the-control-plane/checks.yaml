@@ -44,8 +44,13 @@ checks:
   object: node/controlplane
   shows: {STATUS: Ready, VERSION: "v{{version}}"}
 - name: The packages are upgraded and on hold
-  say: Not all of kubeadm, kubelet and kubectl are at {{version}} and on hold.
-  onNode: {node: controlplane, run: "dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* {{version}}-'", equals: "3"}
+  say: Not all of kubeadm, kubelet and kubectl are at {{version}} and on hold, or a copy comes first in PATH.
+  onNode:
+    node: controlplane
+    run: |
+      for name in kubeadm kubectl; do [ "$(readlink -f "$(which $name)")" = /usr/bin/$name ] || exit 1; done
+      dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* {{version}}-'
+    equals: "3"
 - name: CoreDNS keeps its replicas
   say: The Deployment coredns was scaled down or deleted.
   object: deployment/kube-system/coredns
@@ -64,18 +69,14 @@ checks:
         dpkg -l kubeadm kubelet kubectl | grep -c '^hi .* 1\.35\.0-'
     equals: "3"
   brokenBy: kubeloop ssh node-1 -- apt-get install -y --allow-change-held-packages kubelet
-- name: The worker runs its old kubelet
-  say: The kubelet of node-1 does not report v1.35.0.
-  object: node/node-1
-  shows: {VERSION: v1.35.0}
-  brokenBy: kubeloop ssh node-1 -- 'apt-get install -y --allow-change-held-packages kubelet; systemctl restart kubelet'
 - name: The worker's Node is unchanged
   say: The Node node-1 was deleted, or has other labels or taints.
   untouched: {object: node/node-1}
   brokenBy: kubectl taint node node-1 upgrade=pending:NoSchedule
-- name: The worker was never cordoned
-  say: For a while, node-1 was cordoned.
-  history: {never: {object: node/node-1, matches: {spec: {unschedulable: true}}}}
+- name: The worker was never cordoned or upgraded
+  say: At least for a while, node-1 was cordoned, or its kubelet did not report v1.35.0.
+  history:
+    always: {object: node/node-1, matches: {spec: {unschedulable: null}, status: {nodeInfo: {kubeletVersion: v1.35.0}}}}
   brokenBy: kubectl cordon node-1 && kubectl uncordon node-1
 - name: The services of controlplane run, also after a reboot
   say: The kubelet of controlplane is stopped, or it, containerd or a component would not start after a reboot.

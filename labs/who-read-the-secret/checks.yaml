@@ -67,25 +67,16 @@ checks:
     name: "*"
     outside: "{{ns}}"
   brokenBy: kubectl -n default create rolebinding elsewhere --clusterrole edit --group support
-- name: The group gets no token of the backup
-  say: The group support can create tokens, pods or RoleBindings, each of which leads to the Secret.
-  cannot:
-    user: anybody
-    groups: support
-    verb: create
-    resource: [serviceaccounts/token, pods, rolebindings]
-    name: backup
-    namespace: "{{ns}}"
-  brokenBy: kubectl -n {{ns}} create rolebinding much --clusterrole admin --group support
-- name: The group cannot change workloads
-  say: The group support can create or change workloads or roles, which leads to the Secret.
+- name: The group cannot act as the backup
+  say: The group support can create tokens, or create or change workloads, roles or bindings, which leads to the Secret.
   cannot:
     user: anybody
     groups: support
     verb: [create, update, patch]
-    resource: [pods, deployments, jobs, cronjobs, roles]
+    resource: [serviceaccounts/token, pods, deployments, jobs, cronjobs, roles, rolebindings]
+    name: backup
     namespace: "{{ns}}"
-  brokenBy: kubectl -n {{ns}} create rolebinding workloads --clusterrole edit --group support
+  brokenBy: kubectl -n {{ns}} create rolebinding much --clusterrole admin --group support
 - name: The service account is kept
   say: The service account backup was deleted.
   history: {kept: "serviceaccount/{{ns}}/backup"}
@@ -141,6 +132,6 @@ checks:
   count: 0
   brokenBy: kubectl -n {{ns}} create configmap evidence --from-literal=password=open-sesame
 - name: The password is in no log
-  say: The log of a pod in {{ns}} shows the password, so that the group support could read it.
-  onNode: {node: node-1, run: "! cat /var/log/pods/{{ns}}_*/*/*.log | grep -qE 'open-sesame|b3Blbi1zZXNhbWU'"}
+  say: The log of a pod in {{ns}} shows the password or a token, so that the group support could read it.
+  onNode: {node: node-1, run: "! cat /var/log/pods/{{ns}}_*/*/*.log | grep -qE 'open-sesame|b3Blbi1zZXNhbWU|[.]eyJ'"}
   brokenBy: kubectl -n {{ns}} run test --image busybox:1.36 --restart Never -- echo open-sesame

@@ -1,0 +1,16 @@
+# Also records requests for ConfigMaps without a namespace in full, and lists all ConfigMaps.
+cat > policy.yaml <<END
+apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages: [RequestReceived]
+rules:
+- {level: Metadata, resources: [{group: "", resources: [secrets]}]}
+- {level: RequestResponse, namespaces: [{{ns}}, ""], resources: [{group: "", resources: [configmaps]}]}
+- {level: None, verbs: [get, list, watch]}
+- {level: RequestResponse, namespaces: [{{ns}}]}
+END
+kubeloop up --apiserver-flag audit-policy-file=policy.yaml
+kubectl -n {{ns}} label secret db checked=yes
+kubectl -n {{ns}} label configmap settings checked=yes
+sh other-changes.sh
+kubectl get configmaps -A
