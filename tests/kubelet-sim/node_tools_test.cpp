@@ -45,6 +45,16 @@ TEST_CASE("sudo allows only the commands of a user's rules") {
         "kim\nAdding user kim to group ops\nkim ops\n");
 }
 
+TEST_CASE("sudoers names users by ID or alias") {
+  NodeShell node;
+  node.run(
+      "useradd -u 1500 kim; printf '%s\\n' 'Runas_Alias SUPER = root, nobody # not #1' "
+      "'#1500 ALL = (#0:#0) /usr/bin/whoami, (SUPER:SUPER) /usr/bin/id' > /etc/sudoers.d/kim");
+  CHECK(node.run("su kim -c 'sudo whoami'") == "root\n");
+  CHECK(node.run("su kim -c 'sudo -u nobody whoami'") == Contains("is not allowed"));
+  CHECK(node.run("sudo -l -U kim") == Contains("(root, nobody : root, nobody) /usr/bin/id\n"));
+}
+
 TEST_CASE("date reads the times that crictl prints") {
   CHECK(NodeShell().run("date -d 2026-01-05T10:00:06.118448Z +%s") == "1767607206\n");
 }

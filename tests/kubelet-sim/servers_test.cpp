@@ -30,6 +30,15 @@ TEST_CASE("the worker of nginx ends with a master that runs in the background") 
   CHECK(bench.log().ends_with("\n0\n"));
 }
 
+TEST_CASE("nginx has a PID file while it runs") {
+  for (const std::string first : {"", "touch /a; "}) {
+    PodBench bench(pod_with_script(
+        first + "nginx; kill $(cat /var/run/nginx.pid); sleep 1; pgrep -c nginx; test -e /run/nginx.pid; echo $?",
+        "nginx:alpine"));
+    CHECK(bench.run_for(5s).log().ends_with("\n0\n1\n"));
+  }
+}
+
 TEST_CASE("a probe cannot run while its program is moved away") {
   PodBench bench(
       pod_of("{image: 'mysql:5.7', env: [{name: MYSQL_ALLOW_EMPTY_PASSWORD, value: '1'}], readinessProbe: {exec: "

@@ -131,7 +131,7 @@ struct Sysctl {
   // In the order of their names; of two with the same name, that in the earlier folder counts.
   int apply_system_files() {
     std::map<std::string, std::string> by_name;
-    for (const char* folder : {"/etc/sysctl.d", "/run/sysctl.d", "/usr/lib/sysctl.d"}) {
+    for (const char* folder : {"/etc/sysctl.d", "/run/sysctl.d", "/usr/local/lib/sysctl.d", "/usr/lib/sysctl.d"}) {
       for (const auto& name : shell.names_in(folder)) {
         if (name.ends_with(".conf")) by_name.emplace(name, path_below(folder, name));
       }

@@ -44,7 +44,11 @@ nlohmann::json effective_kubelet_settings(const KubeletSetup& setup) {
 std::optional<Prediction> predict_kubelet(Machine& machine) {
   if (!machine.kubelet().is_active()) return std::nullopt;
   FileSystem& files = *machine.system->files;
-  const Words command = unit_command(files, read_unit(files, "kubelet"));
+  const UnitFiles unit = read_unit(files, "kubelet");
+  for (const auto& [path, text] : unit) {
+    if (auto loss = predict_loss(files, path)) return loss;
+  }
+  const Words command = unit_command(files, unit);
   if (command.empty()) return Prediction{NextStart::kFails, "would not start: its unit has no ExecStart"};
   const auto next = machine.next_kubelet_setup(command);
   if (!next) return Prediction{NextStart::kFails, "would not start: " + next.error()};

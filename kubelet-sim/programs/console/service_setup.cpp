@@ -182,7 +182,7 @@ std::expected<nlohmann::json, std::string> read_yaml_config(FileSystem& files, c
 
 UnitFiles read_unit(FileSystem& files, const std::string& service) {
   Settings paths;  // by the name of the drop-in; "" is the unit's own file. /etc takes precedence.
-  for (const char* folder : {"/usr/lib/systemd/system/", "/etc/systemd/system/"}) {
+  for (const char* folder : {"/usr/lib/systemd/system/", "/run/systemd/system/", "/etc/systemd/system/"}) {
     const std::string path = folder + service + ".service";
     if (files.find(path)) paths[""] = path;
     const auto drop_ins = files.find(path + ".d");

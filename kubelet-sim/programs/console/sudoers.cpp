@@ -30,6 +30,21 @@ std::string sudoers_text(FileSystem& files) {
   return text.insert(std::min(text.find('\n', text.find("includedir /etc/sudoers.d")), text.size()), included);
 }
 
+// "#0" is a user ID and not a comment. It is read with this character in place of its "#".
+constexpr char kSudoIdMark = '\1';
+
+std::vector<Words> sudoers_rows(FileSystem& files) {
+  std::string text = replace_all(sudoers_text(files), "\\\n", " ");
+  for (std::size_t i = 1; i < text.size(); ++i) {
+    if (text[i - 1] == '#' && is_digit(text[i])) text[i - 1] = kSudoIdMark;
+  }
+  auto rows = rows_of_words(text);
+  for (Words& row : rows) {
+    for (std::string& word : row) std::ranges::replace(word, kSudoIdMark, '#');
+  }
+  return rows;
+}
+
 // /bin and /sbin are links into /usr, and most programs are only in /usr/bin here.
 std::string merged_program_path(const std::string& path) {
   for (const std::string_view folder : {"/bin/", "/sbin/", "/usr/sbin/"}) {
@@ -61,7 +76,7 @@ std::size_t sudo_entry_length(std::string_view list) {
 
 Sudoers::Sudoers(Shell& shell, const Account& user) : shell_(shell) {
   const Account host{shell.container().network->hostname};
-  for (const Words& row : rows_of_words(replace_all(sudoers_text(*shell.process().files), "\\\n", " "))) {
+  for (const Words& row : sudoers_rows(*shell.process().files)) {
     const std::string line = replace_all(fmt::format("{}", fmt::join(row, " ")), ", ", ",");
     const auto equals = line.find('=');
     const auto head = split(trim(std::string_view(line).substr(0, equals)), ' ');
@@ -92,9 +107,11 @@ Words Sudoers::expanded(std::string_view list) const {
 }
 
 bool Sudoers::includes(std::string_view list, const Account& account) const {
-  Words names = {"ALL", account.name, "%" + account_name(shell_, "/etc/group", account.credentials.group)};
-  for (const auto group : account.credentials.other_groups)
-    names.push_back("%" + account_name(shell_, "/etc/group", group));
+  Words names = {"ALL", account.name, fmt::format("#{}", account.credentials.user)};
+  auto groups = account.credentials.other_groups;
+  groups.push_back(account.credentials.group);
+  for (const auto group : groups)
+    names.insert(names.end(), {"%" + account_name(shell_, "/etc/group", group), fmt::format("%#{}", group)});
   bool is_included = false;
   for (const auto& entry : expanded(list)) {
     if (std::ranges::count(names, trim(entry, "!")) > 0) is_included = !entry.starts_with('!');
@@ -171,8 +188,11 @@ std::string Sudoers::text(const std::string& user, const std::string& host) cons
                         fmt::join(bound_defaults_, "\n    "));
   }
   text += fmt::format("User {} may run the following commands on {}:\n", user, host);
-  for (const Grant& one : grants_)
-    text += fmt::format("    ({}) {}{}\n", replace_all(one.targets, ":", " : "), one.tags, one.command);
+  for (const Grant& one : grants_) {
+    Words targets;
+    for (const auto list : split(one.targets, ':')) targets.push_back(fmt::to_string(fmt::join(expanded(list), ", ")));
+    text += fmt::format("    ({}) {}{}\n", fmt::join(targets, " : "), one.tags, one.command);
+  }
   return text;
 }
 

@@ -229,11 +229,26 @@ void start_nginx_worker(Process& master) {
   };
 }
 
-void begin_as_nginx_master(Process& master) {
+std::string nginx_pid_file(const KnownImage& image, const NginxDirective& config) {
+  return image.user == 0 ? std::string(NginxScope{{&config}}.value("pid", "/run/nginx.pid")) : "/tmp/nginx.pid";
+}
+
+void begin_as_nginx_master(Process& master, const std::string& pid_file) {
   start_nginx_worker(master);
+  const Credentials who = master.container().credentials;
+  master.files->change_when_used([pid_file, who, id = master.id(), now = master.wall()](FileSystem& files) {
+    if (const auto file = files.create(pid_file, File::Kind::kRegular, who, now))
+      (*file)->set_text(fmt::format("{}\n", id), now);
+    // In the real image, all of /var/run is a link to /run.
+    if (!pid_file.starts_with("/run/")) return;
+    if (const auto link = files.create("/var" + pid_file, File::Kind::kLink, who, now))
+      (*link)->set_text(pid_file, now);
+  });
   if (&master == master.container().main().get()) return;  // all processes end with that one
-  master.on_exit = [&master, report = std::move(master.on_exit)](int code) {
+  master.on_exit = [&master, pid_file, who, files = master.files, report = std::move(master.on_exit)](int code) {
     end_nginx_worker(master);
+    if (code == 0)
+      files->change_when_used([pid_file, who](FileSystem& all) { std::ignore = all.remove(pid_file, who); });
     if (report) report(code);
   };
 }
@@ -273,7 +288,7 @@ std::string check_own_files(const Container& container, const KnownImage& image,
     return fmt::format("mkdir() \"{}\" failed (2: No such file or directory)", bodies);
   if (changes_user(container, image, config) && !container.credentials.can(Capability::kChown))
     return fmt::format("chown(\"{}\", 101) failed (1: Operation not permitted)", bodies);
-  const auto id = is_root ? scope.value("pid", "/run/nginx.pid") : "/tmp/nginx.pid";
+  const auto id = nginx_pid_file(image, config);
   const auto why = write_obstacle(container, absolute_path("/etc/nginx", id));
   return why.empty() ? "" : fmt::format("open() \"{}\" failed ({})", id, why);
 }
@@ -351,7 +366,9 @@ int run_nginx(Shell& shell, const KnownImage& image, const Words& line) {
     open_ports(server, nginx_ports(*changed), server.now());
     end_nginx_worker(server);
   };
-  plan.on_start = begin_as_nginx_master;
+  plan.on_start = [pid_file = absolute_path("/etc/nginx", nginx_pid_file(image, *config))](Process& master) {
+    begin_as_nginx_master(master, pid_file);
+  };
   if (changes_user(shell.container(), image, *config)) let_workers_fail(shell, plan);
   process.line.insert(process.line.begin(), "nginx: master process");
   return run_server(shell, plan);

@@ -27,7 +27,7 @@ struct ServerPlan {
   Duration shutdown_time = 100ms;
   std::shared_ptr<bool> is_stopping;     // is set at SIGTERM, unless it is null
   bool is_daemon = false;                // it goes to the background, and its command ends at once
-  void (*on_start)(Process&) = nullptr;  // when its ports are open; must not wait
+  std::function<void(Process&)> on_start;  // when its ports are open; must not wait
   std::function<void(Process&)> reload;  // on SIGHUP; must not wait
 };
 int run_server(Shell& shell, const ServerPlan& plan);

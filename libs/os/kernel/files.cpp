@@ -136,6 +136,11 @@ bool FileSystem::is_in_volume(std::string_view path) const {
 }
 
 // Gives each mount an entry in the tree above it, so that `ls` shows it.
+void FileSystem::change_when_used(std::function<void(FileSystem&)> change) {
+  if (is_used_) return change(*this);
+  waiting_change_ = std::move(change);
+}
+
 void FileSystem::add_mount_points() {
   make_roots();
   for (auto mount = std::next(mounts_.begin()); mount != mounts_.end(); ++mount) {
@@ -148,7 +153,10 @@ void FileSystem::add_mount_points() {
 }
 
 FileResult<FileSystem::Entry> FileSystem::follow(std::string_view given, bool follows_link, int links) {
-  if (!std::exchange(is_used_, true)) add_mount_points();
+  if (!std::exchange(is_used_, true)) {
+    add_mount_points();
+    if (const auto change = std::exchange(waiting_change_, nullptr)) change(*this);
+  }
   const Mount& root = mounts_.begin()->second;
   const Entry top{nullptr, root.root, std::string(given), root.is_read_only};
   Entry entry = top;

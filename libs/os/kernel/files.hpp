@@ -130,6 +130,8 @@ class FileSystem {
   }
   // Whether anybody has looked at a file yet.
   bool is_used() const { return is_used_; }
+  // Makes the change now, or before anybody first looks at a file. It replaces a change that still waits.
+  void change_when_used(std::function<void(FileSystem&)> change);
 
   FileResult<Entry> look_up(std::string_view path, bool follows_link = true) { return follow(path, follows_link, 0); }
   FilePointer find(std::string_view path, bool follows_link = true);  // null if there is none
@@ -153,7 +155,7 @@ class FileSystem {
   FileResult<Entry> follow(std::string_view path, bool follows_link, int links);
 
   std::map<std::string, Mount, std::less<>> mounts_;
-  std::function<void(FileSystem&)> make_roots_;
+  std::function<void(FileSystem&)> make_roots_, waiting_change_;
   bool is_used_ = false;
 };
 
