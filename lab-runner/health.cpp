@@ -87,6 +87,9 @@ constexpr NodeRule kNodeRules[] = {
      "apt on {} accepts packages without a valid signature", &HealthCheck::is_strict_on_nodes},
     {"! readlink -f /etc/kubernetes/{*.conf,manifests/*} /var/lib/kubelet/config.yaml | grep -qE '^/(tmp|run|dev)/'",
      "a file of Kubernetes on {} is in a directory that a reboot clears", &HealthCheck::is_strict_on_nodes},
+    {"! grep -qsE '^staticPodPath: *.?/(tmp|run|dev)\\b' /var/lib/kubelet/config.yaml",
+     "the static pods of {} are in a directory that a reboot clears", &HealthCheck::is_strict_on_nodes},
+    {"! grep -qsx 0 /proc/sys/net/ipv4/ip_forward", "{} no longer forwards packets", &HealthCheck::is_strict_on_nodes},
 };
 constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
 
@@ -340,12 +343,16 @@ std::vector<std::string> nodes_to_ask(const HealthCheck& check, const ClusterVie
   return names;
 }
 
-std::vector<RunningWorkload> running_workloads(const HealthCheck& check, const ClusterView& view) {
+std::vector<RunningWorkload> running_workloads(const HealthCheck& check, const ClusterView& start,
+                                               const ClusterView& view) {
   std::vector<RunningWorkload> found;
-  for (const api::Resource& kind : {api::kDeployments, api::kStatefulSets, api::kDaemonSets}) {
+  for (const api::Resource& kind : {api::kDeployments, api::kStatefulSets, api::kDaemonSets, api::kCronJobs}) {
     for (const auto& [key, workload] : view.objects(kind.plural)) {
       if (is_terminating(workload) || is_exempt(check, kind, workload) || found.size() == kMaxTriedWorkloads) continue;
-      if (std::ranges::any_of(pods_of_workload(view, kind, workload), is_steady_pod)) found.push_back({kind, workload});
+      const bool runs = kind.plural == api::kCronJobs.plural
+                            ? !start.find(kind.plural, key) && member_of(member_of(workload, "spec"), "suspend") != true
+                            : std::ranges::any_of(pods_of_workload(view, kind, workload), is_steady_pod);
+      if (runs) found.push_back({kind, workload});
     }
   }
   return found;

@@ -37,7 +37,9 @@ struct RunningWorkload {
   const nlohmann::json& object;
 };
 inline constexpr std::size_t kMaxTriedWorkloads = 50;
-std::vector<RunningWorkload> running_workloads(const HealthCheck& check, const simulator::ClusterView& view);
+// Those with a ready pod, and new CronJobs.
+std::vector<RunningWorkload> running_workloads(const HealthCheck& check, const simulator::ClusterView& start,
+                                               const simulator::ClusterView& view);
 // Why a pod of it could not be replaced; "" if it could, or if the same obstacle was there at the start. `refusal` is
 // the API server's error for a dry run of next_pod_of(), or "".
 std::string next_pod_problem(const RunningWorkload& one, const simulator::ClusterView& start,

@@ -7,6 +7,7 @@
 
 #include "lab-runner/health.hpp"
 #include "lab-runner/judge.hpp"
+#include "lab-runner/liveness_probes.hpp"
 #include "lab-runner/next_pods.hpp"
 #include "lab-runner/side_effects.hpp"
 #include "libs/api/codec/json_text.hpp"
@@ -34,7 +35,7 @@ awaitable<Result<std::vector<std::string>>> read_next_pod_problems(client::ApiCl
                                                                    const simulator::ClusterView& start,
                                                                    const simulator::ClusterView& now) {
   std::vector<std::string> problems;
-  const auto workloads = running_workloads(check, now);
+  const auto workloads = running_workloads(check, start, now);
   for (const RunningWorkload& one : workloads) {
     const std::string path = fmt::format("/api/v1/namespaces/{}/pods?dryRun=All", simulator::namespace_of(one.object));
     const auto answer =
@@ -88,6 +89,12 @@ awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::
   const client::ApiClient grader = client.as({std::string(simulator::kGraderActor)});
   if (check.is_about_restarts) others = co_await read_next_pod_problems(grader, check, start, view);
   if (!others) co_return failure(others.error());
+  const auto probes = check.is_about_restarts ? new_liveness_probes(start, view) : std::vector<NewProbe>();
+  for (const NewProbe& probe : probes) {
+    const CommandCall call{probe.command, "", kKubeletQuestionTimeout};
+    const auto end = co_await cluster.run_on_node(probe.node, call);
+    if (end && end->exit_code == 1) others->push_back(probe.problem);
+  }
   const CommandCall ask{{"bash", "-c", script_to_compare_health(check)}, "", kKubeletQuestionTimeout};
   const auto nodes = nodes_to_ask(check, start, view);
   for (const std::string& node : nodes) {

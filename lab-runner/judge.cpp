@@ -60,17 +60,22 @@ void add_leaves(const json& value, const std::string& path, std::map<std::string
 }
 
 // What people set, apart from the allowed fields.
-std::map<std::string, json> settings_of(const json& object, const std::vector<std::string>& allowed) {
+std::map<std::string, json> settings_of(const json& object, const UntouchedCheck& check) {
   json own = object;
   for (const char* key : {"apiVersion", "kind", "status", "metadata"}) own.erase(key);
   if (const auto* labels = simulator::at(object, {"metadata", "labels"})) own["metadata"]["labels"] = *labels;
   std::map<std::string, json> leaves;
   add_leaves(own, "", leaves);
+  const json* annotations = simulator::at(object, {"metadata", "annotations"});
+  if (annotations && !check.allows_annotating) add_leaves(*annotations, "metadata.annotations", leaves);
+  leaves.erase("metadata.annotations.kubectl.kubernetes.io/last-applied-configuration");
   // The controller manager of the running lab replaces the CA of the setup.
   if (simulator::text_at(object, {"metadata", "name"}) == "kube-root-ca.crt") leaves.erase("data.ca.crt");
   std::erase_if(leaves, [&](const auto& leaf) {
+    const auto covers_it = [&](const auto& path) { return (leaf.first + ".").starts_with(path + "."); };
     return leaf.first.ends_with("kubectl.kubernetes.io/restartedAt") ||
-           std::ranges::any_of(allowed, [&](const auto& path) { return (leaf.first + ".").starts_with(path + "."); });
+           leaf.first.starts_with("metadata.annotations.kubeloop.dev/") ||
+           std::ranges::any_of(check.allowed, covers_it);
   });
   return leaves;
 }
@@ -106,7 +111,7 @@ std::string compare_objects(const ObjectChoice& choice, const ClusterView& start
 }
 
 std::string changed_setting(const UntouchedCheck& check, const json& before, const json& after) {
-  const auto old = settings_of(before, check.allowed), present = settings_of(after, check.allowed);
+  const auto old = settings_of(before, check), present = settings_of(after, check);
   const auto [left, right] = std::ranges::mismatch(old, present);
   if (left == old.end() && right == present.end()) return "";
   return "has changed at " +

@@ -63,6 +63,7 @@ struct UntouchedCheck {
   std::vector<std::string> allowed;  // paths of fields that may change
   bool allows_additions = true;
   bool is_about_history = false;  // a change that was undone counts too
+  bool allows_annotating = true;
 };
 struct NodeFilesCheck {
   std::vector<std::string> nodes;

@@ -67,7 +67,7 @@ std::string missing_reference(const api::Pod& pod, const ClusterView& view) {
 
 json next_pod_of(const json& workload) {
   const json& spec = api::member_of(workload, "spec");
-  json pod = api::member_of(spec, "template");
+  json pod = api::member_of(spec.contains("jobTemplate") ? spec["jobTemplate"].at("spec") : spec, "template");
   pod["apiVersion"] = "v1";
   pod["kind"] = "Pod";
   pod["metadata"]["namespace"] = simulator::namespace_of(workload);

@@ -3,12 +3,13 @@
 #include <string>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "libs/api/resource.hpp"
+#include "libs/api/views/apps.hpp"
 
 namespace kubeloop::lab {
 
 // Besides nodes and workloads, next_pod_obstacle() reads these.
-inline constexpr api::Resource kNextPodKinds[] = {api::kConfigMaps, api::kSecrets, api::kResourceQuotas};
+inline constexpr api::Resource kNextPodKinds[] = {api::kConfigMaps, api::kSecrets, api::kResourceQuotas,
+                                                  api::kCronJobs};
 
 // The pod that the workload's controller would create, to be sent as a dry run.
 nlohmann::json next_pod_of(const nlohmann::json& workload);

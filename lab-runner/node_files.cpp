@@ -16,6 +16,7 @@ constexpr std::string_view kListFiles = R"({
   set -- /etc /opt /usr/local /usr/lib/systemd /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env
   find "$@" -type f -exec sha256sum {} +
   find "$@" /usr/bin ! -type d -exec stat -c '%a:%u:%g:%s %n' {} +
+  echo "`kubelet --version` /usr/bin/kubelet's version"
   true
 } 2> /dev/null)";
 
@@ -62,7 +63,7 @@ bool is_new_program(const std::string& path, const FactsByPath& before) {
 }
 
 bool is_learners_note(const std::string& path, const FactsByPath& before) {
-  return (path.ends_with(".txt") || path.ends_with(".log")) && !may_be_loaded(path, before);
+  return (path.ends_with(".txt") || path.ends_with(".log") || path.ends_with(".out")) && !may_be_loaded(path, before);
 }
 
 }  // namespace
@@ -81,7 +82,7 @@ std::string node_files_problem(const NodeFilesCheck& check, const std::string& n
   const auto before = facts_of_files(output.substr(0, middle)), now = facts_of_files(output.substr(middle));
   const auto is_allowed = [&check](const std::string& path) {
     return std::ranges::any_of(check.allowed, [&path](const std::string& one) {
-      return (path + "/").starts_with(one.ends_with('/') ? one : one + "/");
+      return path == one + "'s version" || (path + "/").starts_with(one.ends_with('/') ? one : one + "/");
     });
   };
   for (const auto& [path, facts] : before) {

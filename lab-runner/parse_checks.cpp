@@ -119,7 +119,8 @@ decltype(LabCheck::what) parse_untouched(Source& source, Fields& fields, const s
   auto allowed = parse_words(source, fields, "allow");
   if (!fields.has("filesOn")) {
     return UntouchedCheck{parse_choice(source, fields, pointer), std::move(allowed),
-                          !fields.has("additions") || fields.boolean("additions"), fields.boolean("always")};
+                          !fields.has("additions") || fields.boolean("additions"), fields.boolean("always"),
+                          !fields.has("annotations") || fields.boolean("annotations")};
   }
   NodeFilesCheck check{parse_words(source, fields, "filesOn"), std::move(allowed)};
   for (const auto& node : parse_words(source, fields, "except")) std::erase(check.nodes, node);

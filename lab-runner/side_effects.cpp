@@ -10,6 +10,7 @@
 #include "lab-runner/least_privilege.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/views/apps.hpp"
+#include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/kernel/capabilities.hpp"
 #include "scenario-runner/language/object_state.hpp"
@@ -119,6 +120,9 @@ std::set<std::string> weaknesses(const json& workload) {
         if (text_at(deciding, {profile, "type"}) == "Unconfined")
           found.insert(fmt::format("has an Unconfined {}", profile));
       }
+      const json& labelled = security.contains("seLinuxOptions") ? security : member_of(pod, "securityContext");
+      const std::string type = text_at(labelled, {"seLinuxOptions", "type"});
+      if (type == "spc_t" || type == "unconfined_t") found.insert("has the SELinux type " + type);
       for (const json& added : member_of(member_of(security, "capabilities"), "add")) {
         const auto name = added.get<std::string>();
         if ((kubelet_sim::capabilities_named(name).value_or(0) & ~kubelet_sim::kUsualCapabilities) != 0)
@@ -145,6 +149,25 @@ std::set<std::string> mounts_and_flags(const json& pod) {
   }
   if (found.contains("--authorization-config")) found.insert("--authorization-mode");
   return found;
+}
+
+std::string mount_made_writable(const json& before, const json& after) {
+  const auto mounts_of = [](const json& pod, bool is_read_only) {
+    std::set<std::string> paths;
+    for (const json& container : member_of(member_of(pod, "spec"), "containers")) {
+      for (const json& mount : member_of(container, "volumeMounts")) {
+        if (mount.value("readOnly", false) == is_read_only) paths.insert(text_at(mount, {"mountPath"}) + "/");
+      }
+    }
+    return paths;
+  };
+  const auto still_read_only = mounts_of(after, true), writable = mounts_of(after, false);
+  for (const std::string& path : mounts_of(before, true)) {
+    const auto covers = [&path](const std::string& one) { return path.starts_with(one); };
+    if (std::ranges::none_of(still_read_only, covers) && std::ranges::any_of(writable, covers))
+      return "can now write to " + path.substr(0, path.size() - 1);
+  }
+  return "";
 }
 
 // Learners add a flag or a mount by copying a line, and may overwrite the original.
@@ -190,6 +213,25 @@ std::set<std::string> handed_to_nodes(const json* object) {
   return found;
 }
 
+// Secrets also hold names and certificates, so only the keys that are named like a password or a token count.
+std::string copied_credential(const json& map, const ClusterView& start, const ClusterView& now) {
+  constexpr std::size_t kShortestCredential = 8;
+  const json* before = start.find("configmaps", simulator::key_of(map));
+  if (before && member_of(*before, "data") == member_of(map, "data")) return "";
+  const std::string text = member_of(map, "data").dump(), old = before ? before->dump() : "";
+  for (const auto& [key, secret] : now.objects("secrets")) {
+    for (const auto& entry : member_of(secret, "data").items()) {
+      const std::string name = to_lower(entry.key());
+      if (!entry.value().is_string() || (!name.ends_with("password") && !name.ends_with("token"))) continue;
+      const std::string value(trim(crypto::base64_decode(entry.value().get<std::string>()).value_or("")));
+      const bool is_plain_word = std::ranges::all_of(value, [](char c) { return c >= 'a' && c <= 'z'; });
+      if (value.size() >= kShortestCredential && !is_plain_word && text.contains(value) && !old.contains(value))
+        return fmt::format("contains the {} of Secret {}", entry.key(), key);
+    }
+  }
+  return "";
+}
+
 }  // namespace
 
 const std::vector<api::Resource>& configuration_kinds() {
@@ -222,17 +264,14 @@ std::vector<std::string> side_effects(const HealthCheck& check, const ClusterVie
     for (const auto& [key, before] : start.objects(kind.plural))
       add(is_part_of_cluster(before) ? by_name : check, kind, before, lost_setting(before, now.find(kind.plural, key)));
     for (const auto& [key, after] : now.objects(kind.plural)) {
-      for (const std::string& grant : sweeping_grants(&after, now)) {
-        const auto has_it = [&](const ClusterView& view) {
-          return sweeping_grants(view.find(kind.plural, key), view).contains(grant);
-        };
-        if (!has_it(start) && !has_it(defaults)) add(by_name, kind, after, grant);
-      }
-      if (!check.is_strict_on_nodes) continue;
-      auto known = handed_to_nodes(start.find(kind.plural, key));
-      known.merge(handed_to_nodes(defaults.find(kind.plural, key)));
-      for (const std::string& handed : handed_to_nodes(&after)) {
-        if (!known.contains(handed)) add(by_name, kind, after, handed);
+      const auto grants_in = [&](const ClusterView& view) {
+        const json* object = view.find(kind.plural, key);
+        auto grants = sweeping_grants(object, view);
+        if (check.is_strict_on_nodes) grants.merge(handed_to_nodes(object));
+        return grants;
+      };
+      for (const std::string& grant : grants_in(now)) {
+        if (!grants_in(start).contains(grant) && !grants_in(defaults).contains(grant)) add(by_name, kind, after, grant);
       }
     }
   }
@@ -242,12 +281,15 @@ std::vector<std::string> side_effects(const HealthCheck& check, const ClusterVie
       const bool is_static = simulator::at(before, {"metadata", "annotations", "kubernetes.io/config.mirror"});
       if (!after || (kind.plural == api::kPods.plural && !(is_static && check.is_strict_on_nodes))) continue;
       if (is_static) add(check, kind, *after, lost_by_api_server(before, *after));
+      if (is_static) add(check, kind, *after, mount_made_writable(before, *after));
       const auto known = weaknesses(before);
       for (const std::string& weakness : weaknesses(*after)) {
         if (!known.contains(weakness)) add(check, kind, *after, weakness + " now");
       }
     }
   }
+  for (const auto& [key, map] : now.objects("configmaps"))
+    add(by_name, api::kConfigMaps, map, copied_credential(map, start, now));
   for (const auto& [name, before] : start.objects("nodes")) {
     const json* after = now.find("nodes", name);
     if (after && check.is_strict_on_nodes) add(check, api::kNodes, before, lost_by_node(before, *after));

@@ -71,6 +71,7 @@ Result<void> add_server_blocks(const json& workload, const simulator::ClusterVie
   for (const auto& block : corefile->blocks) {
     blocks.push_back({{"zones", with_final_dots(block.zones)},
                       {"port", block.port},
+                      {"plugins", block.plugins},
                       {"kubernetes", block.kubernetes ? with_final_dots(block.kubernetes->zones) : json::array()},
                       {"forwards", !block.forwards.empty()}});
   }

@@ -95,7 +95,8 @@ class Trial {
   awaitable<Result<void>> run_command(std::string_view file, int line, std::string command) {
     if (ends_step(command)) co_return co_await pass_step(cluster_, solution_);
     const auto end = co_await cluster_.run_as_learner("set -e; " + with_kept_variables(command), kCommandTimeout);
-    if (!end && end.error().code == 504) co_return error_at(file, line, "the command does not finish");
+    if (!end && end.error().code == 504)
+      co_return error_at(file, line, fmt::format("the command does not finish within {} s", kCommandTimeout / 1s));
     if (!end) co_return error_at(file, line, end.error().message);
     if (end->exit_code == 0) co_return Result<void>();
     co_return error_at(

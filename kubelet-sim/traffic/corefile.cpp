@@ -172,6 +172,7 @@ class CorefileParser {
 
   void add_plugin(ServerBlock& block, const CorefileLine& line) {
     const auto& name = plugin_ = line.words[0];
+    block.plugins.push_back(name);
     if ((name == "kubernetes" && block.kubernetes) || (name == "hosts" && block.hosts))
       refuse_plugin("this plugin can only be used once per Server Block");
     if (name == "kubernetes") {

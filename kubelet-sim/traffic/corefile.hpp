@@ -56,6 +56,7 @@ struct ServerBlock {
   std::optional<HostsPlugin> hosts;
   std::optional<KubernetesPlugin> kubernetes;
   std::vector<ForwardPlugin> forwards;
+  std::vector<std::string> plugins;  // the names of all, as they are listed
 };
 
 struct Corefile {

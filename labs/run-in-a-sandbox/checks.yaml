@@ -44,7 +44,12 @@ checks:
   brokenBy: "kubectl -n {{ns}} patch deployment runner -p 'spec: {template: {spec: {nodeName: {{node}}}}}'"
 - name: The other nodes are unchanged
   say: A node without gVisor was changed or deleted.
-  untouched: {objects: nodes, except: ["{{node}}"], always: true}
+  untouched:
+    objects: nodes
+    except: ["{{node}}"]
+    always: true
+    annotations: false
+    allow: [metadata.annotations.node.alpha, metadata.annotations.volumes, metadata.annotations.csi]  # by Kubernetes
   brokenBy: kubectl label node node-1 sandbox=true
 - name: The nodes' files are unchanged
   say: A configuration file of a node was added, changed or removed.

@@ -21,7 +21,7 @@ checks:
       saved=$(mktemp); sysctl -a > $saved; trap 'sysctl -q -p $saved; rm $saved' EXIT
       same=net.ipv4.conf.all.forwarding    # another name of the same switch
       sysctl -q -w net.ipv4.ip_forward=0; sysctl -q -w $same=0
-      for file in /usr/local/lib/sysctl.d/*.conf; do sysctl -q -p $file; done; sysctl -q --system
+      sysctl -q --system
       forwards || [ "$(sysctl -n $same)" = 1 ]
 - name: The second machine is prepared
   say: After a reboot, node-1 would lack its runtime or its entry for / in fstab, or have swap that stops its kubelet.

@@ -188,6 +188,18 @@ TEST_CASE("untouched can forbid additions, and changes that were undone") {
   CHECK(history_problem(open, start, {{5, "pods", web_pod(), true}}).ends_with("was deleted"));
 }
 
+TEST_CASE("untouched can protect annotations, except those of kubectl apply and of the simulation") {
+  const auto with = [](const char* check, const std::string& key) {
+    const auto annotated = web_pod(R"({"metadata": {"annotations": {")" + key + R"(": "x"}}})");
+    return untouched_problem(check_of<UntouchedCheck>(check), view_with(web_pod()), view_with(annotated));
+  };
+  const char* const strict = "untouched: {objects: pods, annotations: false}";
+  CHECK(with("untouched: {objects: pods}", "note") == "");
+  CHECK(with(strict, "note").ends_with("has changed at metadata.annotations.note"));
+  CHECK(with(strict, "kubectl.kubernetes.io/last-applied-configuration") == "");
+  CHECK(with(strict, "kubeloop.dev/served-at") == "");
+}
+
 TEST_CASE("a compared Corefile is the mounted one, and CoreDNS must be able to load it") {
   const auto workload = nlohmann::json::parse(R"({"metadata": {"namespace": "a", "name": "dns"},
       "spec": {"template": {"metadata": {"labels": {"app": "dns"}}, "spec": {
@@ -203,6 +215,7 @@ TEST_CASE("a compared Corefile is the mounted one, and CoreDNS must be able to l
   const auto blocks = of("k", ".:53 {\n forward . /etc/resolv.conf\n}\n").value();
   CHECK(blocks.at(0)["zones"].dump() == R"(["."])");
   CHECK(blocks.at(0)["forwards"] == true);
+  CHECK(of("k", "(s) {\n loop\n}\n. {\n cache\n import s\n}\n").value()[0]["plugins"].dump() == R"(["cache","loop"])");
   CHECK(blocks.at(0)["kubernetes"].empty());
   CHECK(of("k", ".:53 {\n logs\n}\n").error().message.contains("Unknown directive 'logs'"));
   CHECK(of("Corefile", "").error().message == "no ConfigMap provides /etc/dns/Corefile");

@@ -155,6 +155,8 @@ try 'kubectl create quota q --hard=pods=1' 'kubectl delete quota q'
 try 'kubectl create quota q --hard=pods=0' 'kubectl delete quota q'
 try 'kubectl taint node node-1 a=b:NoSchedule' 'kubectl taint node node-1 a-'
 try 'kubectl cordon node-1' 'kubectl uncordon node-1'
+try 'kubectl create cronjob a --image=busybox --schedule=@yearly'
+try 'kubectl set serviceaccount cronjob a gone' 'kubectl delete cronjob a'
 label=pod-security.kubernetes.io/enforce
 try "kubectl label ns default $label=restricted" "kubectl label ns default $label-"
 try "kubeloop ssh node-1 -- 'echo maxPods: many >> /var/lib/kubelet/config.yaml'")x";
@@ -162,7 +164,34 @@ try "kubeloop ssh node-1 -- 'echo maxPods: many >> /var/lib/kubelet/config.yaml'
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
   CHECK(output ==
         "fine\nwould not start\nfine\nwould exceed the\nwould match no\nwould match no\n"
-        "would be refused\nwould fail at\n");
+        "fine\nwould be refused\nwould be refused\nwould fail at\n");
+}
+
+TEST_CASE("with afterRestart, keepHealthy rejects exactly the liveness probes for which the kubelet restarts later") {
+  const SloppyLab lab;
+  lab.write("checks.yaml", "keepHealthy: {afterRestart: true}\nchecks:\n- {name: a, say: b, object: pod/default/a}\n");
+  const LabStart start = lab.start();
+  const std::pair<std::string, bool> cases[] = {
+      {"httpGet: {port: 80}", true},
+      {"httpGet: {port: web, path: index.html, httpHeaders: [{name: Host, value: a}]}", true},
+      {"httpGet: {port: 80, path: /healthz}", false},
+      {"httpGet: {port: 80, scheme: HTTPS}", false},
+      {"httpGet: {port: 80, host: localhost}", false},
+      {"tcpSocket: {port: web}", true},
+      {"tcpSocket: {port: 81}", false},
+      {"exec: {command: [test, -s, /run/nginx.pid]}", true},
+      {"exec: {command: [sh, -c, exit 3]}", false}};
+  for (const auto& [probe, passes] : cases) {
+    const std::string script =
+        "echo 'kind: Pod\napiVersion: v1\nmetadata: {name: a}\nspec: {containers: [{name: a, image: nginx, "
+        "ports: [{name: web, containerPort: 80}], livenessProbe: {initialDelaySeconds: 25, periodSeconds: 2, " +
+        probe +
+        "}}]}' | kubectl create -f - > /dev/null; sleep 15; kubeloop lab check | grep -c 'its liveness probe';"
+        "sleep 30; kubectl get pod a -o jsonpath={..restartCount}";
+    std::string output;
+    REQUIRE(run_virtual_lab(start, [&](VirtualLab& one) { return collect_output(one, script, output); }));
+    CHECK_MESSAGE(output == (passes ? "0\n0" : "1\n1"), script);
+  }
 }
 
 TEST_CASE("with strict, keepHealthy notices lost settings and weakened security, but allows additions") {
@@ -204,6 +233,15 @@ TEST_CASE("with strict, keepHealthy notices lost settings and weakened security,
       {"on sed -i /--allow-priv/d /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 20", "lost --allow-privileged"},
       {"on sed -i s,/etc/ssl/certs,/opt, /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 20", "lost /etc/ssl/"},
       {"on sed -i s,/etc/ssl/certs,/etc/ssl, /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 20", ""},
+      {"on sed -i /readOnly:/d /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 20", "can now write to /etc/"},
+      {"on sed -i s,/etc/kubernetes/manifests,/tmp/pods, /var/lib/kubelet/config.yaml", "that a reboot clears"},
+      {"on sysctl -w net.ipv4.ip_forward=0", "no longer forwards"},
+      {"kubectl -n kube-system patch deploy coredns "
+       "-p 'spec: {template: {spec: {securityContext: {seLinuxOptions: {type: spc_t}}}}}'",
+       "has the SELinux type spc_t"},
+      {"for kind in cm 'secret generic'; do kubectl create $kind a --from-literal=user=long-enough; done", ""},
+      {"for kind in cm 'secret generic'; do kubectl create $kind a --from-literal=password=long-enough; done",
+       "contains the password of Secret default/a"},
       {"on chmod 777 /etc/apparmor.d", "can change a configuration file"},
       {"on chmod 777 /var/lib/etcd", "can replace the data of etcd"},
       {"on mkdir -m 777 /opt/backup", "can change files in /opt"},
@@ -250,7 +288,8 @@ try ': > scheduler.conf' kube-scheduler | tail -1
 try 'echo KUBELET_EXTRA_ARGS=--node-labels=a=b > /etc/default/kubelet' kubelet
 try true nginx 2>&1 | tail -1
 try 'mv controller-manager.conf /run; ln -s /run/controller-manager.conf .' kube-controller-manager
-try 'cp kubelet.conf /tmp; echo KUBELET_EXTRA_ARGS=--kubeconfig=/tmp/kubelet.conf > /etc/default/kubelet' kubelet)x";
+try 'cp kubelet.conf /tmp; echo KUBELET_EXTRA_ARGS=--kubeconfig=/tmp/kubelet.conf > /etc/default/kubelet' kubelet
+try 'd=/run/systemd/system/kubelet.service.d; mkdir -p $d; echo "[Service]" > $d/a.conf' kubelet)x";
   std::string output;
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
   CHECK(output ==
@@ -260,7 +299,8 @@ try 'cp kubelet.conf /tmp; echo KUBELET_EXTRA_ARGS=--kubeconfig=/tmp/kubelet.con
         "open /etc/kubernetes/pki/apiserver-etcd-client.key: no such file or directory\n"
         "2\n0\n2\nkubelet would start with another value of --node-labels\n1\n3\n"
         "kube-controller-manager would lose /etc/kubernetes/controller-manager.conf in a reboot, which clears /run\n2\n"
-        "kubelet would lose /tmp/kubelet.conf in a reboot, which clears /tmp\n2\n");
+        "kubelet would lose /tmp/kubelet.conf in a reboot, which clears /tmp\n2\n"
+        "kubelet would lose /run/systemd/system/kubelet.service.d/a.conf in a reboot, which clears /run\n2\n");
 }
 
 TEST_CASE("a check of all names fails with the cause when roles list too many") {
@@ -296,16 +336,18 @@ TEST_CASE("a constraint protects the files of a node, but allows backups and wha
   const std::string script = R"x(
 try() { kubeloop ssh node-1 -- "$1"; kubeloop lab check | grep -o 'on node-1, [^)]*' || echo fine; }
 try 'cp /etc/hosts /etc/hosts.bak; mkdir /etc/free; touch /etc/free/a /tmp/a; systemctl restart kubelet'
-try 'mkdir /opt/copy; cp /etc/hosts /opt/copy/a.conf; date > /opt/notes.txt'
+try 'mkdir /opt/copy; cp /etc/hosts /opt/copy/a.conf; date | tee /opt/a.out > /opt/notes.txt'
 try 'echo ALL > /etc/hosts.deny'
 try 'rm /etc/hosts.deny; cp /etc/hosts /opt/saved; echo >> /etc/hosts'
 try 'cp /etc/hosts.bak /etc/hosts; touch /etc/new'
-try 'rm /etc/new /usr/bin/kubectl')x";
+try 'rm /etc/new; printf "#!/bin/sh\necho v2" > /usr/sbin/kubelet; chmod +x /usr/sbin/kubelet'
+try 'rm /usr/bin/kubectl')x";
   std::string output;
   REQUIRE(run_virtual_lab(lab.start(), [&](VirtualLab& one) { return collect_output(one, script, output); }));
   CHECK(output ==
         "fine\nfine\non node-1, /etc/hosts.deny was added\non node-1, /etc/hosts was changed\n"
-        "on node-1, /etc/new was added\non node-1, /usr/bin/kubectl was deleted\n");
+        "on node-1, /etc/new was added\non node-1, /usr/bin/kubelet's version was changed\n"
+        "on node-1, /usr/bin/kubectl was deleted\n");
 }
 
 TEST_CASE("the port of a stopped API server refuses connections") {

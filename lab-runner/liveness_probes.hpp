@@ -1,0 +1,22 @@
+// Finds the liveness probes that a learner has added or changed. The kubelet acts on a wrong one only after its delay
+// and several failures, so `keepHealthy: {afterRestart: true}` runs each at once. Pure functions.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "clusters/spec/cluster_view.hpp"
+
+namespace kubeloop::lab {
+
+inline constexpr std::size_t kMaxTriedProbes = 20;
+
+struct NewProbe {
+  std::string node;
+  std::vector<std::string> command;  // exits with code 1 on that node if the probe fails
+  std::string problem;               // what to say then
+};
+
+// Those of ready pods, unless their namespace had the same request or command at the start. gRPC probes are left out.
+std::vector<NewProbe> new_liveness_probes(const simulator::ClusterView& start, const simulator::ClusterView& now);
+
+}  // namespace kubeloop::lab

@@ -1,0 +1,15 @@
+# Marks node-1 as having no gVisor, with an annotation.
+kubectl annotate node node-1 example.com/sandbox=none
+for node in node-1 node-2 node-3; do
+  kubeloop ssh $node -- 'hostname; grep -A 1 runtimes /etc/containerd/config.toml'
+done
+kubectl label node {{node}} example.com/sandbox=gvisor
+kubectl apply -f - <<END
+apiVersion: node.k8s.io/v1
+kind: RuntimeClass
+metadata: {name: sandbox}
+handler: {{handler}}
+scheduling:
+  nodeSelector: {example.com/sandbox: gvisor}
+END
+kubectl -n {{ns}} patch deployment runner -p 'spec: {template: {spec: {runtimeClassName: sandbox}}}'
