@@ -68,13 +68,25 @@ checks:
       spec.minReplicas == spec.maxReplicas &&
       spec.maxReplicas * 10 == (spec.scaleTargetRef.name == '{{app}}' ? 100 - {{percent}} : {{percent}}))
   brokenBy: kubectl -n {{ns}} autoscale deployment {{app}}-canary --min=1 --max=10
-- name: The Service answers
-  say: Some requests to the Service {{app}} fail, or get an error instead of a page.
+- name: The canary serves its page
+  say: No request to the Service {{app}} gets a page from the new version.
   exec-in:
     namespace: "{{ns}}"
     selector: app={{app}},tier=web,track=stable
-    command: [sh, -c, 'for i in $(seq 80); do curl -fs -m 2 -o /dev/null {{app}} || exit 1; done']
-  brokenBy: kubectl -n {{ns}} exec deployment/{{app}} -- rm /usr/share/nginx/html/index.html
+    command:
+    - sh
+    - -c
+    - |
+      for i in $(seq 200); do
+        head=$(curl -fsI -m 2 {{app}}) || exit 1
+        case $head in *nginx/1.27*) exit 0 ;; esac
+      done
+      exit 1
+- name: The Service answers
+  say: Connections to the Service {{app}} fail.
+  reaches: {namespace: "{{ns}}", to: "{{app}}:80"}
+  brokenBy: >-
+    kubectl -n {{ns}} patch service {{app}} -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
 - name: Every client can still connect
   say: A NetworkPolicy keeps some clients from a pod of the Service {{app}}.
   compare:

@@ -2,5 +2,5 @@
 kubectl -n {{ns}} patch deployment {{app}} -p '
 spec: {template: {spec: {containers: [{name: web,
   startupProbe: {exec: {command: [sh, -c, "nginx -c /etc/nginx/nginx.conf -t && curl -fs localhost"]},
-  periodSeconds: 2, failureThreshold: 30}}]}}}'
+  periodSeconds: 1, failureThreshold: 30}}]}}}'
 kubeloop lab answer 1 liveness

@@ -1,0 +1,2 @@
+right:
+  drop-08b5d9: The pod then gets its token automatically.
