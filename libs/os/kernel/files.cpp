@@ -135,12 +135,12 @@ bool FileSystem::is_in_volume(std::string_view path) const {
   return std::ranges::any_of(mounts_, [&](const auto& one) { return one.first != "/" && is_within(path, one.first); });
 }
 
-// Gives each mount an entry in the tree above it, so that `ls` shows it.
 void FileSystem::change_when_used(std::function<void(FileSystem&)> change) {
   if (is_used_) return change(*this);
   waiting_change_ = std::move(change);
 }
 
+// Gives each mount an entry in the tree above it, so that `ls` shows it.
 void FileSystem::add_mount_points() {
   make_roots();
   for (auto mount = std::next(mounts_.begin()); mount != mounts_.end(); ++mount) {
