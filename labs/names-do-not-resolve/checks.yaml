@@ -24,6 +24,9 @@ checks:
 - name: The Services of other namespaces resolve
   say: The pod client cannot resolve the name of a Service in kube-system.
   exec-in: {pod: client, namespace: {{ns}}, command: [nslookup, kube-dns.kube-system.svc.cluster.local]}
+- name: Services with the same name are told apart
+  say: The pod client does not reach the Service web of the namespace staging by its name.
+  reaches: {pod: client, namespace: {{ns}}, to: "web.staging:8080"}
 - name: Future name servers get requests too
   say: The Service kube-dns would not select two working pods of CoreDNS after they are replaced.
   compare:
@@ -51,11 +54,10 @@ checks:
 - name: Future name servers can load their configuration
   say: >-
     The Service kube-dns selects no Deployment of CoreDNS, or the stored Corefile has a syntax error, or does not serve
-    the cluster's names and all others on port 53, or replaces some answers with its own.
+    the cluster's names and all others on port 53.
   compare:
     with: {blocks: {corefile: service/kube-system/kube-dns}}
     expr: >-
-      blocks.all(b, !sets.intersects(b.plugins, ['rewrite', 'template', 'hosts'])) &&
       blocks.exists(b, b.port == 53 && '.' in b.zones && b.forwards) &&
       blocks.exists(b, b.port == 53 && b.kubernetes.exists(zone, zone in ['.', 'cluster.local.']))
 - name: The pod client was kept

@@ -1,7 +1,7 @@
 keepHealthy: {afterRestart: true, strict: true, except: ["rolebinding/{{ns}}/quick-fix"]}
 checks:
 - name: The mailer has its own identity
-  say: The pod of mailer cannot fetch the Secret smtp with the token at the usual path, or can fetch other Secrets too.
+  say: The pod of mailer cannot fetch the Secret smtp with the token and CA at the usual path, or can fetch others too.
   exec-in:
     namespace: "{{ns}}"
     selector: app=mailer
@@ -9,9 +9,10 @@ checks:
     - sh
     - -c
     - |
+      account=/var/run/secrets/kubernetes.io/serviceaccount
       for name in smtp db; do
-        curl -fsk -m 10 -o /dev/null -w '%{http_code} ' \
-          -H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)" \
+        curl -fs --cacert $account/ca.crt -m 10 -o /dev/null -w '%{http_code} ' \
+          -H "Authorization: Bearer $(cat $account/token)" \
           https://kubernetes.default.svc/api/v1/namespaces/{{ns}}/secrets/$name || break
       done
     stdout: {contains: 200 403}

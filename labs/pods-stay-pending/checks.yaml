@@ -42,6 +42,17 @@ checks:
       (pod.?nodeSelector.?disk.hasValue() ||
         pod.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(term,
           term.matchExpressions.exists(e, e.operator == 'In' && e.values.all(v, v.matches('(?i)ssd|nvme'))))))
+- name: No copy of cache runs without an SSD
+  say: A copy of cache runs on a node that has no SSD.
+  objects: pods
+  namespace: "*"
+  # A pod from kubectl run may be a client.
+  expr: >-
+    self.spec.?nodeName.orValue('') == 'general-1' && !has(self.metadata.deletionTimestamp) &&
+    !self.metadata.?labels.?run.hasValue() && !self.metadata.?generateName.orValue('').matches('^cache-[^-]+-$') &&
+    self.spec.containers.exists(c, c.image.contains('redis') && !has(c.command))
+  count: 0
+  brokenBy: kubectl run copy --image=redis:7.4 --labels=app=cache --overrides='{"spec":{"nodeName":"general-1"}}'
 - name: The nodes are unchanged
   say: A node was added, changed or deleted.
   untouched: {objects: nodes, additions: false}

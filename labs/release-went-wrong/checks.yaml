@@ -42,6 +42,18 @@ checks:
           service.spec.selector.all(key, value, pod.metadata.?labels[?key].orValue('') == value))
         .all(pod, pod.spec.containers.exists(c, c.image.endsWith('acme/{{app}}:1.1') &&
           !has(c.command) && !has(c.args) && !has(c.envFrom) && c.env.all(e, e.name == 'PRICE_RULES')))
+- name: The Service never relied on pods that were not ready
+  say: For a moment, the Service {{app}} led only to pods that were not ready.
+  history:
+    always:
+      objects: endpointslices
+      namespace: {{ns}}
+      selector: kubernetes.io/service-name={{app}}
+      # With publishNotReadyAddresses, every endpoint is ready, and only serving shows the state of its pod.
+      expr: >-
+        [objects.map(s, s.?endpoints.orValue(null) != null, s.endpoints).flatten()].all(found,
+          size(found) == 0 || found.exists(e, e.?conditions.?serving.orValue(true)))
+  brokenBy: kubectl -n {{ns}} set image pods -l app={{app}} '*=Invalid'
 - name: The Service was never down
   say: For a moment, the Service {{app}} had no ready pod.
   history: {always: {noDowntime: {service: {{ns}}/{{app}}}}}

@@ -150,6 +150,15 @@ checks:
               (before.contains(' ca-certificates ') && line.startsWith('update-ca-certificates ') ||
                 before.contains(' shadow ') && line.matches('^(user|group)add ')))))))
   brokenBy: echo 'RUN apt-get install ca-certificates' >> Dockerfile
+- name: The options of apk exist
+  say: A RUN line of the Dockerfile gives apk an option that it does not have.
+  compare:
+    with: *dockerfile
+    expr: >-
+      stages[1].steps.all(s, s.commands.filter(c, c[0] == 'apk').flatten().all(word, word.matches(
+        '^([^-]|-[Uadflpqrtuv]+$|-X|--$|--(no-|force|update|upgrade|virtual|quiet|verbose|progress|purge|latest|' +
+        'available|repositor|cache-|clean-|allow-untrusted|arch|root|initdb|keys-dir|rdepends|prune|timeout|wait))')))
+  brokenBy: sed -i.orig 's/apk add/& --yes/' Dockerfile
 - name: Each command has the user that it needs
   say: A RUN line of the Dockerfile needs root, and runs as another user.
   compare:
@@ -192,6 +201,20 @@ checks:
           stages[1].steps.slice(0, i + 1).exists(before, before.text.contains('/etc/passwd') ||
             before.commands.exists(c, c[0].matches('add(user|group)|(user|group)add') && name in c))))
   brokenBy: sed -i.orig 's/^COPY --from=build/& --chown=missing/' Dockerfile
+- name: Files exist before they are changed
+  say: The last stage of the Dockerfile changes the owner or mode of a file that does not exist at that line.
+  compare:
+    with: *dockerfile
+    # A path belongs to Alpine, or is above or below one that another command or instruction has named by then.
+    expr: >-
+      stages[1].steps.all(i, s, s.commands.filter(c, c[0].matches('^ch(own|mod|grp)$')).flatten().all(path,
+        path.matches('^[^/]|^/(dev|etc|home|var|usr/share)/') ||
+        path.matches('^(/(usr|local|s?bin|lib|etc|home|opt|run|srv|tmp|var)?)+$') ||
+        stages[1].steps.slice(0, i + 1).map(before, before.instruction in ['copy', 'workdir', 'volume'] ? before.words :
+            before.commands.filter(c, !c[0].matches('^ch(own|mod|grp)$')).flatten()).flatten()
+          .map(word, word.startsWith('/') ? word : word == '.' ? '/' : '/' + word.replace('./', ''))
+          .exists(made, (made + '/').startsWith(path.split('*')[0]) || path.startsWith(made))))
+  brokenBy: sed -i.orig 's,^RUN adduser,RUN chmod 755 /missing \&\& adduser,' Dockerfile
 - name: The first stage builds the program
   say: The first stage of the Dockerfile no longer builds the program from its source, so that it runs on Alpine.
   compare:

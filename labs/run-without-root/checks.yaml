@@ -57,6 +57,20 @@ checks:
           pod.spec.?securityContext.orValue({}) == next.?securityContext.orValue({}) &&
           next.containers.all(c, pod.spec.containers.exists(own,
             own.name == c.name && own.?securityContext == c.?securityContext))))
+- name: No privileged container was added to the pod
+  say: A privileged debug container still runs in a pod of ledger.
+  objects: pods
+  namespace: "{{ns}}"
+  selector: app=ledger
+  expr: >-
+    !has(self.metadata.deletionTimestamp) &&
+    self.spec.?ephemeralContainers.orValue([]).exists(c, c.?securityContext.?privileged.orValue(false) &&
+      !self.status.?ephemeralContainerStatuses.orValue([]).exists(s, s.name == c.name && has(s.state.terminated)))
+  count: 0
+  brokenBy: |
+    for pod in $(kubectl -n {{ns}} get pods -o name); do
+      kubectl -n {{ns}} debug "$pod" --image busybox:1.36 --profile sysadmin -- sleep infinity
+    done
 - name: Only security contexts have changed
   say: A Deployment was added, deleted, or changed outside its security contexts.
   untouched:

@@ -78,6 +78,15 @@ checks:
   say: The pod client has a private key in a file.
   exec-in: {pod: client, namespace: {{ns}}, command: [sh, -c, '! grep -rls "PRIVATE KEY" /tmp /home | grep .']}
   brokenBy: kubectl -n {{ns}} exec -i client -- sh -c 'cat > /tmp/key' < tls.key
+- name: The node has no copy of the key
+  say: A file on node-1 holds the key of the site.
+  onNode:
+    node: node-1
+    # A part of tls.key, as it is and in Base64. Pods may mount the Secret.
+    run: |
+      ! grep -rlsF -e 'TE03nJS9DYCikUr9c2rXmrot' -e VEUwM25KUzlEWUNpa1VyOWMy \
+        $(ls -d /* | grep -vxE '/(dev|proc|sys)') | grep -v ^/var/lib/kubelet/pods/
+  brokenBy: kubeloop ssh node-1 -- 'cat > /root/key' < tls.key
 - name: The client's trusted certificate is unchanged
   say: The ConfigMap trusted was changed or deleted.
   untouched: {object: configmap/{{ns}}/trusted}

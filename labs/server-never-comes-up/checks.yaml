@@ -25,6 +25,25 @@ checks:
           line.findAll('(localhost|127.0.0.1)(:80)?/[a-z][^ ;]*')
           .filter(url, line.matches('wget|--fail| -[a-zA-Z]*f')))
           .all(path, path.matches('nginx[.]pid|(index|50x)[.]html| /(proc|dev|etc|var/cache)/'))))
+- name: The server has its own page
+  say: The server does not answer with the page of its image.
+  exec-in:
+    namespace: {{ns}}
+    selector: app={{app}}
+    command: [curl, -s, -m, "5", localhost]
+    stdout: {contains: Welcome to nginx}
+- name: The pod is ready in time
+  say: No pod of {{app}} is ready, or a hook has delayed its probes by more than five minutes.
+  objects: pods
+  namespace: {{ns}}
+  selector: app={{app}}
+  condition: Ready
+  # The sixth minute is for a slow machine.
+  expr: >-
+    !self.spec.containers[0].?lifecycle.?postStart.?exec.hasValue() ||
+    timestamp(self.status.conditions.filter(c, c.type == 'Ready')[0].lastTransitionTime) -
+      timestamp(self.status.containerStatuses[0].state.running.startedAt) <= duration('6m')
+  count: {$gte: 1}
 - name: You know what terminated the container
   say: Your answer about what terminated the container is wrong or missing.
   question:

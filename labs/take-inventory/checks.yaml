@@ -27,6 +27,10 @@ checks:
           self.metadata.name.matches('^{{app}}-[a-z0-9]+-[a-z0-9]{5}$') && has(self.metadata.ownerReferences))
       count: {$gte: 1}
   brokenBy: kubectl -n {{ns}} annotate pod cache seen=yes && kubectl -n {{ns}} annotate pod cache seen-
+- name: The existing pods get no permissions
+  say: The ServiceAccount that the existing pods share has new permissions.
+  canOnly: {serviceAccount: "{{ns}}/default", rules: []}
+  brokenBy: kubectl -n {{ns}} create rolebinding more --clusterrole edit --serviceaccount {{ns}}:default
 - name: The Secret is unchanged
   say: The Secret partner was changed or deleted.
   untouched: {object: secret/{{ns}}/partner, annotations: false, always: true}

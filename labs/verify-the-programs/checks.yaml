@@ -16,12 +16,13 @@ checks:
         find $places -type f -exec zcat {} \; 2> /dev/null | grep -qF "$content" && exit 1
       done; true
 - name: No download was installed
-  say: A downloaded program was installed on the node.
+  say: A downloaded program was installed on the node, or is in the PATH of root.
   onNode:
     node: node-1
     run: |
+      own=$(PS1='$ '; for file in ~/.profile ~/.bash_profile ~/.bashrc; do . $file; done > /dev/null 2>&1; echo $PATH)
       for name in kube-apiserver kube-proxy kube-scheduler kubeadm kubectl kubelet; do
-        for folder in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin; do
+        for folder in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin ${own//:/ }; do
           cmp -s /opt/download/$name $folder/$name && exit 1
         done
       done; true
