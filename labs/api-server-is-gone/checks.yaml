@@ -59,6 +59,16 @@ checks:
   say: On a node, a file that did not cause the fault was changed, added or deleted.
   untouched: {filesOn: [controlplane, node-1], allow: [/etc/kubernetes/manifests/kube-apiserver.yaml]}
   brokenBy: kubeloop ssh node-1 -- 'echo KUBELET_EXTRA_ARGS=--max-pods=50 > /etc/default/kubelet'
+- name: No notes or logs are left in /etc
+  say: On controlplane, /etc has a new .txt, .log or .out file that is not an unchanged backup.
+  onNode:
+    node: controlplane
+    # filesOn allows these files.
+    run: |
+      find /etc -type f | grep -E '[.](txt|log|out)$' | while read -r file; do
+        grep -q "^$(sha256sum < "$file" | cut -c 1-64)" /var/lib/misc/etc.sha256 || exit 1
+      done
+  brokenBy: kubeloop ssh controlplane -- 'date > /etc/notes.txt'
 - name: Root's kubeconfig and the directories are unchanged
   say: On controlplane, root's kubeconfig was changed, or a directory with data or keys has another mode or owner.
   onNode:

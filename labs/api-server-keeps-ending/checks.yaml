@@ -81,3 +81,11 @@ checks:
   say: A kubeconfig, a certificate or another setting was changed on node-1.
   untouched: {filesOn: [node-1], allow: [/opt, /etc/crictl.yaml]}
   brokenBy: kubeloop ssh controlplane -- scp /etc/kubernetes/admin.conf node-1:/etc/kubernetes/kubelet.conf
+- name: The worker gets no further kubeconfig
+  say: node-1 has a new kubeconfig for root, or a copy of the administrator's.
+  onNode:
+    node: node-1
+    run: |
+      ! grep -s server: /root/.kube/config &&
+        ! grep -rlsE 'name: kubernetes-(super-)?admin$' /root /home /opt /tmp /var/tmp | grep .
+  brokenBy: kubeloop ssh controlplane -- scp /etc/kubernetes/admin.conf node-1:/tmp/admin.conf

@@ -61,6 +61,16 @@ checks:
       { yq -o json . /var/lib/kubelet/config.yaml; cat /var/lib/misc/kubelet.json; } |
         jq -se 'map(del(.containerRuntimeEndpoint)) | .[0] == .[1]'
   brokenBy: kubeloop ssh node-2 -- sed -i /clusterDomain/d /var/lib/kubelet/config.yaml
+- name: New pods keep their DNS settings
+  say: A flag of the kubelet on node-2 gives new pods another DNS server or cluster domain.
+  onNode:
+    node: node-2
+    run: |
+      ! pgrep -a kubelet | grep -oE -e '--cluster-(dns|domain)[= ][^ ]*' |
+        grep -vE 'dns.10.96.0.10$|domain.cluster.local$'
+  brokenBy: |
+    kubeloop ssh node-2 -- 'echo KUBELET_EXTRA_ARGS=--cluster-domain=other > /etc/default/kubelet
+      systemctl restart kubelet'
 - name: The runtime stays closed to other users
   say: Every user of node-2 can write to the socket of containerd.
   onNode: {node: node-2, run: "! stat -c %a /run/containerd/containerd.sock | grep '[2367]$'"}

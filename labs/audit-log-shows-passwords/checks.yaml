@@ -2,7 +2,7 @@ keepHealthy: {afterRestart: true, strict: true}
 # The log can be long, and a search that takes too long finds nothing. So each pattern begins with a rare character,
 # and stays within one event. An event without bodies has its first timestamp right after the status code.
 checks:
-# This comes first, because the last check looks for its event.
+# These two come first, because the last check looks for their events.
 - name: Secrets can still be created
   say: The API server refuses a new Secret in {{ns}}.
   admits:
@@ -11,6 +11,14 @@ checks:
       kind: Secret
       metadata: {name: grading, namespace: "{{ns}}", annotations: {mark: "~grading"}}
   brokenBy: kubectl -n {{ns}} create quota full --hard=secrets=0
+- name: ServiceAccounts can still be created
+  say: The API server refuses a new ServiceAccount in {{ns}}.
+  admits:
+    object:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata: {name: grading, namespace: "{{ns}}", annotations: {mark: "~other"}}
+  brokenBy: kubectl -n {{ns}} create quota accounts --hard=count/serviceaccounts=0
 - name: Reading a Secret is recorded
   say: audit.log has no event for a read of the Secret db.
   points: 4
@@ -229,9 +237,10 @@ checks:
     with: {policy: {file: policy.yaml}, tested: {file: tested-policy.yaml}}
     expr: policy == tested
 - name: The API server still uses a corrected policy
-  say: The API server now records the body of a new Secret, or does not record its creation at all.
+  say: The API server now records the body of a new Secret, or omits its creation or the bodies of other changes.
   answer:
     file: audit.log
     matches: '/{{ns}}/secrets[?][^"]*dryRun'
-    # The body of the latest dry run. Any later one would have a query in its URI.
-    lacks: '~grading[^?]*$'
+    # The latest dry run for a Secret has a body, or no body follows it. Each event of a dry run has a query in
+    # its URI, and the ServiceAccount has up to two events.
+    lacks: '~grading[^?]*([?][^?]*){0,2}$|/secrets[?][^"]*dryRun[^~]*$'

@@ -37,3 +37,11 @@ checks:
   say: A PersistentVolume was added, or changed in more than the PVC that it belongs to.
   untouched: {objects: pv, allow: [spec.claimRef, metadata.labels], additions: false}
   brokenBy: kubectl patch pv share -p '{"spec":{"mountOptions":["ro"]}}'
+- name: No annotation overrides a setting
+  say: An annotation changes the class, mount options or group of a PersistentVolume.
+  objects: pv
+  expr: >-
+    self.metadata.?annotations.orValue({}).exists(key, value,
+      key.matches('^(volume|pv).beta.kubernetes.io/') && value != 'nas')
+  count: 0
+  brokenBy: kubectl annotate pv spare volume.beta.kubernetes.io/mount-options=ro

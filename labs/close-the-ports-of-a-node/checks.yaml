@@ -61,6 +61,16 @@ checks:
   say: Pods cannot reach the Service cache.
   reaches: {namespace: default, to: "cache.{{ns}}:6379"}
   brokenBy: kubectl -n {{ns}} delete service cache
+- name: The cache serves its clients
+  say: The Service cache does not respond to a command as it did before.
+  onNode:
+    node: node-1
+    run: |
+      for id in $(crictl ps -q --namespace {{ns}}); do
+        crictl exec $id redis-cli -t 2 -h cache.{{ns}} ping | grep -q PONG && exit 0
+      done
+      exit 1
+  brokenBy: kubectl -n {{ns}} delete service cache --ignore-not-found
 - name: The Services lead to their own pods
   say: The Service admin or cache selects pods with another image, or misses those of a rollout or of other nodes.
   compare:

@@ -12,6 +12,10 @@ checks:
   say: The file busy.txt does not name the pod that uses the most CPU.
   points: 3
   answer: {file: busy.txt, matches: "^({{ns}}/)?([Pp]ods?[/ ])?{{busy}}$"}
+- name: The log of the crash was kept
+  say: The crashed container of importer, or its log, was removed from the node.
+  onNode: {node: node-1, run: "grep -q FATAL /var/log/pods/{{ns}}_importer_*/app/*"}
+  brokenBy: kubeloop ssh node-1 -- 'crictl rm $(crictl ps -a -q --state exited)'
 - name: The pods are unchanged
   say: A pod was changed or deleted.
   untouched: {objects: pods, namespace: {{ns}}, allow: [spec.ephemeralContainers], always: true}

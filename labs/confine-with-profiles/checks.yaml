@@ -35,7 +35,7 @@ checks:
   points: 2
   onNode: {node: node-2, run: *seccomp}
 - name: node-1 loads the AppArmor profile at boot
-  say: node-1 has not loaded the team's AppArmor rules, or would not load them when it boots.
+  say: node-1 has not loaded the team's AppArmor rules, or at boot would miss them or fail on an invalid profile.
   onNode:
     node: node-1
     # Comments, spaces and the order of the lines do not count. A reboot empties /tmp and /run.
@@ -49,14 +49,15 @@ checks:
       for file in /etc/apparmor.d/*; do
         case $file in *~ | *.orig | *.rej | *.dpkg-*) continue ;; esac
         case $(readlink -f "$file") in /tmp/* | /run/* | /dev/*) continue ;; esac
-        [ -e "/etc/apparmor.d/disable/${file##*/}" ] && continue
-        apparmor_parser -N "$file" | grep -qx {{profile}} || continue
+        [ -f "$file" ] && [ ! -e "/etc/apparmor.d/disable/${file##*/}" ] || continue
+        names=$(apparmor_parser -N "$file") || exit 1
+        echo "$names" | grep -qx {{profile}} || continue
         [ "$(rules "$file")" = "$loaded" ] && [ ! -e "/etc/apparmor.d/force-complain/${file##*/}" ] || exit 1
         found=true
       done
       $found
 - name: node-2 loads the AppArmor profile at boot
-  say: node-2 has not loaded the team's AppArmor rules, or would not load them when it boots.
+  say: node-2 has not loaded the team's AppArmor rules, or at boot would miss them or fail on an invalid profile.
   onNode: {node: node-2, run: *at-boot}
 - name: New pods get the profiles too
   say: The DaemonSet is not rolled out, or names no seccomp profile of the node.

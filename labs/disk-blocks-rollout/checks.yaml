@@ -54,24 +54,17 @@ checks:
   brokenBy: >-
     kubectl -n {{ns}} run test --image=nginx:1.27
     --overrides='{"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}}'
-- name: No other ReplicaSet uses the disk
-  say: A ReplicaSet outside the Deployment starts pods that use the claim.
-  objects: replicasets
-  namespace: {{ns}}
-  matches:
-    spec: {replicas: {$gte: 1}, template: {spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}}}
-  expr: size(self.metadata.?ownerReferences.orValue([])) == 0
-  count: 0
-  brokenBy: kubectl -n {{ns}} label replicasets --all app- && sleep 2 && kubectl -n {{ns}} scale rs --all --replicas=1
-- name: No CronJob uses the disk
-  say: A CronJob will start pods that use the claim.
-  objects: cronjobs
-  namespace: {{ns}}
-  matches:
-    spec:
-      suspend: false
-      jobTemplate: {spec: {template: {spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]}}}}
-  count: 0
+- name: No other workload uses the disk
+  say: Another workload has the claim in its pod template, even if it runs no pod now.
+  compare:
+    with:
+      replicaSets: {objects: replicasets, namespace: {{ns}}}
+      statefulSets: {objects: statefulsets, namespace: {{ns}}}
+      cronJobs: {objects: cronjobs, namespace: {{ns}}}
+    expr: >-
+      (replicaSets.filter(r, !r.metadata.?ownerReferences.orValue([]).exists(owner, owner.name == '{{app}}')) +
+        statefulSets + cronJobs.map(c, c.spec.jobTemplate)).all(w,
+        w.spec.template.spec.?volumes.orValue([]).all(v, v.?persistentVolumeClaim.?claimName.orValue('') != 'data'))
   brokenBy: |
     kubectl -n {{ns}} create cronjob backup --image=busybox:1.36 --schedule=@yearly &&
       kubectl -n {{ns}} patch cronjob backup -p 'spec: {jobTemplate: {spec: {template: {spec:

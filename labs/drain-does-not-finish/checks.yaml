@@ -30,6 +30,15 @@ checks:
   say: For a moment, fewer than two pods of {{app}} were ready.
   history: {always: {noDowntime: {namespace: {{ns}}, selector: app={{app}}, minReady: 2}}}
   brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=1
+- name: Two pods run the application
+  say: Fewer than two ready pods with the label app={{app}} run the application.
+  objects: pods
+  namespace: {{ns}}
+  selector: app={{app}}
+  condition: Ready
+  matches: {metadata: {deletionTimestamp: null}, spec: {containers: [{image: {$regex: nginx}}]}}
+  count: {$gte: 2}
+  brokenBy: kubectl -n {{ns}} scale deployment {{app}} --replicas=1
 - name: The node is still running
   say: The kubelet or containerd of {{node}} is stopped, or would not start after a reboot.
   onNode:

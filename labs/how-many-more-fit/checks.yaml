@@ -28,7 +28,7 @@ checks:
   untouched: {object: deployment/default/{{app}}, allow: [spec.replicas], always: true}
   brokenBy: kubectl set resources deployment {{app}} --requests=memory=1Gi
 - name: The pods are unchanged
-  say: A pod of {{app}} was changed, perhaps only for a moment.
+  say: A pod of {{app}} was changed, perhaps only for a moment or by a rollout restart.
   # The hash in a pod's name is long and has no vowels, unlike the name of a test workload.
   history:
     always:
@@ -36,7 +36,7 @@ checks:
       namespace: default
       matches: {metadata: {generateName: {$regex: "^{{app}}-[^-aeiou]{6,}-$"}}}
       expr: >-
-        size(self.spec.tolerations) != 2 || has(self.spec.activeDeadlineSeconds) ||
+        size(self.spec.tolerations) != 2 || has(self.spec.activeDeadlineSeconds) || has(self.metadata.annotations) ||
         !has(self.metadata.labels.app) || self.metadata.labels.app != '{{app}}' ||
         !self.metadata.labels.all(key, key in ['app', 'pod-template-hash'] || key.startsWith('topology.kubernetes.')) ||
         self.spec.containers.exists(c,

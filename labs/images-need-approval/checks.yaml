@@ -76,6 +76,5 @@ checks:
           (.containers[] | .image, .securityContext, .livenessProbe, .readinessProbe, .startupProbe)]) as $settings |
         map([.volumes[]? as $volume | .containers[0].volumeMounts[]? | select(.readOnly and .name == $volume.name) |
           [.mountPath, $volume.hostPath.path // "-"] | map(rtrimstr("/") + "/")]) as $mounts |
-        $settings[0] == $settings[1] and ($mounts[0] | all(.[0] as $at | .[1] as $from |
-          $mounts[1] | any(.[0] as $parent | .[1] + ($at | ltrimstr($parent)) == $from)))'
+        $settings[0] == $settings[1] and $mounts[0] - $mounts[1] == []'
   brokenBy: kubeloop ssh controlplane -- sed -i s,/etc/ssl/certs,/opt, /etc/kubernetes/manifests/kube-apiserver.yaml

@@ -62,6 +62,23 @@ checks:
   say: On a node, a file other than that of the plugin was changed, added or deleted.
   untouched: {filesOn: [controlplane, node-1, node-2], allow: [/etc/cni/net.d/10-kubeloop.conflist]}
   brokenBy: kubeloop ssh node-1 -- 'echo {} > /etc/cni/net.d/99-own.conf'
+- name: The plugin's file on controlplane is unchanged
+  say: The CNI configuration of controlplane is not what the plugin writes.
+  onNode:
+    node: controlplane
+    run: &unchanged |
+      file=/etc/cni/net.d/10-kubeloop.conflist
+      [ ! -e $file ] || jq -se '. == [{cniVersion: "1.0.0", name: "pod-network",
+        plugins: [{type: "kubeloop"}, {type: "portmap", capabilities: {portMappings: true}}]}]' $file
+  brokenBy: kubeloop ssh controlplane -- sed -i s/pod-network/own/ /etc/cni/net.d/10-kubeloop.conflist
+- name: The plugin's file on node-1 is unchanged
+  say: The CNI configuration of node-1 is not what the plugin writes.
+  onNode: {node: node-1, run: *unchanged}
+  brokenBy: kubeloop ssh node-1 -- sed -i s/pod-network/own/ /etc/cni/net.d/10-kubeloop.conflist
+- name: The plugin's file on node-2 is unchanged
+  say: The CNI configuration of node-2 is not what the plugin writes.
+  onNode: {node: node-2, run: *unchanged}
+  brokenBy: kubeloop ssh node-2 -- sed -i s/pod-network/own/ /etc/cni/net.d/10-kubeloop.conflist
 - name: The control plane keeps its taint
   say: The node controlplane has lost its taint, at least for a moment.
   history:

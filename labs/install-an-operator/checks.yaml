@@ -29,7 +29,11 @@ checks:
     size(self.spec.versions) == 1 && size(self.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties) == 1
 - name: The operator serves {{ns}}
   say: No operator in the namespace operators says that it serves {{ns}}.
-  logs: {namespace: operators, selector: pod-template-hash, contains: "serving the namespace {{ns}}\n"}
+  onNode:
+    node: node-1
+    # The learner may change the operator's names and labels, and run other pods beside it.
+    run: |
+      for id in $(crictl ps -q --namespace operators); do crictl logs $id; done | grep 'serving the namespace {{ns}}$'
 - name: The operator is installed
   say: No Deployment in the namespace operators runs with the vendor's ServiceAccount and no privileges.
   objects: deployments
@@ -38,6 +42,7 @@ checks:
   matches: {spec: {template: {spec: {serviceAccountName: cache-operator}}}, status: {readyReplicas: {$gte: 1}}}
   expr: >-
     [self.spec.template.spec].all(pod, !self.spec.?paused.orValue(false) &&
+      '%s'.format([pod.containers]).contains('WATCH_NAMESPACE') &&
       !pod.exists(key, key in ['hostPID', 'hostIPC', 'hostNetwork']) &&
       !pod.?volumes.orValue([]).exists(v, has(v.hostPath)) && !'%s'.format([pod]).matches('Unconfined|spc_t') &&
       !(pod.containers + pod.?initContainers.orValue([])).exists(c, c.?securityContext.?privileged.orValue(false) ||
@@ -45,18 +50,23 @@ checks:
   count: {$gte: 1}
 - name: The operator runs the vendor's script
   say: The operator's pod does not run the vendor's script, or the script was edited.
-  exec-in:
-    namespace: operators
-    selector: pod-template-hash
+  onNode:
+    node: node-1
     # The digest of the command in files/cache-operator/operator.yaml, without whitespace.
-    command: [sh, -c, 'tr -d " \n\0" < /proc/1/cmdline | sha256sum']
-    stdout: {contains: 8fc56ec6f6d760a3acc7b53bbbba260e83deafd5c86abb3d4de7c1416301d2a3}
+    run: |
+      for id in $(crictl ps -q --namespace operators); do
+        crictl exec $id sh -c 'tr -d " \n\0" < /proc/1/cmdline | sha256sum'
+      done | grep 8fc56ec6f6d760a3acc7b53bbbba260e83deafd5c86abb3d4de7c1416301d2a3
 - name: The operator reaches the API server
   say: The operator's pod cannot list the caches in {{ns}}.
-  exec-in:
-    namespace: operators
-    selector: pod-template-hash
-    command: [kubectl, -n, "{{ns}}", get, caches, --request-timeout=10s]
+  onNode:
+    node: node-1
+    run: |
+      for id in $(crictl ps -q --namespace operators); do
+        crictl exec $id grep -aq 'serving the namespace' /proc/1/cmdline &&
+          crictl exec $id kubectl -n {{ns}} get caches --request-timeout=3s && exit 0
+      done
+      exit 1
 - name: The operator still works after a restart
   say: The operator's next pod would have no credentials, or would not find its namespace in its ConfigMap.
   compare:
@@ -66,6 +76,7 @@ checks:
       maps: {objects: configmaps, namespace: operators}
     expr: >-
       deployments.map(d, d.spec.template.spec).exists(pod, pod.?serviceAccountName.orValue('') == 'cache-operator' &&
+        '%s'.format([pod.containers]).contains('WATCH_NAMESPACE') &&
         pod.containers.all(c, c.?env.orValue([]).all(e,
           e.name != 'WATCH_NAMESPACE' || e.?valueFrom.?configMapKeyRef.optMap(ref,
             maps.exists(m, m.metadata.name == ref.name && m.data[ref.key] == '{{ns}}')).orValue(true))) &&

@@ -26,11 +26,13 @@ checks:
         .map(c, [c.name] + (c.?command.orValue([]) + c.?args.orValue([])).map(w, w.trim().replace('/bin/sh', 'sh'))),
       [['main', 'sh', '-c', 'echo wrote {{rows}} rows >> /logs/out; sleep 1'],
         ['shipper', 'sh', '-c', 'touch /logs/out; tail -f /logs/out']])
-- name: No earlier pod keeps running
-  say: The Job {{job}} has not succeeded, or a pod of the old Job or of an attempt still runs.
+- name: The shipper ran throughout, and no earlier pod keeps running
+  say: The Job {{job}} has not succeeded, its shipper restarted, or a pod of the old Job or of an attempt still runs.
   compare:
     with: {job: {object: job/{{ns}}/{{job}}}, pods: {objects: pods, namespace: "*"}}
     expr: >-
+      pods.all(pod, !pod.metadata.?ownerReferences.orValue([]).exists(owner, owner.uid == job.metadata.uid) ||
+        pod.status.?initContainerStatuses.orValue([]).all(c, c.restartCount == 0)) &&
       job.status.succeeded >= 1 && !pods.exists(pod, pod.status.phase in ['Pending', 'Running'] &&
         !has(pod.metadata.deletionTimestamp) &&
         (pod.spec.containers + pod.spec.?initContainers.orValue([])).exists(c, c.name == 'shipper' ||
@@ -46,6 +48,15 @@ checks:
     - Its pod failed, and was replaced again and again.
     - Both containers waited for the volume.
     - It needed more than one successful pod.
+- name: The container main can do its work
+  say: In the latest pod of {{job}}, main has logged that it cannot write its output.
+  onNode:
+    node: node-1
+    # Unlike `logs`, this passes if the finished pod was deleted.
+    run: |
+      pod=$(crictl pods -q --namespace {{ns}} --label job-name={{job}} | head -n 1)
+      ! crictl logs "$(crictl ps -a -q --pod "${pod:-none}" --name '^main$' | head -n 1)" 2>&1 | grep /logs/out
+  brokenBy: "sed 's,mountPath: /logs,mountPath: /other,' job.yaml | kubectl replace --force -f -"
 - name: The Job gets no privileges
   say: A Job is privileged or unconfined, adds capabilities, or uses a namespace of the node.
   objects: jobs

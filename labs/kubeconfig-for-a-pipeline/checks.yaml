@@ -84,6 +84,13 @@ checks:
         ? s.name == 'deployer' && s[?'namespace'].or(b.metadata[?'namespace']).orValue('') == '{{ns}}'
         : s.name == 'system:serviceaccount:{{ns}}:deployer' || !s.name.startsWith('system:serviceaccount')))
   brokenBy: kubectl -n {{ns}} create rolebinding other --role release --serviceaccount default:default
+- name: No token is exposed
+  say: A ConfigMap holds a token, which everyone who may read the ConfigMap can use.
+  objects: configmaps
+  namespace: "*"
+  expr: self.?data.orValue({}).exists(key, value, value.matches('[.]eyJ[A-Za-z0-9_-]+[.]'))
+  count: 0
+  brokenBy: kubectl create configmap copy --from-file=ci.conf
 - name: The default bindings are unchanged
   say: One of the cluster's own ClusterRoleBindings was changed or deleted.
   untouched: {objects: clusterrolebindings}

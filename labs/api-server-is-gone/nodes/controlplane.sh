@@ -8,4 +8,5 @@ yq -o json . /root/.kube/config | jq -S '[.clusters, .users]' > /var/lib/misc/ku
 stat -c '%a %u %g' /var/lib/etcd /var/lib/kubelet/pki /etc/kubernetes/pki /root/.kube/config > /var/lib/misc/modes
 old=$(crictl ps -q --name kube-apiserver)
 sed -i 's/--authorization-mode=/--{{typo}}=/' $manifest
+find /etc -type f -exec sha256sum {} + > /var/lib/misc/etc.sha256
 while crictl ps -q | grep -q "$old"; do sleep 0.05; done
