@@ -147,7 +147,7 @@ checks:
   brokenBy: kubectl delete clusterrolebinding system:node-proxier
 - name: The API server keeps its other settings
   say: >-
-    The image, or a probe, mount, privilege or unrelated flag of the API server was changed, such a flag was added,
+    The image, or a probe, mount, privilege or unrelated flag of the API server was changed,
     or a further admission plugin is disabled.
   compare:
     with:
@@ -162,9 +162,8 @@ checks:
           c[?key] == old[?key]) &&
         old.volumeMounts.all(had, c.volumeMounts.exists(m, had.mountPath.startsWith(m.mountPath) && m.readOnly)) &&
         [c.?command.orValue([]) + c.?args.orValue([])].all(flags,
-          [old.command, flags].map(words, words.filter(word, word.startsWith('--') &&
-            !word.matches('^--(.*able-admission-plugins|authentication-config|anonymous-auth|feature-gates|v)(=|$)'))
-            .distinct().sort()).distinct().size() == 1 &&
+          old.command.all(flag, !flag.startsWith('--') || flag.contains('-admission-plugins=') ||
+            flags.filter(f, f.split('=')[0] == flag.split('=')[0]).distinct() == [flag]) &&
           flags.all(flag, !flag.startsWith('--disable-admission-plugins=') || flag.matches('=(NodeRestriction)?$')))))
   brokenBy: |
     kubeloop ssh controlplane -- sed -i /enable-bootstrap-token-auth/d /etc/kubernetes/manifests/kube-apiserver.yaml

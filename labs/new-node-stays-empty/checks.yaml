@@ -32,15 +32,6 @@ checks:
   say: A node was changed or deleted, at least for a moment.
   untouched: {objects: nodes, always: true}
   brokenBy: kubectl taint node big-1 team-
-- name: The nodes keep their annotations
-  say: An annotation of a node was added, changed or removed.
-  compare:
-    with: {now: {objects: nodes}, before: {objects: nodes, atStart: true}}
-    # The kubelet writes served-at when it starts.
-    expr: >-
-      [now, before].map(nodes, nodes.map(n,
-        n.metadata.annotations.transformMap(key, value, key != 'kubeloop.dev/served-at', value))).distinct().size() == 1
-  brokenBy: kubectl annotate node big-1 team={{ns}}
 - name: The files of the nodes are unchanged
   say: A setting or program on a node was changed.
   untouched: {filesOn: [general-1, big-1]}

@@ -148,6 +148,8 @@ TEST_CASE("crictl and /var/log show the containers of the node, and pods see the
   CHECK(world.ssh("crictl inspect $(crictl stop $(crictl ps -q)); sleep 20") == Contains("\"exitCode\": 137"));
   CHECK(world.restarts("p") == 1);
   CHECK(world.ssh("crictl rm $(crictl ps -q --state exited) >/dev/null; ls /var/log/pods/*/c") == "1.log\n");
+  const std::string log = world.hub.get(api::kPods.path("default", "p") + "/log?previous=true").body;
+  CHECK(log.starts_with("unable to retrieve container logs for containerd://"));
 }
 
 }  // namespace

@@ -120,6 +120,8 @@ http::Response serve_log(const KubeletSim& sim, const http::Request& request, bo
                  fmt::format("previous terminated container \"{}\" in pod \"{}\" not found", name, pod->metadata.name));
   }
   if (!record) return plain(400, waiting_text(*pod, name));
+  // The kubelet has already sent the status when it asks the runtime.
+  if (record->inside->is_removed) return plain(200, "unable to retrieve container logs for " + record->id);
   auto reader = std::make_unique<LogReader>(record->inside, url, sim.env().clock.wall());
   if (!may_follow || !http::is_switched_on(url, "follow")) return plain(200, reader->take(4 * kMaxLogBytes));
   http::Response response = plain(200, "");
