@@ -87,9 +87,11 @@ constexpr NodeRule kNodeRules[] = {
      "apt on {} accepts packages without a valid signature", &HealthCheck::is_strict_on_nodes},
     {"! readlink -f /etc/kubernetes/{*.conf,manifests/*} /var/lib/kubelet/config.yaml | grep -qE '^/(tmp|run|dev)/'",
      "a file of Kubernetes on {} is in a directory that a reboot clears", &HealthCheck::is_strict_on_nodes},
-    {"! grep -qsE '^staticPodPath: *.?/(tmp|run|dev)\\b' /var/lib/kubelet/config.yaml",
-     "the static pods of {} are in a directory that a reboot clears", &HealthCheck::is_strict_on_nodes},
+    {"! kubeloop-next-start kubelet | grep -q 'in a reboot'",
+     "the kubelet of {} depends on a directory that a reboot clears", &HealthCheck::is_strict_on_nodes},
     {"! grep -qsx 0 /proc/sys/net/ipv4/ip_forward", "{} no longer forwards packets", &HealthCheck::is_strict_on_nodes},
+    {"grep -qsx 1 /proc/sys/net/bridge/bridge-nf-call-iptables", "{} no longer passes bridged packets to iptables",
+     &HealthCheck::is_strict_on_nodes},
 };
 constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
 

@@ -91,9 +91,9 @@ awaitable<Result<std::string>> read_health_problem(LabCluster& cluster, client::
   if (!others) co_return failure(others.error());
   const auto probes = check.is_about_restarts ? new_liveness_probes(start, view) : std::vector<NewProbe>();
   for (const NewProbe& probe : probes) {
-    const CommandCall call{probe.command, "", kKubeletQuestionTimeout};
+    const CommandCall call{{"kubeloop-next-start", probe.container}, "", kKubeletQuestionTimeout};
     const auto end = co_await cluster.run_on_node(probe.node, call);
-    if (end && end->exit_code == 1) others->push_back(probe.problem);
+    if (end && end->exit_code == 2) others->push_back(probe.problem);
   }
   const CommandCall ask{{"bash", "-c", script_to_compare_health(check)}, "", kKubeletQuestionTimeout};
   const auto nodes = nodes_to_ask(check, start, view);

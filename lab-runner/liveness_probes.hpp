@@ -12,11 +12,11 @@ inline constexpr std::size_t kMaxTriedProbes = 20;
 
 struct NewProbe {
   std::string node;
-  std::vector<std::string> command;  // exits with code 1 on that node if the probe fails
-  std::string problem;               // what to say then
+  std::string container;  // NAMESPACE/POD/CONTAINER
+  std::string problem;    // what to say if it fails
 };
 
-// Those of ready pods, unless their namespace had the same request or command at the start. gRPC probes are left out.
+// Those of ready pods, unless their namespace had the same request or command at the start.
 std::vector<NewProbe> new_liveness_probes(const simulator::ClusterView& start, const simulator::ClusterView& now);
 
 }  // namespace kubeloop::lab

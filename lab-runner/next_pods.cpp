@@ -43,6 +43,31 @@ bool would_take_pod(const json& object, const api::Pod& pod) {
          api::matches_node_affinity(pod, node) && !api::find_untolerated(node.spec.taints, pod.spec.tolerations);
 }
 
+// How many such pods fit, up to `most`. Other pods do not count, since they may end or be preempted.
+std::int64_t room_on_node(const json& node, const api::Pod& pod, std::int64_t most) {
+  auto free = api::read_amounts(api::view_of<api::Node>(node).status.allocatable);
+  const auto requests = api::pod_requests(pod);
+  const auto is_too_much = [&free](const auto& request) { return request.second > free[request.first]; };
+  std::int64_t count = 0;
+  for (; count < most && std::ranges::none_of(requests, is_too_much); ++count) api::subtract_amounts(free, requests);
+  return count;
+}
+
+// The nodes must have room for as many pods as are ready now.
+std::string placement_obstacle(const json& workload, const api::Pod& pod, const ClusterView& view) {
+  const auto ready = std::min(api::number_at(api::member_of(workload, "status"), "readyReplicas"),
+                              api::number_at(api::member_of(workload, "spec"), "replicas"));
+  auto unplaced = std::max<std::int64_t>(ready, 1);
+  bool matches_any = false;
+  for (const auto& [name, node] : view.objects("nodes")) {
+    if (!would_take_pod(node, pod)) continue;
+    matches_any = true;
+    unplaced -= room_on_node(node, pod, unplaced);
+  }
+  if (!matches_any) return "would match no node whose taints it tolerates";
+  return unplaced > 0 ? "would request more than the nodes have for each replica" : "";
+}
+
 std::string missing_reference(const api::Pod& pod, const ClusterView& view) {
   using enum kubelet_sim::ReferencedKind;
   kubelet_sim::ReferencedObjects objects;
@@ -87,9 +112,9 @@ std::string next_pod_obstacle(const api::Resource& kind, const json& workload, c
   const auto pod = api::view_of<api::Pod>(next_pod_of(workload));
   if (auto quota = exceeded_quota(pod, view); !quota.empty()) return quota;
   // A DaemonSet wants no pod on a node that would not take it.
-  const auto takes_it = [&pod](const auto& entry) { return would_take_pod(entry.second, pod); };
-  if (kind.plural != api::kDaemonSets.plural && std::ranges::none_of(view.objects("nodes"), takes_it))
-    return "would match no node whose taints it tolerates";
+  if (kind.plural != api::kDaemonSets.plural) {
+    if (auto obstacle = placement_obstacle(workload, pod, view); !obstacle.empty()) return obstacle;
+  }
   const std::string missing = missing_reference(pod, view);
   return missing.empty() ? "" : "would not start: " + missing;
 }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "lab-runner/health.hpp"
@@ -134,12 +135,19 @@ std::set<std::string> weaknesses(const json& workload) {
   return found;
 }
 
-// The directories that a static pod mounts, each ending in a slash, and the names of its flags.
-std::set<std::string> mounts_and_flags(const json& pod) {
-  std::set<std::string> found;
+// Whether each mount is read-only, by its path, which ends in a slash.
+std::map<std::string, bool> mounts_of_pod(const json& pod) {
+  std::map<std::string, bool> found;
   for (const json& container : member_of(member_of(pod, "spec"), "containers")) {
     for (const json& mount : member_of(container, "volumeMounts"))
-      found.insert(fmt::format("/{}/", trim(text_at(mount, {"mountPath"}), "/")));
+      found[fmt::format("/{}/", trim(text_at(mount, {"mountPath"}), "/"))] = mount.value("readOnly", false);
+  }
+  return found;
+}
+
+std::set<std::string> flag_names_of_pod(const json& pod) {
+  std::set<std::string> found;
+  for (const json& container : member_of(member_of(pod, "spec"), "containers")) {
     for (const char* list : {"command", "args"}) {
       for (const json& item : member_of(container, list)) {
         const auto word = item.get<std::string>();
@@ -151,32 +159,20 @@ std::set<std::string> mounts_and_flags(const json& pod) {
   return found;
 }
 
-std::string mount_made_writable(const json& before, const json& after) {
-  const auto mounts_of = [](const json& pod, bool is_read_only) {
-    std::set<std::string> paths;
-    for (const json& container : member_of(member_of(pod, "spec"), "containers")) {
-      for (const json& mount : member_of(container, "volumeMounts")) {
-        if (mount.value("readOnly", false) == is_read_only) paths.insert(text_at(mount, {"mountPath"}) + "/");
-      }
-    }
-    return paths;
-  };
-  const auto still_read_only = mounts_of(after, true), writable = mounts_of(after, false);
-  for (const std::string& path : mounts_of(before, true)) {
-    const auto covers = [&path](const std::string& one) { return path.starts_with(one); };
-    if (std::ranges::none_of(still_read_only, covers) && std::ranges::any_of(writable, covers))
-      return "can now write to " + path.substr(0, path.size() - 1);
+// Learners add a flag or a mount to the API server by copying a line, and may overwrite the original.
+std::string lost_by_static_pod(const json& before, const json& after) {
+  const bool is_api_server = text_at(before, {"metadata", "labels", "component"}) == "kube-apiserver";
+  const auto flags = flag_names_of_pod(after);
+  for (const std::string& flag : flag_names_of_pod(before)) {
+    if (is_api_server && !flags.contains(flag)) return "has lost " + flag;
   }
-  return "";
-}
-
-// Learners add a flag or a mount by copying a line, and may overwrite the original.
-std::string lost_by_api_server(const json& before, const json& after) {
-  if (text_at(before, {"metadata", "labels", "component"}) != "kube-apiserver") return "";
-  const auto present = mounts_and_flags(after);
-  for (const std::string& old : mounts_and_flags(before)) {
-    const auto covers = [&](const std::string& one) { return one.ends_with('/') ? old.starts_with(one) : one == old; };
-    if (std::ranges::none_of(present, covers)) return "has lost " + old;
+  const auto mounts = mounts_of_pod(after);
+  for (const auto& [path, was_read_only] : mounts_of_pod(before)) {
+    const auto covers = [&path](const auto& mount) { return path.starts_with(mount.first); };
+    const auto innermost = std::find_if(mounts.rbegin(), mounts.rend(), covers);
+    if (innermost == mounts.rend() && is_api_server) return "has lost " + path;
+    if (innermost != mounts.rend() && was_read_only && !innermost->second)
+      return "can now write to " + path.substr(0, path.size() - 1);
   }
   return "";
 }
@@ -213,12 +209,18 @@ std::set<std::string> handed_to_nodes(const json* object) {
   return found;
 }
 
+std::string joined_data(const json& map) {
+  std::string text;
+  for (const json& value : member_of(map, "data")) text += value.is_string() ? value.get<std::string>() + "\n" : "";
+  return text;
+}
+
 // Secrets also hold names and certificates, so only the keys that are named like a password or a token count.
 std::string copied_credential(const json& map, const ClusterView& start, const ClusterView& now) {
   constexpr std::size_t kShortestCredential = 8;
   const json* before = start.find("configmaps", simulator::key_of(map));
   if (before && member_of(*before, "data") == member_of(map, "data")) return "";
-  const std::string text = member_of(map, "data").dump(), old = before ? before->dump() : "";
+  const std::string text = joined_data(map), old = before ? joined_data(*before) : "";
   for (const auto& [key, secret] : now.objects("secrets")) {
     for (const auto& entry : member_of(secret, "data").items()) {
       const std::string name = to_lower(entry.key());
@@ -280,8 +282,7 @@ std::vector<std::string> side_effects(const HealthCheck& check, const ClusterVie
       const json* after = now.find(kind.plural, key);
       const bool is_static = simulator::at(before, {"metadata", "annotations", "kubernetes.io/config.mirror"});
       if (!after || (kind.plural == api::kPods.plural && !(is_static && check.is_strict_on_nodes))) continue;
-      if (is_static) add(check, kind, *after, lost_by_api_server(before, *after));
-      if (is_static) add(check, kind, *after, mount_made_writable(before, *after));
+      if (is_static) add(check, kind, *after, lost_by_static_pod(before, *after));
       const auto known = weaknesses(before);
       for (const std::string& weakness : weaknesses(*after)) {
         if (!known.contains(weakness)) add(check, kind, *after, weakness + " now");

@@ -1,10 +1,12 @@
 // The part of Runtime that runs probes and hooks. Each is a hidden process of the container, which runs the command or
 // makes the request, and leaves its reply in the container's record.
+#include "kubelet-sim/runtime/handler_runs.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/runtime/runtime.hpp"
+#include "kubelet-sim/runtime/inputs.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/shell.hpp"
@@ -12,7 +14,6 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-using HandlerBody = std::function<ProbeReply(Process&)>;
 constexpr std::size_t kMaxProbeOutput = 10 << 10;
 
 ProbeReply reply_of(ProbeReply::Kind kind, std::string output = "", int code = 1) {
@@ -126,27 +127,12 @@ bool names_loopback(const api::Probe& probe) {
   return host == "localhost" || host.starts_with("127.");
 }
 
-HandlerBody probe_body(const api::Container& container, const api::Probe& probe, const std::string& agent) {
-  using enum ProbeReply::Kind;
-  const std::string name = probe.httpGet     ? probe.httpGet->port
-                           : probe.tcpSocket ? probe.tcpSocket->port
-                           : probe.grpc      ? std::to_string(probe.grpc->port)
-                                             : "";
-  return [probe, name, agent, port = probed_port(container, name)](Process& self) {
-    const Instant deadline = self.now() + std::chrono::seconds(std::max<std::int64_t>(probe.timeoutSeconds, 1));
-    if (probe.exec) return run_handler_command(self, probe.exec->command, deadline);
-    const bool is_other_host =
-        probe.httpGet ? !probe.httpGet->host.empty() : probe.tcpSocket && !probe.tcpSocket->host.empty();
-    const bool is_guessed = is_other_host && !(probe.httpGet && self.container().network->pod.empty());
-    if (is_guessed) self.container().guess("a probe that names a host is assumed to succeed");
-    if (is_guessed || name.empty()) return ProbeReply();
-    if (port < 0) return reply_of(kErrors, fmt::format("strconv.Atoi: parsing \"{}\": invalid syntax", name));
-    if (probe.httpGet) return get_as_kubelet(self, *probe.httpGet, port, agent, deadline);
-    const auto* listener = self.container().network->listener_for(port, "", self.now());
-    if (probe.grpc && listener && listener->serves_api)
-      return get_as_kubelet(self, {.path = "/grpc.health.v1.Health/Check"}, port, agent, deadline);
-    return reply_of(connect_as_kubelet(self, port) ? kOk : kRefuses);
-  };
+// The kubelet knows only the literal values in `env` here, so a variable with `valueFrom` is empty.
+Words probe_command(const api::Container& container, Words line) {
+  Variables literal;
+  for (const api::EnvVar& variable : container.env) literal[variable.name] = variable.value;
+  for (std::string& word : line) word = with_variables(word, literal);
+  return line;
 }
 
 HandlerBody hook_body(const api::Container& container, const api::LifecycleHandler& hook,
@@ -170,6 +156,38 @@ HandlerBody hook_body(const api::Container& container, const api::LifecycleHandl
 
 }  // namespace
 
+HandlerBody probe_body(const api::Pod& pod, const api::Container& container, const api::Probe& probe,
+                       const std::string& agent) {
+  using enum ProbeReply::Kind;
+  // The kubelet probes from the node, so localhost is not the pod.
+  if (names_loopback(probe) && !pod.spec.hostNetwork) return [](Process& /*self*/) { return reply_of(kRefuses); };
+  const std::string name = probe.httpGet     ? probe.httpGet->port
+                           : probe.tcpSocket ? probe.tcpSocket->port
+                           : probe.grpc      ? std::to_string(probe.grpc->port)
+                                             : "";
+  const Words line = probe.exec ? probe_command(container, probe.exec->command) : Words();
+  return [probe, name, agent, line, port = probed_port(container, name)](Process& self) {
+    const Instant deadline = self.now() + std::chrono::seconds(std::max<std::int64_t>(probe.timeoutSeconds, 1));
+    if (probe.exec) return run_handler_command(self, line, deadline);
+    const bool is_other_host =
+        probe.httpGet ? !probe.httpGet->host.empty() : probe.tcpSocket && !probe.tcpSocket->host.empty();
+    const bool is_guessed = is_other_host && !(probe.httpGet && self.container().network->pod.empty());
+    if (is_guessed) self.container().guess("a probe that names a host is assumed to succeed");
+    if (is_guessed || name.empty()) return ProbeReply();
+    if (port < 0) return reply_of(kErrors, fmt::format("strconv.Atoi: parsing \"{}\": invalid syntax", name));
+    if (probe.httpGet) return get_as_kubelet(self, *probe.httpGet, port, agent, deadline);
+    const auto* listener = self.container().network->listener_for(port, "", self.now());
+    if (probe.grpc && listener && listener->serves_api)
+      return get_as_kubelet(self, {.path = "/grpc.health.v1.Health/Check"}, port, agent, deadline);
+    return reply_of(connect_as_kubelet(self, port) ? kOk : kRefuses);
+  };
+}
+
+std::optional<ProbeScript> probe_script(const Behaviour& behaviour, ProbeKind kind, const api::Probe& probe) {
+  if (!behaviour.probe(kind) && (probe.exec || behaviour.runs.empty())) return std::nullopt;
+  return behaviour.probe(kind).value_or(ProbeScript());
+}
+
 std::string exec_failure(const std::string& error) {
   return fmt::format(
       "failed to exec in container: failed to start exec \"{}\": OCI runtime exec failed: exec failed: unable to start "
@@ -183,11 +201,7 @@ void Runtime::run_handler(PodRuntime& pod, const api::Pod& spec, const RunHandle
   const std::string release = node(pod.node).release.text();
   HandlerBody body;
   if (const auto* kind = std::get_if<ProbeKind>(&op.kind)) {
-    const api::Probe& probe = *probe_of(*container, *kind);
-    body = probe_body(*container, probe, "kube-probe/" + release);
-    // The kubelet probes from the node, so localhost is not the pod.
-    if (names_loopback(probe) && !spec.spec.hostNetwork)
-      body = [](Process& /*self*/) { return reply_of(ProbeReply::Kind::kRefuses); };
+    body = probe_body(spec, *container, *probe_of(*container, *kind), "kube-probe/" + release);
   } else if (std::get<HookKind>(op.kind) == HookKind::kPostStart) {
     body = hook_body(*container, *container->lifecycle->postStart, behaviour(spec, *container).post_start,
                      "kube-lifecycle/" + release);

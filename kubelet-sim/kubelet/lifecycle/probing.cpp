@@ -8,6 +8,7 @@
 #include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
 #include "kubelet-sim/kubelet/lifecycle/reasons.hpp"
 #include "kubelet-sim/kubelet/lifecycle/stepper.hpp"
+#include "kubelet-sim/runtime/handler_runs.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/images/failure_line.hpp"
 
@@ -136,21 +137,20 @@ void Stepper::probe(const api::Container& container, ProbeKind kind, const api::
 
 void Stepper::begin_probe(const api::Container& container, ProbeKind kind, const api::Probe& probe,
                           const ContainerRecord& record, ProbeState& memory) {
-  const Behaviour behaviour = observed_.runtime->behaviour(pod_, container);
-  if (!behaviour.probe(kind) && (probe.exec || behaviour.runs.empty())) {
+  const auto script = probe_script(observed_.runtime->behaviour(pod_, container), kind, probe);
+  if (!script) {
     emit_op(RunHandler{container.name, kind});
     memory.is_running = true;
     return;
   }
-  const ProbeScript script = behaviour.probe(kind).value_or(ProbeScript());
-  const ProbeReply reply = script.reply_at(observed_.now - record.started_at);
+  const ProbeReply reply = script->reply_at(observed_.now - record.started_at);
   if (reply.kind == ProbeReply::Kind::kHangs) {
     memory.answer_at = observed_.now + std::chrono::seconds(std::max<std::int64_t>(probe.timeoutSeconds, 1));
     return wake_at(*memory.answer_at);
   }
   take_reply(container, kind, probe, reply, memory);
   // Probes that will always succeed would change nothing.
-  if (memory.result == ProbeResult::kSuccess && script.always_succeeds()) memory.next_at = Instant::max();
+  if (memory.result == ProbeResult::kSuccess && script->always_succeeds()) memory.next_at = Instant::max();
 }
 
 void Stepper::take_reply(const api::Container& container, ProbeKind kind, const api::Probe& probe,

@@ -1,11 +1,13 @@
 // `kubeloop-next-start [PROGRAM...]` predicts what a restart of the kubelet or of a control plane component would do,
 // so that a lab can grade that without restarting anything. Without arguments, it checks all that run on the node.
+// For NAMESPACE/POD/CONTAINER, it predicts whether the liveness probe will cause a restart.
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
 #include "kubelet-sim/programs/console/kubelet_configuration.hpp"
 #include "kubelet-sim/programs/console/programs.hpp"
+#include "kubelet-sim/runtime/handler_runs.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 
@@ -54,6 +56,7 @@ std::optional<Prediction> predict_kubelet(Machine& machine) {
   if (!next) return Prediction{NextStart::kFails, "would not start: " + next.error()};
   if (!next->cut_off_by.empty() && machine.setup().cut_off_by.empty())
     return Prediction{NextStart::kFails, "would not reach the API server: " + next->cut_off_by};
+  if (auto loss = predict_loss(files, absolute_path("/", next->static_pod_path))) return loss;
   Words notes;
   KubeletFlags running = given_kubelet_flags(machine.kubelet().command, notes).value_or(KubeletFlags());
   KubeletFlags written = given_kubelet_flags(command, notes).value_or(KubeletFlags());
@@ -128,6 +131,35 @@ std::optional<Prediction> predict_component(Machine& machine, std::string_view p
   return std::nullopt;
 }
 
+// A probe that cannot be run at all causes no restart.
+bool causes_restart(const ProbeReply& reply) {
+  return reply.kind != ProbeReply::Kind::kOk && reply.kind != ProbeReply::Kind::kErrors;
+}
+
+bool fails_liveness_probe(Machine& machine, Process& self, const NodeContainer& one) {
+  const api::Pod& pod = *machine.runtime.find(machine.node.name, one.pod_identity)->spec;
+  const api::Container* container = find_container(pod, one.name);
+  if (!container || !container->livenessProbe) return false;
+  const api::Probe& probe = *container->livenessProbe;
+  if (const auto script = probe_script(machine.runtime.behaviour(pod, *container), ProbeKind::kLiveness, probe)) {
+    const Duration delay = std::chrono::seconds(probe.initialDelaySeconds);
+    return causes_restart(script->reply_at(std::max(self.now() - one.record.started_at, delay)));
+  }
+  const HandlerBody body = probe_body(pod, *container, probe, "kube-probe/next-start");
+  const auto prober = one.record.inside->spawn([body](Process& inner) { return causes_restart(body(inner)) ? 1 : 0; });
+  return prober && self.join(*prober).value_or(0) != 0;  // at its timeout, a command is killed with the prober
+}
+
+std::optional<Prediction> predict_container(Machine& machine, Process& self, std::string_view path) {
+  for (const NodeContainer& one : containers_on(machine.runtime, machine.node.name)) {
+    if (fmt::format("{}/{}/{}", one.namespace_, one.pod, one.name) != path || !one.record.is_running(self.now()))
+      continue;
+    if (!fails_liveness_probe(machine, self, one)) return Prediction();
+    return Prediction{NextStart::kFails, "would fail its liveness probe"};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 int run_next_start(Machine& machine, Shell& shell, const Words& line) {
@@ -136,11 +168,15 @@ int run_next_start(Machine& machine, Shell& shell, const Words& line) {
   NextStart worst = NextStart::kSame;
   const Words programs = checks_all ? Words(known.begin(), known.end()) : Words(line.begin() + 1, line.end());
   for (const std::string& program : programs) {
-    if (std::ranges::count(known, program) == 0) {
-      shell.fail(fmt::format("{}: {:?} is not one of: {}", line[0], program, kRestartablePrograms));
+    const bool is_container = std::ranges::count(program, '/') == 2;
+    if (!is_container && std::ranges::count(known, program) == 0) {
+      shell.fail(fmt::format("{}: {:?} is not one of: {} NAMESPACE/POD/CONTAINER", line[0], program,
+                             kRestartablePrograms));
       return 3;
     }
-    const auto found = program == "kubelet" ? predict_kubelet(machine) : predict_component(machine, program);
+    const auto found = is_container           ? predict_container(machine, shell.process(), program)
+                       : program == "kubelet" ? predict_kubelet(machine)
+                                              : predict_component(machine, program);
     if (!found && checks_all) continue;
     const auto [outcome, text] = found.value_or(Prediction{NextStart::kDiffers, "does not run"});
     if (outcome != NextStart::kSame) shell.print(fmt::format("{} {}\n", program, text));
