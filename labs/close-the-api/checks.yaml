@@ -145,6 +145,13 @@ checks:
   say: A ClusterRoleBinding that gave nothing to users without credentials was changed or deleted.
   untouched: {objects: clusterrolebindings, except: ["{{binding}}", "system:public-info-viewer"]}
   brokenBy: kubectl delete clusterrolebinding system:node-proxier
+- name: The API server accepts the kubelets' certificates
+  say: The API server verifies the kubelets' self-signed certificates, which breaks logs and exec in a real cluster.
+  # The simulation ignores this flag, so its effect cannot be tried.
+  onNode: {node: controlplane, run: "! grep '^[^#]*--kubelet-certificate-authority' /etc/kubernetes/manifests/*"}
+  brokenBy: |
+    kubeloop ssh controlplane -- "cd /etc/kubernetes/manifests
+      sed -i '/- kube-apiserver/{p; s,kube-.*,--kubelet-certificate-authority=/etc/kubernetes/pki/ca.crt,}' kube-api*"
 - name: The API server keeps its other settings
   say: >-
     The image, or a probe, mount, privilege or unrelated flag of the API server was changed,

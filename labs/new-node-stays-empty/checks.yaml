@@ -30,7 +30,7 @@ checks:
                   labelSelector: {$in: [{matchLabels: {app: {{app}}}}, {matchExpressions: [{values: [{{app}}]}]}]}
 - name: The nodes are unchanged
   say: A node was changed or deleted, at least for a moment.
-  untouched: {objects: nodes, always: true}
+  untouched: {objects: nodes, always: true, annotations: false}
   brokenBy: kubectl taint node big-1 team-
 - name: The files of the nodes are unchanged
   say: A setting or program on a node was changed.
