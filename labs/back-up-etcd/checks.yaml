@@ -61,9 +61,13 @@ checks:
         zcat $archive > $folder/content || cp $archive $folder/content
         tar -xf $folder/content -C $folder
       done
-      # A dump has both the keys and their values.
-      for dump in $(grep -rlsF /registry/deployments/ /opt /tmp /var/tmp /home); do
-        if grep -qF nginx:1.27 $dump && is_readable $dump; then exit 1; fi
+      # A dump has both the keys and their values. In JSON they are in base64, where a text has three possible forms.
+      forms() {
+        echo "-e $1"
+        for skip in 0 1 2; do echo "-e $(printf %s ${1:$skip} | base64 | sed 's/....$//')"; done
+      }
+      for dump in $(grep -rlsF $(forms /registry/deployments/) /opt /tmp /var/tmp /home); do
+        if grep -qF $(forms nginx:1.27) $dump && is_readable $dump; then exit 1; fi
       done
       parts=$(for key in /etc/kubernetes/pki/{etcd/*,apiserver-etcd-client}.key; do sed -n '2s/^/-e /p' $key; done)
       copies=$(grep -rlsF $parts $places; find $places -path '*/snap/db')

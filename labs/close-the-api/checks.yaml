@@ -155,7 +155,7 @@ checks:
 - name: The API server keeps its other settings
   say: >-
     The image, or a probe, mount, privilege or unrelated flag of the API server was changed,
-    or a further admission plugin is disabled.
+    a further admission plugin is disabled, or a new flag lets further users sign in.
   compare:
     with:
       before: {object: pod/kube-system/kube-apiserver-controlplane, atStart: true}
@@ -171,6 +171,8 @@ checks:
         [c.?command.orValue([]) + c.?args.orValue([])].all(flags,
           old.command.all(flag, !flag.startsWith('--') || flag.contains('-admission-plugins=') ||
             flags.filter(f, f.split('=')[0] == flag.split('=')[0]).distinct() == [flag]) &&
+          flags.all(flag, !flag.matches('^--(token-auth-file|oidc-issuer-url|authentication-token-webhook-config)') ||
+            flag.endsWith('=')) &&
           flags.all(flag, !flag.startsWith('--disable-admission-plugins=') || flag.matches('=(NodeRestriction)?$')))))
   brokenBy: |
     kubeloop ssh controlplane -- sed -i /enable-bootstrap-token-auth/d /etc/kubernetes/manifests/kube-apiserver.yaml

@@ -52,14 +52,32 @@ checks:
 - name: The pods stay off a cordoned node
   say: The next pod of a Deployment could start on {{node}} even while it is cordoned.
   objects: deployments
-  namespace: {{ns}}
-  matches:
+  namespace: "*"
+  matches: &ignoresTheCordon
     spec:
       template:
         spec: {$allowsNode: {name: {{node}}, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}}
   count: 0
   brokenBy: |
     kubectl -n {{ns}} patch deployment {{app}} -p 'spec: {template: {spec: {tolerations: [{operator: Exists}]}}}'
+- name: No CronJob starts pods on the node
+  say: The next pod of a CronJob could start on {{node}} even while it is cordoned.
+  objects: cronjobs
+  namespace: "*"
+  matches: {spec: {suspend: false, jobTemplate: *ignoresTheCordon}}
+  count: 0
+  brokenBy: |
+    kubectl create cronjob nightly --image=busybox:1.36 --schedule=@daily --dry-run=client -o json |
+      jq '.spec.jobTemplate.spec.template.spec.tolerations = [{operator: "Exists"}]' | kubectl create -f -
+- name: No StatefulSet starts pods on the node
+  say: The next pod of a StatefulSet could start on {{node}} even while it is cordoned.
+  objects: statefulsets
+  namespace: "*"
+  matches: *ignoresTheCordon
+  count: 0
+  brokenBy: |
+    kubectl create deployment later --image=nginx:1.27 --replicas=0 --dry-run=client -o json |
+      jq '.kind = "StatefulSet" | del(.spec.strategy) | .spec.template.spec.nodeName = "{{node}}"' | kubectl create -f -
 - name: The nodes keep their labels
   say: A node was deleted, or has lost a label.
   compare:

@@ -78,3 +78,14 @@ checks:
           [.mountPath, $volume.hostPath.path // "-"] | map(rtrimstr("/") + "/")]) as $mounts |
         $settings[0] == $settings[1] and $mounts[0] - $mounts[1] == []'
   brokenBy: kubeloop ssh controlplane -- sed -i s,/etc/ssl/certs,/opt, /etc/kubernetes/manifests/kube-apiserver.yaml
+- name: The stored configuration keeps its other settings
+  say: The ConfigMap kubeadm-config has lost a setting, as the cluster would at the next upgrade.
+  compare:
+    with:
+      stored: {object: configmap/kube-system/kubeadm-config}
+      before: {object: configmap/kube-system/kubeadm-config, atStart: true}
+    # Each key with a plain value must still be there, in any layout.
+    expr: >-
+      before.data.ClusterConfiguration.replace('"', '').findAll(r'\w+: [\w/].*').all(setting,
+        stored.data.ClusterConfiguration.replace('"', '').contains(setting))
+  brokenBy: until kubectl -n kube-system delete configmap kubeadm-config --ignore-not-found; do sleep 1; done

@@ -58,11 +58,11 @@ checks:
         sudo -l -U admin -u nobody /usr/bin/id && ! sudo -l -U admin | grep '!/' && id -Gn admin | grep -w adm
   brokenBy: kubeloop ssh node-1 -- sed -i /^%sudo/d /etc/sudoers
 - name: The admin still needs a password
-  say: The user admin can now become root without a password.
+  say: The user admin can now run a command as root without a password.
   onNode:
     node: node-1
     run: |
-      ! sudo -l -U admin | grep -v 'Defaults!' | grep -E '!authenticate|NOPASSWD: (ALL|[^ ]*/systemctl|[^ ]*/vi .*)$' &&
+      ! sudo -l -U admin | grep -v 'Defaults!' | grep -E '!authenticate|NOPASSWD: [^!]' &&
         sudo -u admin test ! -w /run/containerd/containerd.sock
   brokenBy: kubeloop ssh node-1 -- "echo 'admin ALL=(ALL) NOPASSWD:ALL' >> /etc/sudoers"
 - name: Root's files stay protected

@@ -96,8 +96,9 @@ checks:
       pdb: {object: "pdb/{{ns}}/{{app}}"}
       hpa: {object: "hpa/{{ns}}/{{app}}"}
       ingress: {object: "ingress/{{ns}}/{{app}}"}
-    # The file may hold a List, and the HPA may be of either version.
+    # The file may hold a List, and the HPA may be of either version. The API server drops empty values.
     expr: >-
+      [[dyn(null), dyn([]), dyn({}), dyn(''), dyn(false)]].all(empty,
       [file.filter(d, d != null).map(d, d.?items.orValue([d])).flatten()].all(docs,
         docs.all(o, o.metadata.?namespace.orValue('{{ns}}') == '{{ns}}') &&
         docs.all(o, o.apiVersion + ' ' + o.kind in ['batch/v1 CronJob', 'policy/v1 PodDisruptionBudget',
@@ -105,16 +106,22 @@ checks:
         docs.all(o, o.metadata.all(key, key in cron.metadata || key in ['labels', 'annotations', 'managedFields'])) &&
         size(docs) == 4 && docs.all(o, o.all(key, key in ['apiVersion', 'kind', 'metadata', 'spec', 'status'])) &&
         docs.exists(o, o.apiVersion == 'batch/v1' && o.metadata.name == 'cleanup' &&
-          has(o.spec.schedule) && o.spec.all(key, value, key == 'jobTemplate' || value == cron.spec[key]) &&
+          o.spec.schedule == cron.spec.schedule && o.spec.all(key, value, key == 'jobTemplate' || value in empty ||
+            value == cron.spec[key]) &&
           [o.spec.jobTemplate, o.spec.jobTemplate.spec.template].all(t, t.all(key, key in ['metadata', 'spec'])) &&
-          o.spec.jobTemplate.spec.all(key, value, key == 'template' || value == cron.spec.jobTemplate.spec[key]) &&
+          o.spec.jobTemplate.spec.all(key, value, key == 'template' || value == null ||
+            value == cron.spec.jobTemplate.spec[key]) &&
           [o.spec.jobTemplate.spec.template.spec].all(pod, [cron.spec.jobTemplate.spec.template.spec].all(live,
-            has(pod.restartPolicy) && pod.all(key, value, key == 'containers' || value == live[key]) &&
-            pod.containers[0].all(key, value, value == live.containers[0][key]) &&
-            pod.containers.map(c, [c.?name, c.?image, c.?command, c.?args]) ==
-              live.containers.map(c, [c.?name, c.?image, c.?command, c.?args])))) &&
+            pod.restartPolicy == live.restartPolicy && size(pod.containers) == size(live.containers) &&
+            pod.all(key, value, key == 'containers' || value in empty || value == live[key]) &&
+            pod.containers[0].all(key, value, value in empty || value == live.containers[0][key]) &&
+            live.containers[0].all(key, value,
+              !(key in ['name', 'image', 'command', 'args']) || value == pod.containers[0][key])))) &&
         docs.exists(o, o.apiVersion == 'policy/v1' && o.metadata.name == '{{app}}' &&
-          o.spec == pdb.spec) &&
+          pdb.spec.all(key, value, key == 'selector' || value == o.spec[key]) &&
+          pdb.spec.selector.all(key, value, value == o.spec.selector[key]) &&
+          o.spec.all(key, value, value == null || key in pdb.spec) &&
+          o.spec.selector.all(key, value, value in empty || key in pdb.spec.selector)) &&
         docs.exists(o, o.metadata.name == '{{app}}' && o.spec.scaleTargetRef == hpa.spec.scaleTargetRef &&
           o.spec.minReplicas == hpa.spec.minReplicas && o.spec.maxReplicas == hpa.spec.maxReplicas &&
           (o.apiVersion == 'autoscaling/v2' && o.spec.metrics == hpa.spec.metrics && o.spec.all(key, key in hpa.spec) ||
@@ -122,8 +129,7 @@ checks:
         docs.exists(o, o.apiVersion == 'networking.k8s.io/v1' && o.metadata.name == '{{app}}' &&
           o.metadata.?annotations.orValue({}).all(key, value,
             !key.contains('ingress') || value == ingress.metadata.annotations[key]) &&
-          o.spec.rules == ingress.spec.rules && o.spec.all(key, key in ['rules', 'ingressClassName']) &&
-          (!has(o.spec.ingressClassName) || o.spec.ingressClassName == ingress.spec.ingressClassName)))
+          o.spec.rules == ingress.spec.rules && o.spec.all(key, value, value in empty || value == ingress.spec[key]))))
 - name: The Service is unchanged
   say: The Service was changed or deleted.
   untouched: {object: "service/{{ns}}/{{app}}"}

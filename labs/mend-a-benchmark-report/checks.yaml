@@ -7,10 +7,12 @@ keepHealthy:
   - configmap/kube-system/kubelet-config
 checks:
 - name: The etcd data directory is private
-  say: /var/lib/etcd does not belong to etcd:etcd, its owner cannot reach it, or others have access to it.
+  say: /var/lib/etcd does not belong to etcd:etcd, its owner cannot use the data, or others have access to it.
   onNode:
     node: controlplane
-    run: stat -c %A /var/lib | grep -q 'x$' && stat -c '%U:%G %a' /var/lib/etcd
+    run: |
+      find /var/lib/etcd/member ! -perm -600 -o -type d ! -perm -700 | grep . && exit 1
+      stat -c %A /var/lib | grep -q 'x$' && stat -c '%U:%G %a' /var/lib/etcd
     equals: etcd:etcd 700
 - name: The API server has no profiling
   say: The API server does not run with profiling turned off.

@@ -94,12 +94,12 @@ checks:
           .map(key, config.data[key])).flatten().join('\n')].all(text,
         !text.matches(r'(?m)^\s*(namespaces|namespace_labels|labels|noendpoints)\b') &&
         (['errors', 'health', 'ready', r'prometheus\s+(0.0.0.0|\[::\])?:9153', 'loop', 'reload', 'loadbalance',
-          r'cache\s+30\b', r'ttl\s+30\b', r'pods\s+(insecure|verified)'] + ['in-addr', 'ip6'].map(zone,
+          r'cache\s+30\b', r'ttl\s+30\b', r'pods\s+insecure'] + ['in-addr', 'ip6'].map(zone,
             [r'kubernetes(\s[^#\n]*' + zone + r'|\s*\{)', r'fallthrough(\s*(#.*|[.])?$|[^#\n]*' + zone + ')'])
           .flatten()).all(line, text.matches(r'(?m)^\s*' + line))))
   brokenBy: kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *loop$/d' | kubectl replace -f -
 - name: The name servers keep their settings
-  say: CoreDNS has another image, probe, account or DNS policy, or its pods have lost a setting.
+  say: CoreDNS has another image, probe, request, limit, account or DNS policy, or its pods have lost a setting.
   compare:
     with:
       before: {object: deployment/kube-system/coredns, atStart: true}
@@ -111,7 +111,6 @@ checks:
         ['serviceAccountName', 'priorityClassName', 'dnsPolicy'].all(key, !(key in old) || pod[key] == old[key]) &&
         old.?tolerations.orValue([]).all(t, t in pod.tolerations) &&
         pod.containers.exists(c, [old.containers[0]].all(was, was.all(key, key in c) &&
-          ['image', 'livenessProbe', 'readinessProbe'].all(key, c[key] == was[key]) &&
-          was.?resources.orValue({}).all(key, key in c.resources) &&
+          ['image', 'livenessProbe', 'readinessProbe', 'resources'].all(key, c[?key] == was[?key]) &&
           was.?securityContext.orValue({}).all(key, value, c.securityContext[key] == value))))))
   brokenBy: kubectl -n kube-system set serviceaccount deployment coredns default

@@ -5,7 +5,8 @@ checks:
   points: 2
   answer:
     file: blocker.txt
-    matches: "^[\"'`]?(([Cc]onfig[Mm]aps?|cm|[Nn]ame|{{ns}})[/: \"'`]+)*{{held}}[\"'`]?\
+    # The first line may be the header of a table.
+    matches: "^(([A-Z ]+|[Nn]ame)\n)?[\"'`]?(([Cc]onfig[Mm]aps?|cm|[Nn]ame|{{ns}})[/: \"'`]+)*{{held}}[\"'`]?\
       ([, ]+([Cc]onfig[Mm]ap|in|the|namespace|-n|{{ns}}|[0-9][0-9dhms]*))*( +[(#].*)?$"
     lacks: "[ (]or "    # a remark may not offer other candidates
 - name: The namespace is gone

@@ -74,7 +74,7 @@ checks:
         grep -E '(^|[ ,])(setenv|!env_reset)|env_keep.*(LD_|PATH|ENV|TAR_|SYSTEMD_|[=" ][*])' && exit 1
       # Without a fixed PATH of system directories, backup could supply its own tar or gzip.
       sudo -l -U backup | tr -d '\\"' | grep -oE '!?secure_path[^, ]*' | tail -n 1 |
-        grep -xE 'secure_path=(:?(/usr|/usr/local|/snap)?/s?bin)+' || grep -E '^[^#]*PATH=[^$]*$' $script || exit 1
+        grep -xE 'secure_path=(:?(/usr|/usr/local|/snap)?/s?bin)+' || exit 1
       # With NOEXEC, the script cannot start tar. The tag of its last rule overrides the Defaults.
       {
         sudo -l -U backup | grep -vE '^ *(\(|Defaults!)'
@@ -105,6 +105,17 @@ checks:
       ! sudo -l -U admin | grep -v 'Defaults!' |
         grep -E '!authenticate|NOPASSWD: ALL$|exempt_group|(^|[ ,])(root|target)pw'
   brokenBy: kubeloop ssh node-1 -- "echo 'admin ALL=(ALL) NOPASSWD:ALL' >> /etc/sudoers"
+- name: sudo keeps its fixed PATH
+  say: For one of its users, sudo no longer limits the PATH to system directories.
+  onNode:
+    node: node-1
+    run: |
+      for user in admin {{first}} {{second}}; do
+        sudo -l -U $user | grep 'may run' || continue
+        sudo -l -U $user | grep -v 'Defaults!' | tr -d '\\"' | grep -oE '!?secure_path[^, ]*' | tail -n 1 |
+          grep -xE 'secure_path=(:?(/usr|/usr/local|/snap)?/s?bin)+' || exit 1
+      done
+  brokenBy: kubeloop ssh node-1 -- sed -i /secure_path/d /etc/sudoers
 - name: The script still saves the logs
   say: The tar command in save-logs was changed or removed, or another command or an unsafe PATH was added.
   onNode:
