@@ -97,7 +97,7 @@ checks:
   brokenBy: |
     kubeloop ssh {{worker}} -- 'echo "maxPods: 20" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'
 - name: The stored configuration keeps its other settings
-  say: The ConfigMap kubeadm-config or kubelet-config has lost a setting, as the cluster would at the next upgrade.
+  say: The ConfigMap kubeadm-config or kubelet-config has lost a setting, or gained one that the task does not allow.
   compare:
     with:
       now: {objects: configmaps, namespace: kube-system}
@@ -105,6 +105,17 @@ checks:
     expr: >-
       before.filter(old, old.metadata.name in ['kubeadm-config', 'kubelet-config']).all(old, now.exists(stored,
         stored.metadata.name == old.metadata.name && old.data.all(key, [[stored, old].map(m,
-          m.data[key].replace('"', '').findAll(r'[\w./-]+(: [\w./-]+)?'))].all(settings,
-            sets.contains(settings[0], settings[1])))))
+          m.data[key].split('\n').map(line, line.split('#')[0]).join('\n').replace('"', '').replace("'", '')
+            .findAll(r'[\w./-]+(: +[\w./-]+)?').filter(setting, !setting.matches(
+              '^(-+|apiServer|etcd|local|extraArgs|extraEnvs|value)$|TLS(_|1)|(?i:tls.?m...?version|cipher.?suites)')))
+        ].all(settings, sets.equivalent(settings[0], settings[1])))))
   brokenBy: kubectl -n kube-system delete configmap kubeadm-config
+- name: The control plane keeps its keys
+  say: A key or a CA certificate in /etc/kubernetes/pki on controlplane was replaced or deleted.
+  # kubeadm upgrade, which applies the stored configuration, leaves backups and renews all but the signing keys.
+  onNode:
+    node: controlplane
+    run: |
+      sha256sum -c /var/lib/misc/keys ||
+        { ls -d /etc/kubernetes/tmp/kubeadm-backup-* && grep '[cs]a[.]' /var/lib/misc/keys | sha256sum -c; }
+  brokenBy: kubeloop ssh controlplane -- rm /etc/kubernetes/pki/etcd/ca.key

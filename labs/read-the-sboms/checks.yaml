@@ -80,3 +80,11 @@ checks:
       secrets: {objects: secrets, namespace: "{{ns}}"}
     expr: size(daemonSets + statefulSets + cronJobs + autoscalers + policies + budgets + configMaps + secrets) == 0
   brokenBy: kubectl -n {{ns}} create configmap affected --from-file=affected.txt
+- name: The RoleBindings are unchanged
+  say: A RoleBinding was changed, added or deleted.
+  untouched: {objects: rolebindings, namespace: "*", additions: false}
+  brokenBy: kubectl create rolebinding scanner --clusterrole=view --user=scanner
+- name: The ClusterRoleBindings are unchanged
+  say: A ClusterRoleBinding was changed, added or deleted.
+  untouched: {objects: clusterrolebindings, additions: false}
+  brokenBy: kubectl create clusterrolebinding scanner --clusterrole=view --user=scanner

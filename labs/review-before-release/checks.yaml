@@ -150,14 +150,17 @@ checks:
               (before.contains(' ca-certificates ') && line.startsWith('update-ca-certificates ') ||
                 before.contains(' shadow ') && line.matches('^(user|group)add ')))))))
   brokenBy: echo 'RUN apt-get install ca-certificates' >> Dockerfile
-- name: The options of apk exist
-  say: A RUN line of the Dockerfile gives apk an option that it does not have.
+- name: The options of commands exist
+  say: A RUN line of the Dockerfile gives apk, adduser or addgroup an option that it does not have in Alpine.
   compare:
     with: *dockerfile
     expr: >-
       stages[1].steps.all(s, s.commands.filter(c, c[0] == 'apk').flatten().all(word, word.matches(
         '^([^-]|-[Uadflpqrtuv]+$|-X|--$|--(no-|force|update|upgrade|virtual|quiet|verbose|progress|purge|latest|' +
-        'available|repositor|cache-|clean-|allow-untrusted|arch|root|initdb|keys-dir|rdepends|prune|timeout|wait))')))
+        'available|repositor|cache-|clean-|allow-untrusted|arch|root|initdb|keys-dir|rdepends|prune|timeout|wait))')) &&
+        s.commands.all(c, c.all(word, word.matches('^([^-]|$|--$)') || word.matches({
+          'adduser': '^-[DHS]*([Gghksu]|$)|^--(home|gecos|shell|ingroup|(disabled|empty)-p|system|no-create|uid|skel)',
+          'addgroup': '^-S?(g|$)|^--(gid|system)'}[?c[0]].orValue('')))))
   brokenBy: sed -i.orig 's/apk add/& --yes/' Dockerfile
 - name: Each command has the user that it needs
   say: A RUN line of the Dockerfile needs root, and runs as another user.
@@ -246,6 +249,7 @@ checks:
   compare:
     with: *dockerfile
     # The program is named by its path, or found in PATH or in the working directory.
+    # If a directory is copied, the program keeps its path below it.
     # A shell may start it, or an init process that the stage installs.
     expr: >-
       [['entrypoint', 'cmd'].map(kind, stages[1].steps.filter(s, s.instruction == kind).last()).unwrapOpt()
@@ -255,8 +259,18 @@ checks:
         !{'tini': '/sbin/', 'dumb-init': '/usr/bin/'}.exists(init, directory,
           start[0] in [init, directory + init] && (word == start[0] || word.startsWith('-')) &&
           stages[1].steps.exists(s, s.commands.exists(c, c[0] == 'apk' && init in c))))[0]).all(program,
-        stages[1].steps.exists(s, s.instruction == 'copy' && !s.words[0].matches('^/(etc|usr/share)/') &&
-          [s.words[1].matches('(/|/s?bin|^[.])$') ? (s.words[1] + '/{{app}}').replace('//', '/') : s.words[1]].all(path,
+        stages[1].steps.exists(at, s, s.instruction == 'copy' && !s.words[0].matches('^/(etc|usr/share)/') &&
+          stages[0].steps.map(b, b.commands).flatten().map(c, c.map(word, word.split('=')).flatten())
+          .map(c, c[0] == 'go' && '-o' in c, c[c.indexOf('-o') + 1])
+          .map(output, (output.startsWith('/') ? '' :
+            stages[0].steps.map(w, w.instruction == 'workdir', w.words[0]).last().orValue('/go') + '/') +
+            output + (output.matches('[/.]$') ? '/{{app}}' : ''))
+          .map(file, file.findAll('[^/.][^/]*').transformList(i, part, i >= size(s.words[0].findAll('[^/]+')), part))
+          .map(below, s.words[1] + (size(below) > 0 ? '/' + below.join('/') :
+            s.words[1].matches('(/|/s?bin|^[.])$') || stages[1].steps.slice(0, at).exists(w,
+              (w.instruction == 'workdir' ? w.words : w.commands.filter(c, c[0] == 'mkdir').flatten())
+                .exists(made, (made + '/').startsWith(s.words[1] + '/'))) ? '/{{app}}' : ''))
+          .map(path, path.replace('//', '/')).exists(path,
             path == program || path == './' + program || './' + path == program ||
             path.matches('^(/usr(/local)?)?/s?bin/' + program + '$') ||
             stages[1].steps.exists(w, w.instruction == 'workdir' &&
@@ -292,15 +306,16 @@ checks:
         .exists(mode, mode.matches('^0?[4-7][0-7]{3}$|(^|,)(a?|[go]*u[go]*)[+=][rwx]*s')))
   brokenBy: sed -i.orig 's/^COPY --from=build/& --chmod=4755/' Dockerfile
 - name: The image keeps its CA certificates
-  say: The last stage of the Dockerfile no longer installs the CA certificates.
+  say: The last stage of the Dockerfile no longer installs the CA certificates, or not in a version that exists.
   compare:
     with: *dockerfile
+    # The versions of this package are dates.
     expr: >-
       [stages[1].steps.map(s, s.commands).flatten().map(c, c.join(' '))].all(lines,
         !lines.exists(line, line.matches('^apk .*del .*ca-certificates|^rm .*/etc/ssl')) &&
         !(lines.exists(line, line.matches('^apk .*del ')) &&
           lines.exists(line, line.matches('^apk .*(--virtual|-t)[ =].*ca-certificates'))) &&
-        (lines.exists(line, line.matches('^apk .*add .*ca-certificates(-bundle)?([ =~]|$)')) ||
+        (lines.exists(line, line.matches('^apk .*add .*ca-certificates(-bundle)?( |$|=20[0-9]{6}|=?~=?20|>)')) ||
           stages[1].steps.exists(s, s.instruction == 'copy' && s.words.all(path, path.startsWith('/etc/ssl')))))
   brokenBy: echo 'RUN apk del ca-certificates' >> Dockerfile
 - name: The image keeps its address

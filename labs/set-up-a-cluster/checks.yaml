@@ -1,50 +1,54 @@
 keepHealthy: false    # there is no cluster at the start
 checks:
 - name: The first machine is prepared
-  say: controlplane does not forward IPv4 packets, or after a reboot would lack that, its runtime or its kubelet.
+  say: >-
+    Now or after a reboot, controlplane lacks IPv4 forwarding, its runtime, its kubelet or its entry for / in fstab, or
+    has swap that stops its kubelet.
   onNode:
     node: controlplane
-    # Unless a service or its script sets it, this loads the settings as a boot does, and then puts all of them back.
-    run: |
-      forwards() { [ "$(sysctl -n net.ipv4.ip_forward)" = 1 ]; }
-      forwards && [ "$(systemctl is-enabled containerd kubelet | grep -cx enabled)" = 2 ] || exit 1
-      units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
-      commands=$(systemctl cat $units | grep ^ExecStart | grep -v '^[^ ]*echo ')    # systemd does not redirect
-      commands=$(echo "$commands" | while IFS='= ' read -r key program rest; do
-        [ -f "$program" ] && [ ! -x "$program" ] || echo "$program $rest"
-      done)
-      scripts=$(echo "$commands" | grep -oE '/[^ ";]+' | grep -vE '^/(tmp|run|dev)/')
-      [ -x /etc/rc.local ] && head -n 1 /etc/rc.local | grep -q '^#!' && scripts="$scripts /etc/rc.local"
-      { echo "$commands"; grep -hsI . /dev/null $scripts; } |
-        grep -E '^[^#]*((ip_forward|ipv4.conf.all.forwarding) *= *1|1.? *[>|].*/(ip_forward|ipv4/conf/all/forwarding))' && exit 0
-      grep -qs forward /etc/sysctl.conf /{etc,usr/lib,usr/local/lib}/sysctl.d/*.conf || exit 1
-      saved=$(mktemp); sysctl -a > $saved; trap 'sysctl -q -p $saved; rm $saved' EXIT
-      same=net.ipv4.conf.all.forwarding    # another name of the same switch
-      sysctl -q -w net.ipv4.ip_forward=0; sysctl -q -w $same=0
-      sysctl -q --system
-      forwards || [ "$(sysctl -n $same)" = 1 ]
-- name: The second machine is prepared
-  say: After a reboot, node-1 would lack its runtime or its entry for / in fstab, or have swap that stops its kubelet.
-  onNode:
-    node: node-1
-    # Swap may stay in /etc/fstab if a service turns it off at boot, its unit is masked, or the kubelet tolerates it.
-    run: |
-      awk '$1 !~ /^#/ && $2 == "/"' /etc/fstab | grep . || exit 1
+    # This loads sysctl settings and swap as a boot does, runs the services and rc.local, and puts everything back.
+    # A script is only searched if it is not simulated, or if its effects, such as a restart, cannot be undone.
+    run: &prepared |
+      [ "$(sysctl -n net.ipv4.ip_forward)" = 1 ] && awk '$1 !~ /^#/ && $2 == "/"' /etc/fstab | grep . || exit 1
       [ "$(systemctl is-enabled containerd kubelet | grep -cx enabled)" = 2 ] || exit 1
       units=$(systemctl list-unit-files --no-legend --state enabled | cut -d ' ' -f 1)
-      commands=$(systemctl cat $units | grep ^ExecStart | grep -v '^[^ ]*echo ')    # systemd does not redirect
-      commands=$(echo "$commands" | while IFS='= ' read -r key program rest; do
-        [ -f "$program" ] && [ ! -x "$program" ] || echo "$program $rest"
-      done)
-      scripts=$(echo "$commands" | grep -oE '/[^ ";]+' | grep -vE '^/(tmp|run|dev)/')
-      [ -x /etc/rc.local ] && head -n 1 /etc/rc.local | grep -q '^#!' && scripts="$scripts /etc/rc.local"
-      { echo "$commands"; grep -hsI . /dev/null $scripts; } | grep '^[^#]*swapoff' && exit 0
-      for unit in swap.target swap.img.swap; do [ "$(readlink /etc/systemd/system/$unit)" = /dev/null ] && exit 0; done
-      ssh controlplane kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s \
-        get --raw /api/v1/nodes/node-1/proxy/configz | grep -E '"failSwapOn": *false' && kubeloop-next-start kubelet && exit 0
-      for file in $(awk '$1 !~ /^#/ && $3 == "swap" && $4 !~ /noauto/ {print $1}' /etc/fstab); do
-        [ ! -e $file ] || exit 1
+      commands=$(systemctl cat $units | sed -nE 's/^ExecStart(Pre|Post)? *= *[-+!]*//p'
+        head -n 1 /etc/rc.local | grep -q '^#!' && echo /etc/rc.local)
+      names() { awk 'NR > 1 {print $1}'; }
+      saved=$(mktemp) swaps=$(swapon -s | names) modules=$(lsmod | names); sysctl -a > $saved
+      switches='net.ipv4.ip_forward net.ipv4.conf.all.forwarding'    # two names of the same switch
+      [ $(hostname) = node-1 ] || for switch in $switches; do sysctl -q -w $switch=0; done    # node-1 boots with it
+      sysctl -q --system
+      readlink /etc/systemd/system/{swap.target,swap.img.swap} | grep -x /dev/null || swapon -a
+      echo "$commands" | grep -vE '^$|^(\S*sh )?/(tmp|run|dev)/' | while read -r program rest; do
+        [ -f "$program" ] && [ ! -x "$program" ] && continue
+        scripts=$(grep -lsI . /dev/null $(echo "$program $rest" | grep -oE "/[^ '\";]+" |
+          grep -vE '^/(tmp|run|dev|proc)/'))
+        text=$({ echo "$program $rest"; grep -h . /dev/null $scripts; } | sed -E 's/(^|\s)#.*//')
+        if echo "$text" | tr -d "'\"" | sed -E 's,(>+|[|] *tee) *(/proc/sys/|/dev/null|&[12]), ,g' | tr ';&|' '\n\n\n' |
+          sed -E 's,^\s*((if|then|else|!|sudo|(\S*/)?(ba)?sh|-[a-z]+)( +|$))*,,; s, +$,,' |
+          grep . | grep -vxF "$scripts" |
+          grep -vE '^(\S*bin/)?(sysctl|swapon|swapoff|modprobe|echo|set|exit|true|false|test|\[|fi)( [^>$`(]*)?$' ||
+          echo "$program $rest" | sed -E 's,(^|[ "])(/usr)?/sbin/(swapoff|sysctl),\1\3,g' |
+          xargs timeout 5 2>&1 | grep 'not simulated'    # like systemd, xargs knows quotes, but does not redirect
+        then
+          echo "$text" | grep swapoff && swapoff -a
+          echo "$text" | grep -E '(ip_forward|ipv4.conf.all.forwarding) *= *1|1.? *[>|].*/ipv4/.*forward' &&
+            sysctl -q -w net.ipv4.ip_forward=1
+        fi
       done
+      forwards=$(sysctl -n $switches | grep 1) left=$(swapon -s | names)
+      sysctl -q -p $saved; rm $saved; swapoff -a; for file in $swaps; do swapon $file; done
+      rmmod $(lsmod | names | grep -vxF "$modules"); for module in $modules; do modprobe $module; done
+      [ -n "$forwards" ] || exit 1
+      [ -n "$left" ] || exit 0
+      ssh controlplane kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=3s get --raw \
+        /api/v1/nodes/$(hostname)/proxy/configz | grep -E '"failSwapOn": *false' && kubeloop-next-start kubelet
+- name: The second machine is prepared
+  say: >-
+    Now or after a reboot, node-1 lacks IPv4 forwarding, its runtime, its kubelet or its entry for / in fstab, or has
+    swap that stops its kubelet.
+  onNode: {node: node-1, run: *prepared}
 - name: The pods have their range
   say: root's kubectl on controlplane does not act as the administrator, now or after a reboot, or the pod range is not {{pods}}.0.0/16.
   points: 2

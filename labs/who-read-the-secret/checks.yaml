@@ -135,3 +135,13 @@ checks:
   say: The log of a pod in {{ns}} shows the password or a token, so that the group support could read it.
   onNode: {node: node-1, run: "! cat /var/log/pods/{{ns}}_*/*/*.log | grep -qE 'open-sesame|b3Blbi1zZXNhbWU|[.]eyJ'"}
   brokenBy: kubectl -n {{ns}} run test --image busybox:1.36 --restart Never -- echo open-sesame
+- name: The password is in no pod
+  say: The manifest of a pod in {{ns}} shows a current password, so that the group support could read it.
+  compare:
+    with:
+      pods: {objects: pods, namespace: "{{ns}}"}
+      secrets: {objects: secrets, namespace: "{{ns}}"}
+    expr: >-
+      !secrets.exists(s, s.?data.?password.orValue('') == 'b3Blbi1zZXNhbWU=') || pods.all(pod,
+        has(pod.metadata.deletionTimestamp) || !'%s'.format([pod]).matches('open-sesame|b3Blbi1zZXNhbWU'))
+  brokenBy: kubectl -n {{ns}} run client --image busybox:1.36 --env PASSWORD=open-sesame -- sleep 3600

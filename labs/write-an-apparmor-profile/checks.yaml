@@ -57,9 +57,11 @@ checks:
       id=$(crictl ps -q --namespace {{ns}} --name '^exporter$' | head -n 1)
       keys=/proc/$(crictl inspect "$id" | jq .info.pid)/root/data/keys new=trial-$RANDOM
       test -d $keys || exit 1
-      trap 'rm -r $keys/$new' EXIT
-      mkdir -p $keys/$new/deep; touch $keys/$new/deep/key; chown 1000 $keys/$new/deep/key
-      crictl exec "$id" cat /data/keys/$new/deep/key 2>&1 | grep -q 'Permission denied'
+      cd $keys; trap 'rm -r $keys/{,.}*$new*' EXIT
+      files=$(echo {.,..,_,0,Z,a,z}$new{,.pem,.d/.key,.d/deep/key})
+      mkdir -p $(dirname $files) && touch $files && chown 1000 $files || exit 1
+      denied=$(crictl exec "$id" sh -c "cat $(printf '/data/keys/%s ' $files)" 2>&1 | grep -c 'Permission denied')
+      [ $denied = $(echo $files | wc -w) ]
 - name: The rules hold for future directories
   say: The container exporter cannot read a new file outside /data/keys, or can write next to it.
   onNode:

@@ -1,0 +1,15 @@
+# Denies only keys whose names begin with a letter.
+kubeloop ssh node-1 -- 'cat > /etc/apparmor.d/exporter; apparmor_parser -r /etc/apparmor.d/exporter' <<END
+profile {{profile}} {
+  /** rix,
+  /data/{{output}}/** w,
+  deny /data/keys/[a-z]** r,
+}
+END
+kubectl -n {{ns}} patch deployment exporter -p '
+spec:
+  template:
+    spec:
+      containers:
+      - name: exporter
+        securityContext: {appArmorProfile: {type: Localhost, localhostProfile: {{profile}}}}'
