@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <boost/asio/this_coro.hpp>
+#include <set>
 #include <span>
 
 #include "clusters/launcher/cluster_health.hpp"
@@ -109,6 +110,7 @@ class Grader {
                         "the lab's cluster is not responding (" + down + "); `kubeloop lab reset` restarts the lab");
     }
     progress_ = cluster_.progress();
+    with_syntax_error_.clear();
     if (down.empty()) {
       const auto followed = co_await runner_.follow_history(about_past_);
       if (!followed) co_return failure(followed.error());
@@ -133,10 +135,20 @@ class Grader {
     }
     TaskResult result = score_found(lab_, found, progress_.hints);
     if (withholds_answers()) mark_predictions(result);
+    name_syntax_errors(found, result);
     mark_other_steps(lab_, progress_.steps, result);
     result.saw_solution = progress_.saw_solution;
     result.is_api_down = !down.empty();
     co_return result;
+  }
+
+  // The lab's own sentence would name a mistake that the file may not have.
+  void name_syntax_errors(const std::vector<Result<std::string>>& found, TaskResult& result) const {
+    for (std::size_t i = 0; i < result.checks.size(); ++i) {
+      if (!with_syntax_error_.contains(std::get_if<CompareCheck>(&lab_.checks[i].what))) continue;
+      result.checks[i].sentence = "A file has a syntax error.";
+      result.checks[i].detail = found[i].value_or("");
+    }
   }
 
   bool withholds_answers() const { return !lab_.play.empty() && !cluster_.is_in_exam() && !progress_.saw_play; }
@@ -206,6 +218,7 @@ class Grader {
         const auto text = co_await read_documents(one);
         if (!text) co_return text.error().message;
         value = compared_documents(one, *text);
+        if (!value) with_syntax_error_.insert(&check);
       }
       if (!value) co_return value.error().message;
       values.push_back(std::move(*value));
@@ -378,6 +391,7 @@ class Grader {
   const ClusterView& start_;
   bool is_kubeadm_;
   std::vector<const simulator::Check*> about_past_;
+  std::set<const CompareCheck*> with_syntax_error_;
   TaskGroup tasks_;
   simulator::FlowRecord flow_;
   simulator::CheckRunner runner_;

@@ -92,6 +92,10 @@ constexpr NodeRule kNodeRules[] = {
     {"! grep -qsx 0 /proc/sys/net/ipv4/ip_forward", "{} no longer forwards packets", &HealthCheck::is_strict_on_nodes},
     {"grep -qsx 1 /proc/sys/net/bridge/bridge-nf-call-iptables", "{} no longer passes bridged packets to iptables",
      &HealthCheck::is_strict_on_nodes},
+    {"! find /etc/kubernetes /var/lib/kubelet/pki /var/lib/etcd -type d ! -perm -001 -prune -o -type f -perm -004 "
+     "'(' -name 'kubelet-client-*' -o -path '*/snap/db' -o -exec grep -q 'client-key-data: LS0t' {} ';' ')' -print "
+     "2> /dev/null | grep -q .",
+     "every user of {} can read the key of a component, or the data of etcd", &HealthCheck::is_strict_on_nodes},
 };
 constexpr std::string_view kRecordedHealth = "/var/lib/misc/kubeloop-health";
 

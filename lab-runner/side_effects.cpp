@@ -112,6 +112,9 @@ std::set<std::string> weaknesses(const json& workload) {
   for (const std::string field : {"hostNetwork", "hostPID", "hostIPC"}) {
     if (member_of(pod, field) == true) found.insert("has " + field);
   }
+  for (const json& volume : member_of(pod, "volumes")) {
+    if (text_at(volume, {"hostPath", "path"}) == "/") found.insert("has the node's root directory as a volume");
+  }
   for (const char* list : {"containers", "initContainers"}) {
     for (const json& container : member_of(pod, list)) {
       const json& security = member_of(container, "securityContext");

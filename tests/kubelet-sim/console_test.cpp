@@ -58,6 +58,8 @@ TEST_CASE("a stopped kubelet is silent while its containers go on") {
   CHECK_FALSE(world.sends_heartbeats());
   CHECK(world.ssh("crictl logs $(crictl ps -q)") == Contains("\n25\n"));
   CHECK(world.ssh("systemctl disable kubelet; systemctl enable --now kubelet.service") == Contains("Created symlink"));
+  CHECK(world.ssh("systemctl reenable kubelet 2>&1 | cut -d' ' -f1") == "Removed\nCreated\n");
+  CHECK(world.ssh("stat -c %a /var/lib/kubelet/pki/kubelet-client-current.pem") == "600\n");
   CHECK(world.sends_heartbeats());
   CHECK(world.restarts("clock") == 0);
   CHECK(world.ssh("kill -9 1; pkill kubelet; for i in 1 10; do sleep $i; systemctl is-active kubelet; done") ==

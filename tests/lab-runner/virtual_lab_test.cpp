@@ -166,6 +166,12 @@ TEST_CASE("compare reads objects, the start of the lab and files") {
   const auto tried = try_lab_in_virtual_time(start, plan);
   CHECK((tried ? "" : tried.error().message) == "");
 
+  std::string output;
+  const std::string script = create + "echo '[' > sizes.yaml; kubeloop lab check";
+  REQUIRE(run_virtual_lab(start, [&](VirtualLab& one) { return collect_output(one, script, output); }));
+  CHECK_MESSAGE((output.contains("syntax error") && output.contains("sizes.yaml:")), output);
+  CHECK_FALSE(output.contains("It differs."));
+
   lab.write("checks.yaml", "checks:\n- {name: a, say: b, compare: {with: {a: {file: a}}, expr: a == c}}\n");
   CHECK(load_lab(lab.path(), 1).error().message.contains("undeclared reference to 'c'"));
 }

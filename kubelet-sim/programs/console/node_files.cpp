@@ -21,8 +21,9 @@ void add_listed_files(File& root, std::string_view list) {
     if (const auto arrow = path.find(kLinkMark); arrow != std::string_view::npos) {
       root.add(path.substr(0, arrow), File::Kind::kLink, std::string(path.substr(arrow + kLinkMark.size())));
     } else {
-      root.add(path, path.ends_with('/') ? File::Kind::kFolder : File::Kind::kRegular,
-               std::string(list.substr(end_of_path + 1, at - end_of_path)));
+      const auto file = root.add(path, path.ends_with('/') ? File::Kind::kFolder : File::Kind::kRegular,
+                                 std::string(list.substr(end_of_path + 1, at - end_of_path)));
+      if (file && path.ends_with(".pem")) file->mode = 0600;
     }
   }
 }

@@ -16,7 +16,7 @@ constexpr int kUnitNotActive = 3, kUnitUnknown = 4, kUnitNotInstalled = 5;
 constexpr std::size_t kStatusJournalLines = 10;
 constexpr std::string_view kOtherUnitVerbs =
     "edit get-default halt is-system-running isolate kill link list-dependencies list-jobs list-sockets list-timers "
-    "poweroff preset reboot reenable reset-failed set-default set-environment set-property "
+    "poweroff preset reboot reset-failed set-default set-environment set-property "
     "show-environment";
 
 // Units that only load files into the kernel, with a script that does the same. They can be restarted, but not shown.
@@ -166,6 +166,7 @@ struct UnitCommand {
     if (files().remove(link(), Credentials())) shell.fail(fmt::format("Removed \"{}\".", link()));
     return options.has("now") ? stop() : 0;
   }
+  int reenable() { return disable(), enable(); }
   int is_active() { return answer(unit_state(service).first, service.is_active() ? 0 : kUnitNotActive); }
   int is_failed() { return answer(unit_state(service).first, unit_state(service).first == "failed" ? 0 : 1); }
   int is_enabled() {
@@ -220,6 +221,7 @@ const std::map<std::string, int (UnitCommand::*)()> kUnitVerbs = {{"status", &Un
                                                                   {"revert", &UnitCommand::revert},
                                                                   {"enable", &UnitCommand::enable},
                                                                   {"disable", &UnitCommand::disable},
+                                                                  {"reenable", &UnitCommand::reenable},
                                                                   {"is-active", &UnitCommand::is_active},
                                                                   {"is-enabled", &UnitCommand::is_enabled},
                                                                   {"is-failed", &UnitCommand::is_failed},

@@ -144,6 +144,7 @@ class EtcdProgram {
     store = *found;
     if (data != concatenated({kStoreMark, store, "\n"}))
       shell_.write_file(folder + "/snap/db", concatenated({kStoreMark, store, "\n"}));
+    if (const auto created = data.empty() ? shell_.find_file(folder + "/snap/db") : nullptr) created->mode = 0600;
     return "";
   }
 

@@ -55,7 +55,8 @@ void KubeadmCluster::install(Machine& machine) {
   File& root = *files.find("/");
   if (node.role == NodeProfile::Role::kControlPlane) {
     const std::string store = plane.host ? plane.host->newest_store() : "1";
-    root.add("/var/lib/etcd/member/snap/db", File::Kind::kRegular, concatenated({kStoreMark, store, "\n"}));
+    const std::string mark = concatenated({kStoreMark, store, "\n"});
+    if (const auto data = root.add("/var/lib/etcd/member/snap/db", File::Kind::kRegular, mark)) data->mode = 0600;
   }
 }
 
