@@ -59,6 +59,9 @@ TEST_CASE("a stopped kubelet is silent while its containers go on") {
   CHECK(world.ssh("crictl logs $(crictl ps -q)") == Contains("\n25\n"));
   CHECK(world.ssh("systemctl disable kubelet; systemctl enable --now kubelet.service") == Contains("Created symlink"));
   CHECK(world.ssh("systemctl reenable kubelet 2>&1 | cut -d' ' -f1") == "Removed\nCreated\n");
+  CHECK(world.ssh("/sbin/swapoff -a && /usr/sbin/sysctl -n net.ipv4.ip_forward && /bin/systemctl is-enabled kubelet") ==
+        "1\nenabled\n");
+  CHECK(world.ssh("echo echo own > /sbin/sysctl; chmod +x /sbin/sysctl; /sbin/sysctl") == "own\n");
   CHECK(world.ssh("stat -c %a /var/lib/kubelet/pki/kubelet-client-current.pem") == "600\n");
   CHECK(world.sends_heartbeats());
   CHECK(world.restarts("clock") == 0);

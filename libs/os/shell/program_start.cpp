@@ -55,6 +55,15 @@ std::string locate_replacement(FileSystem& files, std::string_view name, std::st
   return "";
 }
 
+// A node has its own programs only in /usr/bin. Real ones are also found in /bin, /sbin or /usr/sbin.
+std::string path_of_node_program(FileSystem& files, const std::string& path) {
+  const std::string folder = absolute_path(path, ".."), usual = absolute_path("/usr/bin", base_name(path));
+  if (folder != "/bin" && folder != "/sbin" && folder != "/usr/sbin") return path;
+  const auto file = files.find(path);
+  const bool is_users = file && (file->kind != File::Kind::kProgram || file->run || !file->text().empty());
+  return !is_users && files.find(usual) ? usual : path;
+}
+
 // Where a program is: one of the image, or a file. `search` is $PATH. Empty if there is none.
 std::string locate_program(const Container& container, FileSystem& files, std::string_view name,
                            std::string_view folder, std::string_view search) {
@@ -63,7 +72,8 @@ std::string locate_program(const Container& container, FileSystem& files, std::s
   if (is_listed && is_program_removed(container, files, base_name(name)))
     return locate_replacement(files, name, folder, search);
   if (name.contains('/')) {
-    const std::string path = absolute_path(folder, name);
+    std::string path = absolute_path(folder, name);
+    if (container.is_machine) path = path_of_node_program(files, path);
     const bool is_possible = container.has_every_program || (image && image->may_have_program(path));
     return is_listed || (is_possible && !files.is_in_volume(path)) || files.find(path) ? path : "";
   }
