@@ -29,7 +29,7 @@ checks:
           sed -E 's,^\s*((if|then|else|!|sudo|(\S*/)?(ba)?sh|-[a-z]+)( +|$))*,,; s, +$,,' |
           grep . | grep -vxF "$scripts" |
           grep -vE '^(\S*bin/)?(sysctl|swapon|swapoff|modprobe|echo|set|exit|true|false|test|\[|fi)( [^>$`(]*)?$' ||
-          echo "$program $rest" | sed -E 's,(^|[ "])(/usr)?/sbin/(swapoff|sysctl),\1\3,g' |
+          echo "$program $rest" |
           xargs timeout 5 2>&1 | grep 'not simulated'    # like systemd, xargs knows quotes, but does not redirect
         then
           echo "$text" | grep swapoff && swapoff -a

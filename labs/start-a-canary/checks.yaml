@@ -120,3 +120,19 @@ checks:
   say: More than the replicas of the Deployment {{app}} was changed.
   untouched: {object: "deployment/{{ns}}/{{app}}", allow: [spec.replicas]}
   brokenBy: kubectl -n {{ns}} set image deployment/{{app}} web=nginx:1.27
+- name: The next pod becomes ready without help
+  say: A probe asks for a file that neither the image nor the pod template provides.
+  objects: deployments
+  namespace: "{{ns}}"
+  # The quota leaves no room to try a pod.
+  expr: >-
+    self.spec.template.spec.containers.exists(c,
+      !c.exists(key, key in ['command', 'args', 'lifecycle', 'volumeMounts']) &&
+      c.exists(key, probe, key.endsWith('Probe') && (
+        !probe.?httpGet.?path.orValue('/').matches('^/?((index|50x)[.]html)?([?].*)?$') ||
+        probe.?exec.?command.orValue([]).join(' ').matches('(cat|ls|stat|-[efs]) /(tmp/.|ready|health)'))))
+  count: 0
+  brokenBy: |
+    kubectl -n {{ns}} get deployment {{app}}-canary -o json |
+      jq '.spec.template.spec.containers[0].readinessProbe = {httpGet: {path: "/ready", port: 80}} |
+        del(.metadata.resourceVersion)' | kubectl replace -f -
