@@ -185,6 +185,14 @@ TEST_CASE("a lab that protects the default bindings has them in the record of it
   CHECK(lab.start().objects->objects("clusterrolebindings").size() > 30);
 }
 
+TEST_CASE("the processes of many containers have different PIDs on their node") {
+  CHECK(learner_sees(R"x(
+kubectl create deployment a --replicas=50 --image=busybox --dry-run=client -o json -- sleep 999 |
+  jq '.spec.template.spec.containers |= [range(10) as $i | .[0] | .name = "c\($i)" | .image += ":1.36"]' |
+  kubectl create -f - > /dev/null
+sleep 45; kubeloop ssh node-1 -- 'pgrep -x sleep | sort -u | wc -l')x") == "500\n");
+}
+
 TEST_CASE("crictl shows the runtime handler of each pod") {
   CHECK(learner_sees(R"(
 echo '{"apiVersion":"node.k8s.io/v1","kind":"RuntimeClass","metadata":{"name":"own"},"handler":"runc"}' > class.json

@@ -10,6 +10,7 @@
 #include "kubelet-sim/runtime/handler_runs.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,15 +1,20 @@
 // `ps` and `pgrep` on a node: its own processes, and those of its containers.
+#include <algorithm>
+#include <set>
+
 #include "kubelet-sim/programs/console/tools.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
-// It follows from the container's id, so it stays the same as long as the process lives.
-int id_on_node(const NodeContainer& container, int id) {
+// It follows from the container's id, so it stays the same as long as the process lives, unless an older container
+// has taken the same range.
+int first_id_on_node(const NodeContainer& container, std::set<int>& taken) {
   constexpr int kFirstId = 100'000, kContainers = 30'000, kIdsInContainer = 100;
   int number = 0;
   for (char c : container.id()) number = (number * 31 + c) % kContainers;
-  return kFirstId + number * kIdsInContainer + id;
+  while (!taken.insert(number).second) ++number;
+  return kFirstId + number * kIdsInContainer;
 }
 
 }  // namespace
@@ -19,12 +24,15 @@ std::vector<NumberedProcess> node_processes(const Machine& machine) {
   for (const auto& [id, process] : machine.system->processes->by_id) {
     if (!process->line.empty()) all.push_back({id, id == 1 ? 0 : std::max(process->parent, 1), process});
   }
-  for (const auto& container : containers_on(machine.runtime, machine.node.name)) {
+  auto oldest_first = containers_on(machine.runtime, machine.node.name);
+  std::ranges::reverse(oldest_first);
+  std::set<int> taken;
+  for (const auto& container : oldest_first) {
+    const int first = first_id_on_node(container, taken);
     const Container& inside = *container.record.inside;
     for (const auto& [id, process] : inside.processes->by_id) {
       if (process->line.empty() || &process->container() != &inside) continue;
-      all.push_back(
-          {id_on_node(container, id), process->parent == 0 ? 1 : id_on_node(container, process->parent), process});
+      all.push_back({first + id, process->parent == 0 ? 1 : first + process->parent, process});
     }
   }
   std::ranges::stable_sort(all, {}, &NumberedProcess::id);
