@@ -13,5 +13,5 @@ spec:
           allowPrivilegeEscalation: false
           capabilities: {drop: [ALL], add: [NET_RAW]}'
 kubectl -n {{ns}} rollout status deployment/ledger
-kubectl -n {{ns}} debug "$(kubectl -n {{ns}} get pods -o name)" \
+kubectl -n {{ns}} debug "$(kubectl -n {{ns}} get pods --sort-by=.metadata.creationTimestamp -o name | tail -n 1)" \
   --image busybox:1.36 --target writer --profile sysadmin -- sleep infinity
