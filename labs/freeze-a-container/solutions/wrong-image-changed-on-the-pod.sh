@@ -10,4 +10,5 @@ spec:
         securityContext: {privileged: false, readOnlyRootFilesystem: true}
         volumeMounts: [{name: cache, mountPath: /var/cache/nginx}, {name: run, mountPath: /var/run}]'
 kubectl -n {{ns}} rollout status deployment {{app}}
+while kubectl -n {{ns}} get pods -o yaml | grep deletionTimestamp; do sleep 1; done
 kubectl -n {{ns}} set image pods -l app={{app}} web=nginx:1.26

@@ -6,4 +6,5 @@ kubectl -n kube-system get configmap coredns -o yaml |
   kubectl replace -f -
 kubectl -n kube-system rollout restart deployment coredns
 kubectl -n kube-system rollout status deployment coredns
+while kubectl -n kube-system get pods -o yaml | grep deletionTimestamp; do sleep 1; done
 kubectl -n kube-system label pods -l k8s-app=kube-dns k8s-app={{label}} --overwrite
