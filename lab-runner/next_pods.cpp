@@ -33,8 +33,7 @@ std::string exceeded_quota(const api::Pod& pod, const ClusterView& view) {
 }
 
 // The taints that follow a node's conditions come and go, for example while its kubelet restarts. They do not count.
-bool would_take_pod(const json& object, const api::Pod& pod) {
-  auto node = api::view_of<api::Node>(object);
+bool would_take_pod(api::Node node, const api::Pod& pod) {
   std::erase_if(node.spec.taints, [&pod](const api::Taint& taint) {
     const bool is_passing = taint.key.starts_with("node.kubernetes.io/") && taint.key != api::kTaintNodeUnschedulable;
     return is_passing || (!pod.spec.nodeName.empty() && taint.effect != "NoExecute");
@@ -44,8 +43,8 @@ bool would_take_pod(const json& object, const api::Pod& pod) {
 }
 
 // How many such pods fit, up to `most`. Other pods do not count, since they may end or be preempted.
-std::int64_t room_on_node(const json& node, const api::Pod& pod, std::int64_t most) {
-  auto free = api::read_amounts(api::view_of<api::Node>(node).status.allocatable);
+std::int64_t room_on_node(const api::Node& node, const api::Pod& pod, std::int64_t most) {
+  auto free = api::read_amounts(node.status.allocatable);
   const auto requests = api::pod_requests(pod);
   const auto is_too_much = [&free](const auto& request) { return request.second > free[request.first]; };
   std::int64_t count = 0;
@@ -59,13 +58,15 @@ std::string placement_obstacle(const json& workload, const api::Pod& pod, const 
                               api::number_at(api::member_of(workload, "spec"), "replicas"));
   auto unplaced = std::max<std::int64_t>(ready, 1);
   bool matches_any = false;
-  for (const auto& [name, node] : view.objects("nodes")) {
+  for (const auto& [name, object] : view.objects("nodes")) {
+    const auto node = api::view_of<api::Node>(object);
     if (!would_take_pod(node, pod)) continue;
     matches_any = true;
     unplaced -= room_on_node(node, pod, unplaced);
+    if (unplaced == 0) return "";
   }
   if (!matches_any) return "would match no node whose taints it tolerates";
-  return unplaced > 0 ? "would request more than the nodes have for each replica" : "";
+  return "would request more than the nodes have for each replica";
 }
 
 std::string missing_reference(const api::Pod& pod, const ClusterView& view) {
