@@ -36,6 +36,7 @@ constexpr SuggestedValues kSuggestedValues[] = {
     {"kubeloop sched", "--report", "html= json= junit= text="},
     {"kubeloop", "--report", "html= json="},
     {"kubeloop", "--track", "cka ckad cks kcna"},
+    {"kubeloop run", "--store", "etcd"},
     {"kubeloop", "--fault-areas", "api component disk node watch"},
     {"kubeloop", "--with", "controllers kubelets scheduler"},
     {"kubeloop", "--fail-if", "cpu evictions memory nodes pending skew stranded-gpus wait"},
@@ -64,7 +65,7 @@ const OptionHelp* option_wanting_value(const CommandHelp& command, const std::st
   return found == command.options.end() ? nullptr : &*found;
 }
 
-// Makes two words of "--time=real", which bash passes as three. The last word is that at the cursor.
+// Makes two words of "-nshop", and of "--time=real", which bash passes as three. The last word is that at the cursor.
 CompletionWords with_separate_values(const CompletionWords& words) {
   CompletionWords out;
   for (const auto& word : words) {
@@ -73,6 +74,8 @@ CompletionWords with_separate_values(const CompletionWords& words) {
       if (&word == &words.back()) out.emplace_back();
     } else if (word.starts_with("--") && equals != std::string::npos) {
       out.insert(out.end(), {word.substr(0, equals), word.substr(equals + 1)});
+    } else if (word.starts_with("-n") && word != "-n" && &word != &words.back()) {
+      out.insert(out.end(), {"-n", word.substr(2)});
     } else {
       out.push_back(word);
     }
@@ -140,6 +143,8 @@ class Finder {
   [[nodiscard]] CompletionWords values_of(const OptionHelp& option) const {
     const std::string& name = option.name;
     if (name == "--name" || name == "--on") return clusters_;
+    if (name == "COMPONENT" && prefix_.starts_with("kube-"))
+      return {"kube-apiserver", "kube-controller-manager", "kube-scheduler"};
     if (name == "COMPONENT") return simulator::component_names(simulator::ControlPlane());
     if (name == "ID") return lab_ids();
     if (name == "SCENARIO") return built_in_scenario_names();

@@ -74,6 +74,8 @@ awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
   if (const std::string context = current_context_in(command.kubeconfig); context != old_context)
     terminal.line(context.empty() ? "There is no current context now"
                                   : "The current context is now \"" + context + "\"");
+  if (lab::is_attempt(command.name))
+    terminal.line("This cluster belonged to a lab or an exam task, which starts from the beginning when you open it");
   if (record.plane.has_etcd && record.plane.etcd_members == 0) terminal.line("the keys in etcd are kept");
   if (!record.is_data_ours) terminal.line("the data in " + record.data_dir + " is kept");
   co_return 0;

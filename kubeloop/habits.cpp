@@ -41,6 +41,8 @@ std::string pointer_for_foreign_command(const std::vector<std::string>& argument
   for (const auto& [words, advice] : kForeignCommands) {
     if (typed.starts_with(fmt::format("{} ", words))) return fmt::format("unknown command \"{}\"; {}", words, advice);
   }
+  if (typed.starts_with("-n") || typed.starts_with("--name"))
+    return "options go after the command, as in `kubeloop explain web -n shop --name two`";
   if (arguments.size() == 2 && arguments[0] == "why" && !arguments[1].starts_with('-')) {
     return "`why` explains RBAC decisions: kubeloop why USER VERB TARGET. To see why an object is not ready, use "
            "`kubeloop explain " +

@@ -369,6 +369,8 @@ awaitable<Result<int>> lab_play(LabCall& /*call*/, Attempt& attempt) {
 }
 
 awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
+  if (!attempt.has_begun())
+    co_return failure(404, "NotFound", "this lab has no cluster to grade; `kubeloop lab reset` restarts the lab");
   const auto runs = co_await lab::revive_attempt(call.host, attempt);
   if (!runs) co_return failure(runs.error());
   std::string shown;

@@ -54,7 +54,7 @@ constexpr const char* kScenarioArgument =
     "common misunderstandings)";
 
 CommandOption add_changed_cluster(CommandLine& command, std::string& name) {
-  return command.add("--name", name, "name of the cluster (default: kubeloop)").named("NAME");
+  return command.add("--name", name, "name of the cluster (default: the current lab, or kubeloop)").named("NAME");
 }
 
 void add_asked_cluster(CommandLine& command, std::string& name, const std::string& words = "--name") {
@@ -288,7 +288,7 @@ void define_why(CommandLine& line, WhyCommand& why) {
   command.set_examples("kubeloop why jane delete pods");
   command.add("USER", why.user, "a name such as jane or system:serviceaccount:NAMESPACE:NAME").required();
   command.add("VERB", why.verb, "get, list, create, delete, ...").required();
-  command.add("TARGET", why.target, "RESOURCE[.GROUP][/NAME], or a path such as /metrics").required();
+  command.add("TARGET", why.target, "RESOURCE[.GROUP][[/NAMESPACE]/NAME], or a path such as /metrics").required();
   command.add("-n,--namespace", why.namespace_, "namespace of the resource").named("NAME").shows_default();
   command.add("-A,--all-namespaces", why.is_cluster_wide, "in all namespaces");
   command.add("--group,--as-group", why.groups, "a group in the user's certificate or token")

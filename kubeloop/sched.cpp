@@ -212,6 +212,7 @@ int run_sched_record(const SchedCommand& command) {
     return terminal.fail(written.error());
   bool are_valid = true;
   for (const auto& run : *recording) are_valid = print_recorded(run, *recording, terminal) && are_valid;
+  if (!are_valid) terminal.line("The recording was written, and contains this failure. Do not use it as a baseline.");
   return are_valid ? 0 : static_cast<int>(Verdict::kAssertion);
 }
 

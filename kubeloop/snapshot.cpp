@@ -62,7 +62,7 @@ void define_snapshot(CommandLine& line, SnapshotCommand& command) {
   restore.set_examples("kubeloop snapshot restore monday.snapshot --name two");
   for (auto* verb : {&save, &restore}) {
     verb->add("FILE", command.file, "the snapshot").required();
-    verb->add("--name", command.name, "name of the cluster (default: kubeloop)").named("NAME");
+    verb->add("--name", command.name, "name of the cluster (default: the current lab, or kubeloop)").named("NAME");
     add_output_option(*verb, command.output);
   }
 }

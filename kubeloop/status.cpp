@@ -196,9 +196,9 @@ awaitable<int> status(const Env& env, boost::asio::io_context& context, StatusCo
   if (command.output == "json") {
     print_json(status_json(*record, found));
   } else {
-    print_text(fmt::format("cluster {} ({}), Kubernetes {}, {} nodes, {}{}\n", record->name, server_url(*record),
-                           release_of(*record).text(), all_nodes(*record), record->store,
-                           is_etcd_foreign ? "" : " in " + record->data_dir));
+    print_text(fmt::format("cluster {} ({}), Kubernetes {}, {} node{}, {}{}\n", record->name, server_url(*record),
+                           release_of(*record).text(), all_nodes(*record), all_nodes(*record) == 1 ? "" : "s",
+                           record->store, is_etcd_foreign ? "" : " in " + record->data_dir));
     for (const auto& member : found.members) {
       if (is_etcd_foreign) print_text(fmt::format("etcd {}  {}\n", member.endpoint, member_detail(member)));
     }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include <span>
 #include <sstream>
 
 #include "libs/base/node_mode.hpp"
@@ -76,16 +77,28 @@ CommandHelp describe_command(const CLI::App& app) {
   return help;
 }
 
-// CLI11 would list them in reverse. A single word after a command without arguments is probably meant as its --name.
-std::string unexpected_arguments(const CLI::App& program) {
-  const auto words = program.remaining(true);
+// The option for which a stray word is probably meant.
+std::string option_for_value(const CLI::App& command, const std::string& word) {
+  if (command.get_option_no_throw("--pod") != nullptr) return "--pod";
+  if (word.find_first_of("./") != std::string::npos) return "--config";
+  return std::ranges::all_of(word, is_digit) ? "--nodes" : "--name";
+}
+
+// CLI11 would list them in reverse, and those after "--" apart.
+std::string unexpected_arguments(const CLI::App& program, std::span<char*> typed) {
+  auto words = program.remaining(true);
+  auto unplaced = words.begin();
+  for (const char* word : typed) {
+    const auto found = std::find(unplaced, words.end(), word);
+    if (found != words.end()) unplaced = std::rotate(unplaced, found, found + 1);
+  }
   if (words.size() != 1) return fmt::format("The following arguments were not expected: {}", fmt::join(words, " "));
   std::string text = "The following argument was not expected: " + words.front();
   const CLI::App& command = chosen_command(program);
   const auto positionals = command.get_options([](const CLI::Option* option) { return option->get_positional(); });
-  const CLI::Option* name = command.get_option_no_throw("--name");
-  if (name == nullptr || name->count() > 0 || !positionals.empty() || words.front().starts_with('-')) return text;
-  return fmt::format("{}; did you mean `{} --name {}`?", text, path_of_command(command), words.front());
+  const CLI::Option* meant = command.get_option_no_throw(option_for_value(command, words.front()));
+  if (meant == nullptr || meant->count() > 0 || !positionals.empty() || words.front().starts_with('-')) return text;
+  return fmt::format("{}; did you mean `{} {} {}`?", text, path_of_command(command), meant->get_name(), words.front());
 }
 
 }  // namespace
@@ -265,7 +278,7 @@ std::optional<int> CommandLine::parse(int argc, char** argv) {
     if (commands_of(command).empty() || !command.remaining().empty()) {
       auto problem = unknown_option();
       const bool has_extras = dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr;
-      if (problem.empty() && has_extras) problem = unexpected_arguments(*app_);
+      if (problem.empty() && has_extras) problem = unexpected_arguments(*app_, {argv + 1, argv + argc});
       return refuse(problem.empty() ? error.what() : problem);
     }
     fmt::print(stderr, "{}", help_text(describe_command(command)));

@@ -60,6 +60,12 @@ class HabitsTest(unittest.TestCase):
     def test_wrong_usage_gets_a_hint(self):
         for line, hint in [("create cluster", "`kubeloop up`"),
                            ("up two", "did you mean `kubeloop up --name two`"),
+                           ("up 5", "`kubeloop up --nodes 5`"),
+                           ("up cluster.yaml", "`kubeloop up --config cluster.yaml`"),
+                           ("down cluster.yaml", "not expected: cluster.yaml\n"),
+                           ("flow web", "`kubeloop flow --pod web`"),
+                           ("-n shop explain web", "options go after the command"),
+                           ("list a -- b c", "not expected: a b c\n"),
                            ("up a b c", "not expected: a b c\n"),
                            ("why a b c d", "not expected: d\n"),
                            ("why pod/web", "use `kubeloop explain pod/web`"),
@@ -116,6 +122,30 @@ class HabitsTest(unittest.TestCase):
             (self.home / "s.yaml").write_text(SCENARIO + spec)
             printed = self.kubeloop("run", "s.yaml", "--time", "virtual", code=4).stdout
             self.assertEqual(printed.count("expected 7"), 1, printed)
+
+    def test_a_failure_is_not_blamed_on_the_last_write_or_recorded_silently(self):
+        (self.home / "s.yaml").write_text(SCENARIO + "  steps: [{delete: {object: pod/default/none}}]")
+        self.assertIn("may be unrelated", self.kubeloop("run", "s.yaml", "--time", "virtual", code=1).stdout)
+        self.assertIn("contains this failure", self.kubeloop("sched", "record", "s.yaml", "-o", "a", code=4).stderr)
+
+    def test_slashes_in_the_targets_of_why_and_reach(self):
+        def asked(target):
+            return json.loads(self.kubeloop("why", "jane", "get", *target.split(), "-ojson", code=4).stdout)["request"]
+
+        self.start_shop()
+        self.assertIn(", 1 node, ", self.kubeloop("status").stdout)
+        for long, short in [("pods/shop/web", "pods/web -n shop"),
+                            ("deploy.apps/shop/web/scale", "deploy/web -n shop --subresource scale"),
+                            ("pods/web/log", "pods/web --subresource log"),
+                            ("nodes/a/proxy", "nodes/a --subresource proxy")]:
+            self.assertEqual(asked(long), asked(short))
+        self.assertEqual(asked("signers/example.com/a")["resourceAttributes"]["name"], "example.com/a")
+        for line, hint in [("why jane get pods/shop/web -n other", "different namespaces"),
+                           ("why jane get pods/shop/web -A", "different namespaces"),
+                           ("why jane get nodes/shop/a", "not of the form RESOURCE/NAME"),
+                           ("why jane get pods//web", "not of the form"),
+                           ("reach shop/web default/kubernetes:443", "SERVICE.NAMESPACE:PORT")]:
+            self.assertIn(hint, self.kubeloop(*line.split(), code=1).stderr)
 
     def test_names_of_pods_and_components(self):
         self.start_shop()

@@ -48,6 +48,7 @@ TEST_CASE("the options of a command, and their values") {
 TEST_CASE("pods, nodes and namespaces come from the cluster and the namespace that the line names") {
   CHECK(at({"explain", ""}).words == Words{"pods-in-default-of-"});
   CHECK(at({"explain", "-n", "shop", "--name=two", ""}).words == Words{"pods-in-shop-of-two"});
+  CHECK(at({"explain", "-nshop", ""}).words == Words{"pods-in-shop-of-"});
   CHECK(at({"explain", "shop/"}).words == Words{"shop/pods-in-shop-of-"});
   CHECK(at({"explain", "deploy/"}).words == Words{"deploy/deployments-in-default-of-"});
   CHECK(at({"explain", "web", "--node", ""}).words == Words{"nodes-in--of-"});
@@ -69,11 +70,13 @@ TEST_CASE("values that depend on the command, and topics") {
   CHECK(at({"sched", "diff", "--report", "t"}).words == Words{"text="});
   CHECK(at({"why", "jane", "de"}).words == Words{"delete", "deletecollection"});
   CHECK(at({"run", "-l", "suite=fl"}).words == Words{"suite=flow"});
+  CHECK(at({"run", "--store", ""}).words == Words{"etcd"});
   CHECK(at({"help", "troubl"}).words == Words{"troubleshooting"});
 }
 
 TEST_CASE("positional arguments") {
   CHECK(at({"logs", ""}).words == Words{"apiserver", "controller-manager", "kubelet-sim", "scheduler"});
+  CHECK(at({"logs", "kube-s"}).words == Words{"kube-scheduler"});
   CHECK(at({"completion", "z"}).words == Words{"zsh"});
   CHECK(at({"run", "scen"}).are_files);
   CHECK(at({"run", "pod-"}).words == Words{"pod-creation", "pod-pending"});

@@ -302,7 +302,15 @@ class Labs(Case):
             self.box.kubeloop("lab", "reset")
             self.assertEqual(self.box.grade("lab", "check"), 0)
 
-    def test_an_exam_does_not_count_such_a_task(self):
+    def test_a_lab_whose_cluster_is_deleted_gets_no_grade(self):
+        self.use_test_lab()
+        self.box.kubeloop("lab", "start", LAB)
+        self.assert_fails(f"down --name lab-{LAB}", "belonged to a lab", 0)
+        self.assert_fails(f"lab check {LAB}", "no cluster to grade")
+        self.box.kubeloop("lab", "reset", LAB)
+        self.assertEqual(self.box.grade("lab", "check"), 0)
+
+    def test_an_exam_does_not_count_a_task_that_has_lost_its_nodes(self):
         lab = self.use_test_lab()
         shutil.copytree(lab, lab.with_name("second"))
         self.box.kubeloop("exam", "start", "--track=cka")

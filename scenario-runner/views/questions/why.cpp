@@ -25,6 +25,38 @@ const api::KindInfo* kind_called(const std::string& word, std::string_view group
   return nullptr;
 }
 
+bool is_subresource_of(const api::KindInfo& kind, std::string_view word) {
+  return std::ranges::count(kind.subresources, word, &api::SubresourceInfo::name) > 0;
+}
+
+// Reduces the target RESOURCE[/NAMESPACE]/NAME[/SUBRESOURCE] of a known kind to RESOURCE/NAME. Other resources, such as
+// signers, have slashes in their names.
+Result<AccessQuestion> with_short_target(AccessQuestion question, const CustomKindPtr& custom) {
+  constexpr std::size_t kShortParts = 2;
+  auto parts = split(question.target, '/');
+  if (parts.size() <= kShortParts || parts[0].empty()) return question;
+  const auto dot = parts[0].find('.');
+  const auto group = dot == std::string_view::npos ? "" : parts[0].substr(dot + 1);
+  const auto* kind = custom ? &custom->info : kind_called(to_lower(parts[0].substr(0, dot)), group);
+  if (kind == nullptr) return question;
+  if (question.subresource.empty() && is_subresource_of(*kind, parts.back())) {
+    question.subresource = parts.back();
+    parts.pop_back();
+  }
+  const auto refuse = [&question](std::string_view problem) {
+    return failure(400, "BadRequest", fmt::format("\"{}\" {}", question.target, problem));
+  };
+  if (parts.size() > kShortParts + (kind->is_namespaced ? 1 : 0) || std::ranges::count(parts, "") > 0)
+    return refuse(fmt::format("is not of the form RESOURCE{}/NAME", kind->is_namespaced ? "[/NAMESPACE]" : ""));
+  if (parts.size() > kShortParts) {
+    if (question.is_cluster_wide || (question.namespace_ != "default" && question.namespace_ != parts[1]))
+      return refuse("and -n or -A name different namespaces");
+    question.namespace_ = parts[1];
+  }
+  question.target = fmt::format("{}/{}", parts[0], parts.back());
+  return question;
+}
+
 apiserver::Access asked_access(const AccessQuestion& question, const apiserver::User& user,
                                const CustomKindPtr& custom) {
   if (question.target.starts_with('/'))
@@ -45,8 +77,7 @@ apiserver::Access asked_access(const AccessQuestion& question, const apiserver::
     access.group = kind->group;
     is_namespaced = kind->is_namespaced;
     // "pods/log", as a role has it, hardly means a pod with that name.
-    const bool is_subresource = std::ranges::count(kind->subresources, access.name, &api::SubresourceInfo::name) > 0;
-    if (is_subresource && access.subresource.empty()) std::swap(access.name, access.subresource);
+    if (is_subresource_of(*kind, access.name) && access.subresource.empty()) std::swap(access.name, access.subresource);
   }
   // The path of a creation has no name, so resourceNames cannot allow it.
   if (access.verb == "create" && access.subresource.empty()) access.name = "";
@@ -109,7 +140,9 @@ awaitable<Result<AccessAnswer>> explain_permission(http::Transport& hub, AccessQ
     if (!served) co_return failure(served.error());
     target = std::move(*served);
   }
-  const auto access = asked_access(question, user, target.custom);
+  const auto shortened = with_short_target(question, target.custom);
+  if (!shortened) co_return failure(shortened.error());
+  const auto access = asked_access(*shortened, user, target.custom);
   const auto review = api::json_text(nlohmann::json{{"spec", apiserver::review_spec(access)}});
   const auto answer = co_await client.raw("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews",
                                           "application/json", review, client::Cause());

@@ -67,8 +67,9 @@ std::string faults_text(const RunReport& report) {
     out += fmt::format("  WRONG  {:>9.3f}s  {}: {}\n", at(report.violation->time), report.violation->checker,
                        report.violation->text);
   }
+  const char* first = report.violation ? "" : "the cluster's last write, which may be unrelated: ";
   for (std::size_t i = 0; i < report.causes.size(); ++i) {
-    out += fmt::format("         {}{}\n", i == 0 ? "" : "because of ", printable_line(report.causes[i]));
+    out += fmt::format("         {}{}\n", i == 0 ? first : "because of ", printable_line(report.causes[i]));
   }
   return out;
 }

@@ -44,6 +44,11 @@ awaitable<Result<std::string>> fetch_text(http::Transport& hub, http::Request re
 
 awaitable<Result<nlohmann::json>> ask_kubelet_for_reach(http::Transport& hub, std::string namespace_, std::string pod,
                                                         std::string target) {
+  // As a URL, "shop/web:80" would mean the host "shop".
+  if (const auto colon = target.find(':'); colon != std::string::npos && target.find('/') < colon) {
+    const auto text = fmt::format("write \"{}\" as SERVICE.NAMESPACE:PORT, or as a URL with http://", target);
+    if (target.find('?') > colon) co_return failure(400, "BadRequest", text);
+  }
   const auto space = http::url_encode(namespace_), name = http::url_encode(pod);
   // Any node can answer for the imaginary pod.
   const auto path = name == "-" ? "/api/v1/nodes?limit=1" : api::kPods.path(space, name);
