@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/spec/object_reference.hpp"
@@ -14,6 +15,7 @@
 #include "kubeloop/manual_pages.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/codec/yaml.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/api_client.hpp"
@@ -114,6 +116,18 @@ const OptionHelp* open_positional(const TypedLine& line) {
   return nullptr;
 }
 
+// Those of one built-in exam, or of all if `track` is empty.
+CompletionWords exam_domains(const std::string& track) {
+  const auto file = std::ranges::find(built_in_files(), "labs/tracks.yaml", &BuiltInFile::path);
+  const auto documents = api::parse_yaml(file->text, file->path).value();
+  std::set<std::string> names;
+  for (const auto& exam : api::member_of(documents.front().value, "exams").items()) {
+    if (!track.empty() && exam.key() != track) continue;
+    for (const auto& domain : api::member_of(exam.value(), "domains").items()) names.insert(domain.key());
+  }
+  return {names.begin(), names.end()};
+}
+
 class Finder {
  public:
   Finder(const TypedLine& line, const std::string& prefix, const CompletionWords& clusters, const ObjectLookup& lookup)
@@ -147,6 +161,7 @@ class Finder {
       return {"kube-apiserver", "kube-controller-manager", "kube-scheduler"};
     if (name == "COMPONENT") return simulator::component_names(simulator::ControlPlane());
     if (name == "ID") return lab_ids();
+    if (name == "--domain") return exam_domains(line_.value_of("--track"));
     if (name == "SCENARIO") return built_in_scenario_names();
     if (name == "--selector") return built_in_scenario_labels();
     if (name == "--namespace") return objects("namespaces", "");

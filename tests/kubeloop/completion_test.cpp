@@ -67,6 +67,8 @@ TEST_CASE("values are completed after an equals sign too, as bash and as zsh pas
 
 TEST_CASE("values that depend on the command, and topics") {
   CHECK(at({"lab", "list", "--track", "ck"}).words == Words{"cka", "ckad", "cks"});
+  CHECK(at({"lab", "list", "--domain", "tr"}).words == Words{"troubleshooting"});
+  CHECK(at({"lab", "list", "--track", "cks", "--domain", "tr"}).words.empty());
   CHECK(at({"sched", "diff", "--report", "t"}).words == Words{"text="});
   CHECK(at({"why", "jane", "de"}).words == Words{"delete", "deletecollection"});
   CHECK(at({"run", "-l", "suite=fl"}).words == Words{"suite=flow"});
