@@ -204,6 +204,8 @@ foreach(lab IN LISTS labs_on_daemons)
   list(APPEND labs labs/daemons/${lab})
 endforeach()
 set_tests_properties(${labs} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+# It has the most solutions, and runs five clusters at once, so it needs a larger share of the CPU.
+set_tests_properties(labs/daemons/audit-log-shows-passwords PROPERTIES PROCESSORS 4)
 
 add_library(faulty_disk MODULE persistence/faulty_disk.cpp)
 add_dependencies(test_persistence faulty_disk)
