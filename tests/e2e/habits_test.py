@@ -140,6 +140,8 @@ class HabitsTest(unittest.TestCase):
                             ("nodes/a/proxy", "nodes/a --subresource proxy")]:
             self.assertEqual(asked(long), asked(short))
         self.assertEqual(asked("signers/example.com/a")["resourceAttributes"]["name"], "example.com/a")
+        for url in ["none/items:list", "none/v1/items:1", "none/?at=1:30"]:
+            self.assertIn("no Service none", self.kubeloop("reach", "shop/web", url, code=4).stdout)
         for line, hint in [("why jane get pods/shop/web -n other", "different namespaces"),
                            ("why jane get pods/shop/web -A", "different namespaces"),
                            ("why jane get nodes/shop/a", "not of the form RESOURCE/NAME"),

@@ -5,6 +5,7 @@
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/resource.hpp"
+#include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 #include "scenario-runner/views/stage/recording.hpp"
 #include "scenario-runner/views/story/plain_words.hpp"
@@ -45,9 +46,11 @@ awaitable<Result<std::string>> fetch_text(http::Transport& hub, http::Request re
 awaitable<Result<nlohmann::json>> ask_kubelet_for_reach(http::Transport& hub, std::string namespace_, std::string pod,
                                                         std::string target) {
   // As a URL, "shop/web:80" would mean the host "shop".
-  if (const auto colon = target.find(':'); colon != std::string::npos && target.find('/') < colon) {
+  const auto sides = split(target, ':');
+  const bool has_port = sides.size() == 2 && parse_number<int>(sides[1].substr(0, sides[1].find('/'))).has_value();
+  if (has_port && std::ranges::count(sides[0], '/') == 1 && !target.contains('?')) {
     const auto text = fmt::format("write \"{}\" as SERVICE.NAMESPACE:PORT, or as a URL with http://", target);
-    if (target.find('?') > colon) co_return failure(400, "BadRequest", text);
+    co_return failure(400, "BadRequest", text);
   }
   const auto space = http::url_encode(namespace_), name = http::url_encode(pod);
   // Any node can answer for the imaginary pod.
