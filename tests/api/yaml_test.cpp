@@ -260,6 +260,31 @@ TEST_CASE("yaml: limits") {
   CHECK(yaml_error(anchors).ends_with("more than 100000 values"));
 }
 
+TEST_CASE("yaml: large JSON beyond a limit is refused as a whole") {
+  const std::string brackets(kMaxYamlBytes - 20, '[');
+  std::string numbers = "1";
+  for (std::size_t i = 2; i < kMaxYamlValues; ++i) numbers += ",1";
+  CHECK(yaml_error("{\"a\": " + brackets) == "f:1:1: nested deeper than 100 levels");
+  CHECK(yaml_error("[" + numbers + ",1]") == "f:1:1: more than 100000 values");
+  CHECK(parse_one("[" + numbers + "]").size() == kMaxYamlValues - 1);
+  const std::string text = brackets.substr(0, kMaxYamlValues);
+  CHECK(parse_one(std::string(100, '[') + '"' + text + '"' + std::string(100, ']')).flatten().front() == text);
+  CHECK(parse_one("['" + text + "']")[0] == text);
+}
+
+TEST_CASE("yaml: the number of values below a long key is limited") {
+  const std::string key(kMaxYamlValues, 'k');
+  std::string list = "? " + key + "\n:\n";
+  std::string map = list;
+  CHECK(parse_one(list + "- 1\n- 2\n")[key].size() == 2);
+  for (int i = 0; i < 2000; ++i) {
+    list += "- 1\n";
+    map += "  a" + std::to_string(i) + ": 1\n";
+  }
+  CHECK(yaml_error(list).contains("too many values below a path of 100006 bytes"));
+  CHECK(yaml_error(map).contains("too many values below a path of 100006 bytes"));
+}
+
 TEST_CASE("yaml: writing") {
   CHECK(to_yaml(json::parse(R"({"kind":"Pod","apiVersion":"v1","metadata":{"labels":{},"name":"a"},
                                "spec":{"containers":[{"name":"c","args":["a","b"],"ports":[]}],"n":5,"x":null}})")) ==

@@ -17,19 +17,20 @@ namespace {
 
 using nlohmann::json;
 
-void note_duplicates(const JsonNode& node, const std::string& path, std::vector<std::string>& out) {
-  if (node.kind == JsonNode::Kind::kList) {
-    for (std::size_t i = 0; i < node.children.size(); ++i) {
-      note_duplicates(node.children[i], fmt::format("{}[{}]", path, i), out);
-    }
-    return;
-  }
+// `path` is extended in place: a copy for each value would be slow below a long key.
+void note_duplicates(const JsonNode& node, std::string& path, std::vector<std::string>& out) {
+  const std::size_t size = path.size();
   std::map<std::string_view, bool> seen;
-  for (const JsonNode& child : node.children) {
-    const std::string child_path = path.empty() ? child.key : path + "." + child.key;
-    const bool is_new = seen.emplace(child.key, true).second;
-    if (!is_new && out.size() < kMaxWarnings) out.push_back(fmt::format("duplicate field \"{}\"", child_path));
-    if (!child.children.empty()) note_duplicates(child, child_path, out);
+  for (std::size_t i = 0; i < node.children.size() && out.size() < kMaxWarnings; ++i) {
+    const JsonNode& child = node.children[i];
+    if (node.kind == JsonNode::Kind::kList) {
+      path += fmt::format("[{}]", i);
+    } else {
+      path.append(path.empty() ? "" : ".").append(child.key);
+      if (!seen.emplace(child.key, true).second) out.push_back(fmt::format("duplicate field \"{}\"", path));
+    }
+    note_duplicates(child, path, out);
+    path.resize(size);
   }
 }
 
@@ -171,7 +172,7 @@ Result<json> parse_json(std::string_view text, std::vector<std::string>* duplica
   if (is_within_values(text) && parse_plain_document(text, plain)) return plain;
   auto tree = parse_json_tree(text);
   if (!tree) return std::unexpected(std::move(tree.error()));
-  if (duplicates != nullptr) note_duplicates(*tree, "", *duplicates);
+  if (std::string path; duplicates != nullptr) note_duplicates(*tree, path, *duplicates);
   return from_tree(std::move(*tree));
 }
 

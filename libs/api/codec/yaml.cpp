@@ -13,6 +13,8 @@
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
 
+#include "libs/api/codec/json.hpp"
+#include "libs/api/codec/json_tree.hpp"
 #include "libs/api/codec/yaml_text.hpp"
 #include "libs/api/field_error.hpp"
 #include "libs/base/utf8.hpp"
@@ -29,6 +31,10 @@ struct Refusal {
   Position position;
   std::string message;
 };
+
+Refusal too_deep(const Position& at) {
+  return Refusal{at, fmt::format("nested deeper than {} levels", kMaxYamlDepth)};
+}
 
 Position position_of(const YAML::Mark& mark) {
   return {mark.line + 1, mark.column + 1};
@@ -191,13 +197,19 @@ class Builder : public YAML::EventHandler {
     }
   }
 
-  static Refusal too_deep(const Position& at) {
-    return Refusal{at, fmt::format("nested deeper than {} levels", kMaxYamlDepth)};
-  }
-
   void spend(const Position& at, std::size_t values) {
     if (values > values_left_) throw Refusal{at, fmt::format("more than {} values", kMaxYamlValues)};
     values_left_ -= values;
+  }
+
+  // Each position is stored with its whole path, so a long path counts towards the limit.
+  void record_position(std::map<std::string, Position>& positions, const Position& at) {
+    constexpr std::size_t kPathBytesPerValue = 1024;
+    const std::size_t values = pointer_.size() / kPathBytesPerValue;
+    if (values > values_left_)
+      throw Refusal{at, fmt::format("too many values below a path of {} bytes", pointer_.size())};
+    values_left_ -= values;
+    positions[pointer_] = at;
   }
 
   // Stores a copy of an anchored value for its aliases. The copy counts towards the limit.
@@ -217,7 +229,7 @@ class Builder : public YAML::EventHandler {
       append_step(pointer_, frame.value.is_array() ? std::to_string(frame.value.size()) : frame.key);
       if (frame.is_merge) return;
     }
-    document_.positions[pointer_] = at;
+    record_position(document_.positions, at);
   }
 
   void open(const Position& at, const std::string& tag, YAML::anchor_t anchor, json empty) {
@@ -266,7 +278,7 @@ class Builder : public YAML::EventHandler {
     }
     pointer_.resize(frame.pointer_size);
     append_step(pointer_, frame.key);
-    document_.key_positions[pointer_] = at;
+    record_position(document_.key_positions, at);
   }
 
   // Adds a complete value to its list or map, or makes it the document.
@@ -378,12 +390,25 @@ std::optional<Refusal> find_misread_document(std::string_view text, const Builde
   return std::nullopt;
 }
 
+// yaml-cpp scans a whole JSON document before the builder can apply a limit, and needs 200 bytes for each bracket.
+std::optional<Refusal> find_json_beyond_limits(std::string_view text) {
+  static_assert(kMaxJsonDepth == kMaxYamlDepth && kMaxJsonValues == kMaxYamlValues);
+  if (text.size() <= kMaxYamlValues) return std::nullopt;
+  const auto tree = parse_json_tree(text.substr(0, kMaxJsonBytes));
+  if (tree) return std::nullopt;
+  const std::string& message = tree.error().message;
+  if (message.ends_with("exceeded max depth")) return too_deep({1, 1});
+  if (message.starts_with("more than")) return Refusal{{1, 1}, message};
+  return std::nullopt;
+}
+
 }  // namespace
 
 Result<std::vector<YamlDocument>> parse_yaml(std::string_view text, std::string_view name, RepeatedKeys repeated) {
   if (text.size() > kMaxYamlBytes) return refused(name, {1, 1}, fmt::format("larger than {} bytes", kMaxYamlBytes));
   if (auto bad = find_bad_character(text)) return refused(name, *bad, "control characters or bytes that are not UTF-8");
   if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
+  if (auto excess = find_json_beyond_limits(text)) return refused(name, excess->position, excess->message);
   // kubectl ends the last line of a file, which shows in a block scalar. The API server takes a body as it is.
   std::string ended;
   if (repeated == RepeatedKeys::kRefuse && !text.ends_with('\n')) ended = std::string(text) + '\n';
