@@ -36,6 +36,8 @@ awaitable<Result<void>> show_next_step(LabCall& call, lab::Attempt& attempt, boo
 awaitable<Result<int>> lab_skip(LabCall& call, lab::Attempt& attempt) {
   if (!lab::has_next_step(attempt.lab, attempt.progress.steps))
     co_return failure(400, "BadRequest", "this lab has no next step to skip to");
+  if (!attempt.has_begun())
+    co_return failure(404, "NotFound", "this lab has no cluster; `kubeloop lab reset` restarts the lab");
   auto done = co_await lab::revive_attempt(call.host, attempt);
   if (done) done = co_await show_next_step(call, attempt, false);
   if (!done) co_return failure(done.error());

@@ -126,6 +126,8 @@ class Steps(unittest.TestCase):
         self.assertIn("no next step", self.run_kubeloop("lab", "skip", code=1))
         self.run_kubeloop("lab", "reset")
         self.assertIn("Step 1 of 2: Make", self.run_kubeloop("lab", "task"))
+        self.run_kubeloop("down", "--name", "lab-own")
+        self.assertIn("has no cluster", self.run_kubeloop("lab", "skip", "own", code=1))
 
     def test_a_lab_with_steps_is_linted(self):
         self.assertIn("100 % after it", self.run_kubeloop("lab", "lint", "--virtual", "own"))
