@@ -26,18 +26,25 @@ bool concerns(const FlowEvent& event, const std::string& pod) {
   return parts.resource == "events" && (parts.namespace_ + "/" + parts.name).starts_with(pod + ".");
 }
 
-void print_flow(const FlowCommand& command, const std::string& line) {
-  std::fputs(line.c_str(), stdout);
-  if (command.is_following) std::fflush(stdout);
-}
+struct FlowOutput {
+  const FlowCommand& command;
+  bool has_printed = false;
 
-awaitable<int> flow_of_one(http::Transport& hub, FlowCommand command, Terminal& terminal) {
-  const TakeFlowLine print = [&command](std::string_view line) {
+  void print(const std::string& line) {
+    has_printed = true;
+    std::fputs(line.c_str(), stdout);
+    if (command.is_following) std::fflush(stdout);
+  }
+};
+
+awaitable<int> flow_of_one(http::Transport& hub, FlowOutput& output, Terminal& terminal) {
+  const FlowCommand& command = output.command;
+  const TakeFlowLine print = [&](std::string_view line) {
     const auto event = parse_flow_event(line);
     if (!event || !concerns(*event, command.pod)) return true;
-    print_flow(command, command.output == "json"
-                            ? std::string(line) + "\n"
-                            : fmt::format("{} {}\n", api::format_micro_time(event->time), flow_line(*event)));
+    output.print(command.output == "json"
+                     ? std::string(line) + "\n"
+                     : fmt::format("{} {}\n", api::format_micro_time(event->time), flow_line(*event)));
     return true;
   };
   const std::string query = command.is_following ? "from=1&follow=true" : "from=1";
@@ -62,11 +69,12 @@ std::string merged_flow_json(const FlowEvent& event) {
   return line + "}\n";
 }
 
-awaitable<int> flow_of_several(const Env& env, std::vector<NamedHub> hubs, ClusterRecord record, FlowCommand command,
+awaitable<int> flow_of_several(const Env& env, std::vector<NamedHub> hubs, ClusterRecord record, FlowOutput& output,
                                Terminal& terminal) {
-  const TakeFlowEvent print = [&command](const FlowEvent& event) {
+  const FlowCommand& command = output.command;
+  const TakeFlowEvent print = [&](const FlowEvent& event) {
     if (!concerns(event, command.pod)) return true;
-    print_flow(command, command.output == "json" ? merged_flow_json(event) : merged_flow_text(event));
+    output.print(command.output == "json" ? merged_flow_json(event) : merged_flow_text(event));
     return true;
   };
   if (command.is_following) {
@@ -89,8 +97,16 @@ awaitable<int> flow(const Env& env, boost::asio::io_context& context, FlowComman
   if (!record) co_return terminal.fail(record.error());
   auto hubs = connect_to_apiservers(env, context, command.name);
   if (!hubs) co_return terminal.fail(hubs.error());
-  if (hubs->size() == 1) co_return co_await flow_of_one(*hubs->front().transport, command, terminal);
-  co_return co_await flow_of_several(env, std::move(*hubs), *record, command, terminal);
+  FlowOutput output{command};
+  int code = 0;
+  if (hubs->size() == 1) {
+    code = co_await flow_of_one(*hubs->front().transport, output, terminal);
+  } else {
+    code = co_await flow_of_several(env, std::move(*hubs), *record, output, terminal);
+  }
+  if (code == 0 && !output.has_printed && !command.pod.empty())
+    terminal.line("No events found for pod " + command.pod + ".");
+  co_return code;
 }
 
 }  // namespace

@@ -289,7 +289,8 @@ void define_why(CommandLine& line, WhyCommand& why) {
   command.add("USER", why.user, "a name such as jane or system:serviceaccount:NAMESPACE:NAME").required();
   command.add("VERB", why.verb, "get, list, create, delete, ...").required();
   command.add("TARGET", why.target, "RESOURCE[.GROUP][[/NAMESPACE]/NAME], or a path such as /metrics").required();
-  command.add("-n,--namespace", why.namespace_, "namespace of the resource").named("NAME").shows_default();
+  const auto take_namespace = [&why](const std::string& name) { why.namespace_ = name; };
+  command.add_reader("-n,--namespace", take_namespace, "namespace of the resource (default: default)").named("NAME");
   command.add("-A,--all-namespaces", why.is_cluster_wide, "in all namespaces");
   command.add("--group,--as-group", why.groups, "a group in the user's certificate or token")
       .named("GROUP")

@@ -71,7 +71,7 @@ awaitable<Result<std::string>> work_why(ProgramRun& run) {
   simulator::AccessQuestion question{flags.operands[0], flags.operands[1], flags.operands[2],
                                      flags.value("subresource"), flags.all("group")};
   for (const auto& group : flags.all("as-group")) question.groups.push_back(group);
-  question.namespace_ = flags.value("namespace", question.namespace_);
+  if (flags.has("namespace")) question.namespace_ = flags.value("namespace");
   question.is_cluster_wide = flags.has("all-namespaces");
   question.output = flags.value("output", question.output);
   const auto answer = co_await simulator::explain_permission(run.lab.cluster().admin(), question);

@@ -140,9 +140,14 @@ class HabitsTest(unittest.TestCase):
                             ("nodes/a/proxy", "nodes/a --subresource proxy")]:
             self.assertEqual(asked(long), asked(short))
         self.assertEqual(asked("signers/example.com/a")["resourceAttributes"]["name"], "example.com/a")
+        self.assertIn("write pods/shop/proxy/", self.kubeloop("why", "jane", "get", "pods/shop/proxy", code=4).stdout)
+        for target, meant in [("pods/shop/proxy/", ["shop", "proxy", None]), ("pods/log", ["default", None, "log"])]:
+            request = asked(target)["resourceAttributes"]
+            self.assertEqual([request.get(key) or None for key in ("namespace", "name", "subresource")], meant)
         for url in ["none/items:list", "none/v1/items:1", "none/?at=1:30"]:
             self.assertIn("no Service none", self.kubeloop("reach", "shop/web", url, code=4).stdout)
         for line, hint in [("why jane get pods/shop/web -n other", "different namespaces"),
+                           ("why jane get pods/shop/web -n default", "different namespaces"),
                            ("why jane get pods/shop/web -A", "different namespaces"),
                            ("why jane get nodes/shop/a", "not of the form RESOURCE/NAME"),
                            ("why jane get pods//web", "not of the form"),
@@ -155,6 +160,8 @@ class HabitsTest(unittest.TestCase):
             self.assertIn("shop/web is on node-1", self.kubeloop("explain", *pod).stdout)
             self.assertIn("wrote pods/shop/web", self.kubeloop("flow", "--pod", *pod).stdout)
             self.assertRegex(self.kubeloop("reach", *pod, "kubernetes.default:443").stdout, "^reached")
+        self.assertIn("No events found for pod default/web", self.kubeloop("flow", "--pod", "web").stderr)
+        self.assertEqual(self.kubeloop("flow", "--pod", "shop/web").stderr, "")
         self.assertIn("read as a namespace", self.kubeloop("explain", "deploymnt/web", code=1).stderr)
         self.assertIn(" scheduler", self.kubeloop("logs", "kube-scheduler").stdout)
         self.assertEqual(self.kubeloop("__complete", "explain", "-n", "shop", "").stdout, "web\n")

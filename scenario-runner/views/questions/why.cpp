@@ -29,40 +29,45 @@ bool is_subresource_of(const api::KindInfo& kind, std::string_view word) {
   return std::ranges::count(kind.subresources, word, &api::SubresourceInfo::name) > 0;
 }
 
-// Reduces the target RESOURCE[/NAMESPACE]/NAME[/SUBRESOURCE] of a known kind to RESOURCE/NAME. Other resources, such as
-// signers, have slashes in their names.
-Result<AccessQuestion> with_short_target(AccessQuestion question, const CustomKindPtr& custom) {
-  constexpr std::size_t kShortParts = 2;
-  auto parts = split(question.target, '/');
-  if (parts.size() <= kShortParts || parts[0].empty()) return question;
-  const auto dot = parts[0].find('.');
-  const auto group = dot == std::string_view::npos ? "" : parts[0].substr(dot + 1);
-  const auto* kind = custom ? &custom->info : kind_called(to_lower(parts[0].substr(0, dot)), group);
-  if (kind == nullptr) return question;
-  if (question.subresource.empty() && is_subresource_of(*kind, parts.back())) {
-    question.subresource = parts.back();
+struct AskedAccess {
+  apiserver::Access access;  // refers to the question's text
+  std::string warning;
+};
+
+// Reads what follows RESOURCE/ for a known kind: [NAMESPACE/]NAME[/SUBRESOURCE], or only SUBRESOURCE, as a role has it.
+Result<void> read_object_name(const AccessQuestion& question, const api::KindInfo& kind, AskedAccess& asked) {
+  apiserver::Access& access = asked.access;
+  auto parts = split(access.name, '/');
+  if (access.subresource.empty() && is_subresource_of(kind, parts.back())) {
+    access.subresource = parts.back();
+    parts.pop_back();
+    if (parts.size() == 1 && kind.is_namespaced && !question.namespace_)
+      asked.warning = fmt::format("{0} was read as a subresource of {1}; for an object called {0}, write {2}/{1}/{0}/",
+                                  access.subresource, parts[0], kind.plural);
+  } else if (parts.back().empty()) {
     parts.pop_back();
   }
   const auto refuse = [&question](std::string_view problem) {
     return failure(400, "BadRequest", fmt::format("\"{}\" {}", question.target, problem));
   };
-  if (parts.size() > kShortParts + (kind->is_namespaced ? 1 : 0) || std::ranges::count(parts, "") > 0)
-    return refuse(fmt::format("is not of the form RESOURCE{}/NAME", kind->is_namespaced ? "[/NAMESPACE]" : ""));
-  if (parts.size() > kShortParts) {
-    if (question.is_cluster_wide || (question.namespace_ != "default" && question.namespace_ != parts[1]))
+  if (parts.size() > (kind.is_namespaced ? 2U : 1U) || std::ranges::count(parts, "") > 0)
+    return refuse(fmt::format("is not of the form RESOURCE{}/NAME", kind.is_namespaced ? "[/NAMESPACE]" : ""));
+  if (parts.size() > 1) {
+    if (question.is_cluster_wide || (question.namespace_ && *question.namespace_ != parts[0]))
       return refuse("and -n or -A name different namespaces");
-    question.namespace_ = parts[1];
+    access.namespace_ = parts[0];
   }
-  question.target = fmt::format("{}/{}", parts[0], parts.back());
-  return question;
+  access.name = parts.empty() ? "" : parts.back();
+  return {};
 }
 
-apiserver::Access asked_access(const AccessQuestion& question, const apiserver::User& user,
-                               const CustomKindPtr& custom) {
+Result<AskedAccess> asked_access(const AccessQuestion& question, const apiserver::User& user,
+                                 const CustomKindPtr& custom) {
   if (question.target.starts_with('/'))
-    return {.user = &user, .verb = question.verb, .is_path = true, .path = question.target};
-  apiserver::Access access{
-      .user = &user, .verb = question.verb, .resource = question.target, .subresource = question.subresource};
+    return AskedAccess{.access = {.user = &user, .verb = question.verb, .is_path = true, .path = question.target}};
+  AskedAccess asked;
+  apiserver::Access& access = asked.access;
+  access = {.user = &user, .verb = question.verb, .resource = question.target, .subresource = question.subresource};
   auto cut_off = [&](char separator) {
     const auto at = access.resource.find(separator);
     return at == std::string_view::npos ? ""
@@ -70,20 +75,21 @@ apiserver::Access asked_access(const AccessQuestion& question, const apiserver::
   };
   access.name = cut_off('/');
   access.group = cut_off('.');
-  // Roles also name resources that are not served.
+  access.namespace_ = question.namespace_ ? std::string_view(*question.namespace_) : "default";
+  // Roles also name resources that are not served. Those may have slashes in their names, as signers do.
   bool is_namespaced = access.resource != "users" && access.resource != "groups" && access.resource != "signers";
   if (const auto* kind = custom ? &custom->info : kind_called(to_lower(access.resource), access.group)) {
     access.resource = kind->plural;
     access.group = kind->group;
     is_namespaced = kind->is_namespaced;
-    // "pods/log", as a role has it, hardly means a pod with that name.
-    if (is_subresource_of(*kind, access.name) && access.subresource.empty()) std::swap(access.name, access.subresource);
+    const auto read = access.name.empty() ? Result<void>() : read_object_name(question, *kind, asked);
+    if (!read) return failure(read.error());
   }
   // The path of a creation has no name, so resourceNames cannot allow it.
   if (access.verb == "create" && access.subresource.empty()) access.name = "";
-  if (is_namespaced && !question.is_cluster_wide) access.namespace_ = question.namespace_;
+  if (!is_namespaced || question.is_cluster_wide) access.namespace_ = "";
   if (access.resource == "namespaces") access.namespace_ = access.name;
-  return access;
+  return asked;
 }
 
 // The verbs that the API server itself checks. Roles may have others, for programs that send their own reviews.
@@ -140,9 +146,9 @@ awaitable<Result<AccessAnswer>> explain_permission(http::Transport& hub, AccessQ
     if (!served) co_return failure(served.error());
     target = std::move(*served);
   }
-  const auto shortened = with_short_target(question, target.custom);
-  if (!shortened) co_return failure(shortened.error());
-  const auto access = asked_access(*shortened, user, target.custom);
+  const auto asked = asked_access(question, user, target.custom);
+  if (!asked) co_return failure(asked.error());
+  const apiserver::Access& access = asked->access;
   const auto review = api::json_text(nlohmann::json{{"spec", apiserver::review_spec(access)}});
   const auto answer = co_await client.raw("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews",
                                           "application/json", review, client::Cause());
@@ -160,7 +166,7 @@ awaitable<Result<AccessAnswer>> explain_permission(http::Transport& hub, AccessQ
   const std::string about_resource = target.custom ? "" : resource_warning(access);
   // `kubectl create role` rejects an unknown resource.
   if (!about_resource.empty()) explanation = explanation.substr(0, explanation.find("to allow it:\n"));
-  for (const std::string& warning : {about_resource, verb_warning(question)}) {
+  for (const std::string& warning : {asked->warning, about_resource, verb_warning(question)}) {
     if (!warning.empty()) explanation.insert(explanation.find('\n') + 1, "warning: " + warning + "\n");
   }
   AccessAnswer found{is_allowed ? 0 : 4, explanation};

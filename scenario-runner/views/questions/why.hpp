@@ -1,6 +1,7 @@
 // The answer of `kubeloop why`, for a cluster of either kind: whether a user may do something, explained with the
 // cluster's roles.
 #pragma once
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,10 +12,10 @@ namespace kubeloop::simulator {
 
 struct AccessQuestion {
   std::string user, verb;
-  std::string target;  // RESOURCE[.GROUP][/NAME], or a path
+  std::string target;  // RESOURCE[.GROUP][[/NAMESPACE]/NAME], or a path
   std::string subresource;
   std::vector<std::string> groups;
-  std::string namespace_ = "default";
+  std::optional<std::string> namespace_;  // by default the one in the target, or "default"
   bool is_cluster_wide = false;
   std::string output = "text";  // or "json"
 };
