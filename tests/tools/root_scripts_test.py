@@ -115,6 +115,15 @@ class RootScriptsTest(unittest.TestCase):
         self.assertIn("cache/kubeloop/tools/bin:$PATH", self.script("quickstart").stderr)
         self.assertIn("cache/kubeloop/tools/bin:$PATH", self.script("install", self.root / "prefix").stdout)
 
+    def test_a_nightly_part_ends_at_its_first_error_and_the_next_one_runs(self):
+        shutil.copytree(suite.ROOT / ".ci", self.root / ".ci")
+        self.mock("tests/consistency/run", code=1)
+        self.mock("tools/coverage", code=77)
+        run = self.script(".ci/nightly", "consistency", "coverage", "seeds", code=1)
+        self.assertIn("done; skipped: coverage; FAILED: consistency (", run.stdout)
+        self.assertEqual(["--seeds" in call for call in self.calls("kubeloop ")], [True] * 3)
+        self.assertIn("done; skipped: coverage (", self.script(".ci/nightly", "coverage", "seeds").stdout)
+
 
 if __name__ == "__main__":
     suite.main()
