@@ -243,6 +243,18 @@ bool has_directive(const json& value) {
   return false;
 }
 
+// Whether a directive is left in a map that was merged, rather than added or replaced like the selector of a PDB.
+bool has_unapplied_directive(const json& current, const json& patch, const json& result) {
+  if (!current.is_object() || !patch.is_object() || !result.is_object()) return false;
+  if (patch.contains("$patch")) return result.contains("$patch");
+  for (const auto& [key, member] : result.items()) {
+    if (key.starts_with("$")) return true;
+    if (key != "selector" && has_unapplied_directive(current.value(key, json()), patch.value(key, json()), member))
+      return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 TEST_CASE("strategic merge: golden cases") {
@@ -301,7 +313,24 @@ TEST_CASE("kubectl apply reorders finalizers only if those of the manifest are n
   CHECK(applied(unsorted, sorted) == unsorted);
 }
 
-TEST_CASE("strategic merge: random patches do not crash it, and no directive ends up in the object") {
+// kube-apiserver v1.35 reports each one that stays as an unknown field.
+TEST_CASE("strategic merge: a directive stays in a part that is added or replaced") {
+  const json pod = json::parse(R"({"spec": {"containers": [{"name": "a"}], "tolerations": [{"key": "a"}],
+                                            "securityContext": {}}})");
+  const auto keeps_directive = [&pod](const char* spec) {
+    const Type& type = *Schema::builtin().find_kind("", "v1", "Pod")->type;
+    return has_directive(apply_strategic_merge(pod, {{"spec", json::parse(spec)}}, type).value());
+  };
+  CHECK(keeps_directive(R"({"tolerations": [{"key": "b", "$setElementOrder/x": []}]})"));
+  CHECK(keeps_directive(R"({"containers": [{"name": "b", "$retainKeys": ["name"]}]})"));
+  CHECK(keeps_directive(R"({"securityContext": {"$patch": "replace", "$setElementOrder/x": []}})"));
+  CHECK(keeps_directive(R"({"volumes": [{"name": "v", "$retainKeys": ["name"]}]})"));
+  CHECK(keeps_directive(R"({"dnsConfig": {"$setElementOrder/x": []}})"));
+  CHECK(keeps_directive(R"({"dnsConfig": {"$retainKeys": ["name"]}})"));
+  CHECK(!keeps_directive(R"({"containers": [{"name": "a", "$retainKeys": ["name"]}]})"));
+}
+
+TEST_CASE("strategic merge: random patches do not crash it, and no directive stays in a merged map") {
   Types types;
   Rng rng(42);
   json cases = load_cases("strategic_merge.yaml");
@@ -318,7 +347,7 @@ TEST_CASE("strategic merge: random patches do not crash it, and no directive end
     ++merged;
     CAPTURE(current.dump());
     CAPTURE(patch.dump());
-    REQUIRE(!has_directive(*result));
+    REQUIRE(!has_unapplied_directive(current, patch, *result));
   }
   CHECK(merged > patches / 20);
 }

@@ -24,8 +24,8 @@ Result<nlohmann::json> apply_json_patch(nlohmann::json document, const nlohmann:
 Result<nlohmann::json> apply_merge_patch(nlohmann::json document, const nlohmann::json& patch);
 
 // Strategic merge patch: a merge patch that knows from the schema which lists are merged, and by which key. `type` is
-// that of `current`. Directives: $patch, $retainKeys, $setElementOrder/F, $deleteFromPrimitiveList/F; neither they nor
-// nulls remain in the result. Errors are Kubernetes': 400 for malformed directives, 422 for lists of lists, and 500
+// that of `current`. Directives: $patch, $retainKeys, $setElementOrder/F, $deleteFromPrimitiveList/F; in an added or
+// replaced part they may stay. Errors are Kubernetes': 400 for malformed directives, 422 for lists of lists, and 500
 // without a reason for what it does not classify (a list element without its merge key, an order that contradicts
 // $setElementOrder, an unknown $patch). Source: apimachinery util/strategicpatch.
 Result<nlohmann::json> apply_strategic_merge(nlohmann::json current, const nlohmann::json& patch, const Type& type);

@@ -70,13 +70,8 @@ Result<Meta> lookup(const MergeTarget& target, const std::string& key) {
   return meta;
 }
 
-bool is_directive(std::string_view key) {
-  return key == kPatch || key == kRetainKeys || key.starts_with(kSetElementOrder) ||
-         key.starts_with(kDeleteFromPrimitiveList);
-}
-
-// Removes directives and nulls, so that a part of the patch can become a part of the object. False when the value
-// has a $patch, whatever that says.
+// Removes nulls and values with a $patch, so that a part of the patch can become a part of the object. False when
+// the value itself has a $patch. As in Kubernetes, other directives stay, and are then reported as unknown fields.
 bool strip(json& value) {
   if (value.is_array()) {
     json kept = json::array();
@@ -89,7 +84,7 @@ bool strip(json& value) {
   if (!value.is_object()) return true;
   if (value.contains(kPatch)) return false;
   for (auto member = value.begin(); member != value.end();) {
-    bool is_kept = !is_directive(member.key()) && !member->is_null() && strip(*member);
+    bool is_kept = !member->is_null() && strip(*member);
     member = is_kept ? std::next(member) : value.erase(member);
   }
   return true;

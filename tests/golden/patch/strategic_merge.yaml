@@ -250,11 +250,6 @@ cases:
   current: {spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}}}
   patch: {spec: {strategy: {$retainKeys: [type, rollingUpdate], rollingUpdate: {maxUnavailable: 2}}}}
   expected: {spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1, maxUnavailable: 2}}}}
-- name: retained keys where there was nothing
-  type: Deployment
-  current: {spec: {replicas: 1}}
-  patch: {spec: {strategy: {$retainKeys: [type], type: Recreate}}}
-  expected: {spec: {replicas: 1, strategy: {type: Recreate}}}
 - name: a map with the strategy replace is replaced
   type: PodDisruptionBudget
   current: {spec: {selector: {matchLabels: {app: web}}}}
@@ -270,14 +265,14 @@ cases:
   current: {spec: {unschedulable: true, podCIDR: 10.0.0.0/24}}
   patch: {spec: {unschedulable: null}}
   expected: {spec: {podCIDR: 10.0.0.0/24}}
-- name: directives do not stay in what is new
+- name: values with $patch do not stay in what is new, other directives do
   type: Pod
   current: {metadata: {name: a}}
   patch:
     spec:
       containers: [{name: a, $setElementOrder/env: [{name: X}], env: [{name: X}, {$patch: delete, name: Y}]}]
       securityContext: {$patch: replace, runAsUser: 1}
-  expected: {metadata: {name: a}, spec: {containers: [{name: a, env: [{name: X}]}]}}
+  expected: {metadata: {name: a}, spec: {containers: [{name: a, $setElementOrder/env: [{name: X}], env: [{name: X}]}]}}
 - name: what is new and marked for deletion does not come
   type: Pod
   current: {metadata: {name: a}}
