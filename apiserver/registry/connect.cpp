@@ -279,7 +279,7 @@ awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint endpoint)
     if (answer && !location.pod_route.empty() && !location.served_at.empty())
       co_return answer_of_pod(*ctx, location, std::move(*answer));
     // A simulated node whose kubelet is silent answers 503 in its place.
-    bool is_silent = is_log && answer && answer->code == 503;
+    bool is_silent = !is_proxy && answer && answer->code == 503;
     if (is_log && !is_silent && answer && answer->code >= 400) {
       co_return status_response(*ctx, log_refusal(answer->code, answer->text()));
     }

@@ -69,6 +69,20 @@ TEST_CASE("where no kubelet answers, the client reads what the API server could 
   CHECK(hub.get(kPods + "/p/log?container=x").code == 400);
 }
 
+TEST_CASE("exec, attach and port-forward cannot dial a stopped kubelet") {
+  struct Stopped : http::Transport {
+    awaitable<Result<http::Response>> send(http::Request /*request*/) override {
+      co_return http::Response(503, "text/plain", "the kubelet is silent");
+    }
+  } stopped;
+  Connected hub(&stopped);
+  for (const char* target : {"exec?command=ls&stdout=1", "attach?stdout=1", "portforward"}) {
+    const auto answer = hub.get(kPods + "/p/" + target, {{"Upgrade", "SPDY/3.1"}});
+    REQUIRE(answer.code == 500);
+    CHECK(answer.json()["message"] == "error dialing backend: dial tcp 172.18.0.5:10250: connect: connection refused");
+  }
+}
+
 TEST_CASE("the kubelet gets the options of the subresource, with switches as it wants them") {
   Echo echo;
   Connected hub(&echo);
