@@ -41,9 +41,7 @@ std::string patch_with_images(const api::ObjectMeta& node, const std::vector<std
 
 Result<void> check_image_names(const std::vector<std::string>& images) {
   for (const auto& image : images) {
-    std::string error = kubelet_sim::image_name_error(image);
-    if (error.empty() && std::ranges::any_of(image, [](char c) { return c <= ' ' || c > '~' || c == ','; }))
-      error = "invalid reference format";
+    const std::string error = kubelet_sim::image_name_error(image);
     if (!error.empty())
       return failure(400, "BadRequest", fmt::format("\"{}\" is not a valid image name: {}", image, error));
   }

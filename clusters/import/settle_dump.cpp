@@ -6,6 +6,7 @@
 
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "clusters/import/import.hpp"
+#include "clusters/import/redacted_images.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 
 namespace kubeloop::simulator {
@@ -125,6 +126,7 @@ Result<void> settle_dump(Dump& dump) {
   Definitions definitions;
   for (json& object : dump.objects) {
     if (is_definition(object)) settle_definition(object);
+    if (dump.header.is_redacted) repair_redacted_images(object);
     definitions.add(object);
   }
   DumpIndex index;

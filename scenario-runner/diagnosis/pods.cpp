@@ -12,6 +12,12 @@ RootCause image_cause(const Part& container, const Part& waiting) {
   const std::string &image = container["image"].text(), &message = waiting["message"].text();
   if (waiting["reason"].text() == "ErrImageNeverPull")
     return {message, "use IfNotPresent, or load the image onto the nodes", {container["imagePullPolicy"]}};
+  if (waiting["reason"].text() == "InvalidImageName") {
+    const char* remedy = image.contains('$') || image.contains('{')
+                             ? "replace the placeholder; Kubernetes does not expand variables in an image name"
+                             : "write it as [HOST/]NAME[:TAG][@DIGEST], with NAME in lower case";
+    return {message, remedy, {container["image"]}};
+  }
   std::vector<std::string> known;
   for (const auto& one : kubelet_sim::known_images()) known.emplace_back(one.name);
   const bool is_known = kubelet_sim::find_known_image(image) != nullptr;

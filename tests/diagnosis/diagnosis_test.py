@@ -157,6 +157,11 @@ class Manifests(Case):
         spec["containers"][0]["volumeMounts"] = [{"name": "needed", "mountPath": "/data"}]
         self.assertIn("needed", self.cause_of(manifest("v1", "Pod", "a", spec=spec)))
 
+    def test_an_invalid_image_name_is_not_to_be_loaded(self):
+        for image, remedy in (("team/app:${TAG}", "replace the placeholder"), ("https://team/app", "write it as")):
+            pod = manifest("v1", "Pod", "a", spec=pod_spec(image=image))
+            self.assertIn(remedy, self.causes({"Pod": pod})[0]["remedy"])
+
     def test_a_startup_probe_gets_its_time(self):
         spec = pod_spec("sh", "-c", "sleep 400; exec nginx -g 'daemon off;'", image="nginx")
         spec["containers"][0]["startupProbe"] = {"tcpSocket": {"port": 80}, "failureThreshold": 60}

@@ -2,11 +2,23 @@
 #include "libs/os/images/mistakes.hpp"
 
 #include "libs/base/text.hpp"
+#include "libs/os/images/reference.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
+
+TEST_CASE("image names are checked and completed as in Kubernetes") {
+  const std::string table = tests::read_text(source_folder() + "/tests/golden/image_references.tsv");
+  REQUIRE(table.size() > 5000);
+  for (const auto row : split(trim(table), '\n')) {
+    if (row.starts_with('#')) continue;
+    const std::string image(row.substr(0, row.find('\t'))), error = image_name_error(image);
+    const std::string result = error.empty() ? normalized_image(image) : error;
+    CHECK(fmt::format("{}\t{}\t{}", image, is_image_reference(image), result) == row);
+  }
+}
 
 TEST_CASE("the official images and those of Kubernetes' documentation can be pulled") {
   const std::string table = tests::read_text(source_folder() + "/tests/golden/public_images.txt");

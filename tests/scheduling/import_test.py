@@ -86,6 +86,18 @@ class WhatDecides(Case):
         found = self.nodes(self.folder / "out/replay.yaml", "--config", self.folder / "out/config.yaml")
         self.assertEqual(sorted(map(bool, found.values())), [False, True])
 
+    def test_redacted_images_can_be_pulled(self):
+        images = ["acme.io:5000/shop:1.2.3", "[fd00::1:2:3]:5000/shop", "acme.io/shop@sha512:" + "a" * 128, "k8s.io/app"]
+        containers = [{"name": f"c{i}", "image": image} for i, image in enumerate(images)]
+        self.replay([node("a"), pod("web", containers=containers)], "--redact")
+        state = (self.folder / "state.json").read_text()
+        older = state.replace("k8s.io/app", "b.io:c/d:f.g.h")  # earlier releases have stored a code as the port
+        self.assertNotEqual(older, state)
+        wait = {"wait": {"objects": "pods", "count": 1, "condition": "Ready", "within": "1m"}}
+        for text in (state, older):
+            self.write("state.json", text)
+            kubeloop("run", self.scenario({"state": "state.json"}, wait), "--time", "virtual")
+
 
 class Watch(Case):
     def test_pods_arrive_and_leave_at_their_times(self):

@@ -8,6 +8,7 @@
 #include "kubelet-sim/programs/kubectl/writing.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
+#include "libs/os/images/reference.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
@@ -29,13 +30,6 @@ std::shared_ptr<Container> enter_container(Invocation& run, const Target& pod, c
     if (one.namespace_ == pod.namespace_ && one.pod == pod.name && one.name == name) return one.record.inside;
   }
   give_up(fmt::format("Internal error occurred: unable to upgrade connection: container not found (\"{}\")", name));
-}
-
-// Only the mistakes that people make: capitals in the name, spaces, and a part that is empty.
-bool is_image_reference(const std::string& image) {
-  const std::string_view name = base_name(image);
-  const auto repository = name.substr(0, name.find_first_of(":@"));
-  return !repository.empty() && repository == to_lower(repository) && !image.contains(' ') && !image.ends_with(':');
 }
 
 // The values of a flag such as --env=NAME=VALUE, in their order.

@@ -6,6 +6,8 @@
 #include <algorithm>
 
 #include "libs/base/rng.hpp"
+#include "libs/base/text.hpp"
+#include "libs/os/images/reference.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -18,7 +20,17 @@ struct Parts {
 };
 
 bool is_registry_host(std::string_view part) {
-  return part == "localhost" || part.find('.') != std::string_view::npos || part.find(':') != std::string_view::npos;
+  return part == "localhost" || part.contains('.') || part.contains(':') || part != to_lower(part);
+}
+
+// Adds what a name may leave out: Docker Hub, and its directory of official images.
+std::string with_registry(std::string_view image) {
+  const auto first = image.substr(0, image.find('/'));
+  if (first != image && is_registry_host(first)) {
+    if (first != "docker.io" && first != "index.docker.io") return std::string(image);
+    image.remove_prefix(first.size() + 1);
+  }
+  return concatenated({"docker.io/", image.contains('/') ? "" : "library/", image});
 }
 
 Parts parse(std::string_view image) {
@@ -35,14 +47,7 @@ Parts parse(std::string_view image) {
   } else if (parts.digest.empty()) {
     parts.tag = "latest";
   }
-  auto first = image.find('/');
-  if (first == std::string_view::npos) {
-    parts.repository = "docker.io/library/" + std::string(image);
-  } else if (is_registry_host(image.substr(0, first))) {
-    parts.repository = image;
-  } else {
-    parts.repository = "docker.io/" + std::string(image);
-  }
+  parts.repository = with_registry(image);
   return parts;
 }
 
@@ -72,15 +77,13 @@ std::string image_digest(std::string_view image) {
 }
 
 std::string image_name_error(std::string_view image) {
-  constexpr std::string_view kAllowed = "abcdefghijklmnopqrstuvwxyz0123456789._-/:";
-  std::string repository = parse(image).repository;
-  if (image.empty()) return "invalid reference format";
-  if (std::ranges::any_of(repository, [](char c) { return c >= 'A' && c <= 'Z'; })) {
-    auto path = repository.substr(repository.find('/') + 1);
+  constexpr std::size_t kImageIdDigits = 64;
+  if (image.size() == kImageIdDigits && trim(image, "0123456789abcdef").empty())
+    return fmt::format("invalid repository name ({}), cannot specify 64-byte hexadecimal strings", image);
+  const std::string full = with_registry(image), rest = full.substr(full.find('/') + 1);
+  if (const std::string path = rest.substr(0, rest.find(':')); path != to_lower(path))
     return fmt::format("invalid reference format: repository name ({}) must be lowercase", path);
-  }
-  if (repository.find_first_not_of(kAllowed) != std::string::npos) return "invalid reference format";
-  return "";
+  return image_reference_error(full);
 }
 
 std::string pull_error_text(PullError error, std::string_view image) {
