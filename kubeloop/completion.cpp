@@ -157,8 +157,8 @@ class Finder {
   [[nodiscard]] CompletionWords values_of(const OptionHelp& option) const {
     const std::string& name = option.name;
     if (name == "--name" || name == "--on") return clusters_;
-    if (name == "COMPONENT" && prefix_.starts_with("kube-"))
-      return {"kube-apiserver", "kube-controller-manager", "kube-scheduler"};
+    if (name == "COMPONENT" && prefix_.starts_with('k'))
+      return {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet-sim"};
     if (name == "COMPONENT") return simulator::component_names(simulator::ControlPlane());
     if (name == "ID") return lab_ids();
     if (name == "--domain") return exam_domains(line_.value_of("--track"));

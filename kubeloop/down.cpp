@@ -1,5 +1,6 @@
 // `kubeloop stop` ends the daemons of a cluster; `kubeloop down` also removes what `up` has created.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/node_disks.hpp"
@@ -58,9 +59,14 @@ awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
     if (lock && directory->has_leftovers() && directory->remove(ClusterRecord())) co_return 0;
   }
   const auto cluster = lock_cluster(command.name);
-  if (!cluster && cluster.error().code == 404 && command.ignores_not_found) co_return 0;
-  if (!cluster && cluster.error().code == 404)
-    co_return terminal.fail(Status(404, "NotFound", "there is no cluster \"" + command.name + "\" to delete"));
+  if (!cluster && cluster.error().code == 404) {
+    const auto others = cluster_names();
+    std::string text = "there is no cluster \"" + command.name + "\" to delete";
+    if (!others.empty()) text += fmt::format("; --name selects another: {}", fmt::join(others, ", "));
+    if (!command.ignores_not_found) co_return terminal.fail(Status(404, "NotFound", text));
+    if (!others.empty()) terminal.line("note: " + text);
+    co_return 0;
+  }
   if (!cluster) co_return terminal.fail(cluster.error());
   const ClusterRecord& record = cluster->record;
   const std::string old_context = current_context_in(command.kubeconfig);

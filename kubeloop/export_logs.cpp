@@ -51,12 +51,14 @@ constexpr ExportedTable kExportedTables[] = {
     {"jobs.txt", "/apis/batch/v1/jobs"},
 };
 
+// A password may contain "@" and "/", so everything up to the last "@" of a URL goes.
 std::string without_url_credentials(std::string line) {
   constexpr std::string_view kMark = "://";
-  for (auto at = line.find(kMark); at != std::string::npos; at = line.find(kMark, at)) {
+  for (auto at = line.find(kMark); at != std::string::npos;) {
     at += kMark.size();
-    const auto end = line.find_first_of("@/ \"", at);
-    if (end != std::string::npos && line[end] == '@') line.replace(at, end - at, kRedacted);
+    const auto length = std::string_view(line).substr(at, line.find_first_of(" \"", at) - at).rfind('@');
+    if (length != std::string_view::npos) line.replace(at, length, kRedacted);
+    at = line.find(kMark, line.find_first_of(" \"", at));
   }
   return line;
 }
@@ -181,7 +183,7 @@ awaitable<int> export_logs(const Env& env, asio::io_context& context, ExportLogs
   }
   if (const auto written = write_exported(command.directory, files); !written) co_return terminal.fail(written.error());
   terminal.line(
-      "The files contain names of objects and paths, but no keys or Secrets. Read them before you share them.");
+      "The files contain names, paths and error messages, but no keys or Secrets. Read them before you share them.");
   print_text(command.directory + "\n");
   co_return 0;
 }
@@ -204,7 +206,8 @@ void define_export(CommandLine& line, ExportLogsCommand& command) {
   parent.set_examples("kubeloop export logs");
   auto logs = parent.add_command("logs", "write logs, status and lists of objects, without keys or Secrets");
   logs.set_examples("kubeloop export logs\nkubeloop export logs /tmp/report --name two");
-  logs.add("DIR", command.directory, "a new or empty directory").shows_default();
+  const auto check_directory = [](const std::string& name) { return name.empty() ? "the name is empty" : ""; };
+  logs.add("DIR", command.directory, "a new or empty directory").checked(check_directory).shows_default();
   logs.add("--name", command.name,
            "name of the cluster (default: kubeloop; if there is none, kubectl's current context)")
       .named("NAME");

@@ -22,14 +22,19 @@ bool concerns(const FlowEvent& event, const std::string& pod) {
   }
   auto parts = object_parts(event.object_name());
   if (parts.resource == "pods") return parts.namespace_ + "/" + parts.name == pod;
-  // The name of an Event begins with that of its object.
-  return parts.resource == "events" && (parts.namespace_ + "/" + parts.name).starts_with(pod + ".");
+  // An Event is named OBJECT.NUMBER. The log does not have the kind of that object.
+  return parts.resource == "events" && parts.namespace_ + "/" + parts.name.substr(0, parts.name.rfind('.')) == pod;
 }
 
 struct FlowOutput {
   const FlowCommand& command;
-  bool has_printed = false;
+  bool has_printed = false, has_seen_pod = false;
 
+  bool accepts(const FlowEvent& event) {
+    if (!concerns(event, command.pod)) return false;
+    if (event.kind == FlowKind::kCommit && event.object_name().starts_with("pods/")) has_seen_pod = true;
+    return true;
+  }
   void print(const std::string& line) {
     has_printed = true;
     std::fputs(line.c_str(), stdout);
@@ -41,7 +46,7 @@ awaitable<int> flow_of_one(http::Transport& hub, FlowOutput& output, Terminal& t
   const FlowCommand& command = output.command;
   const TakeFlowLine print = [&](std::string_view line) {
     const auto event = parse_flow_event(line);
-    if (!event || !concerns(*event, command.pod)) return true;
+    if (!event || !output.accepts(*event)) return true;
     output.print(command.output == "json"
                      ? std::string(line) + "\n"
                      : fmt::format("{} {}\n", api::format_micro_time(event->time), flow_line(*event)));
@@ -73,7 +78,7 @@ awaitable<int> flow_of_several(const Env& env, std::vector<NamedHub> hubs, Clust
                                Terminal& terminal) {
   const FlowCommand& command = output.command;
   const TakeFlowEvent print = [&](const FlowEvent& event) {
-    if (!concerns(event, command.pod)) return true;
+    if (!output.accepts(event)) return true;
     output.print(command.output == "json" ? merged_flow_json(event) : merged_flow_text(event));
     return true;
   };
@@ -104,8 +109,10 @@ awaitable<int> flow(const Env& env, boost::asio::io_context& context, FlowComman
   } else {
     code = co_await flow_of_several(env, std::move(*hubs), *record, output, terminal);
   }
-  if (code == 0 && !output.has_printed && !command.pod.empty())
-    terminal.line("No events found for pod " + command.pod + ".");
+  if (code == 0 && !output.has_seen_pod && !command.pod.empty()) {
+    terminal.line(output.has_printed ? "No writes found for pod " + command.pod + "; Events may be about another kind."
+                                     : "No events found for pod " + command.pod + ".");
+  }
   co_return code;
 }
 

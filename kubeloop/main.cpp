@@ -27,7 +27,7 @@ std::string resolve_named_object(const CommandLine& line, Commands& commands) {
     if (!pod) return pod.error().message;
     commands.reach.pod = pod->name;
     commands.reach.namespace_ = pod->namespace_;
-  } else if (line.has_command("flow") && !commands.flow.pod.empty()) {
+  } else if (line.has_command("flow") && line.has_option("--pod")) {
     const auto pod = parse(commands.flow.pod, commands.flow.namespace_, false);
     if (!pod) return pod.error().message;
     commands.flow.pod = pod->namespace_ + "/" + pod->name;
@@ -44,6 +44,8 @@ int explain_typed_object(const ExplainCommand& command, const std::string& typed
   const std::string& namespace_ = command.question.namespace_;
   if (code == 1 && typed == namespace_ + "/" + command.question.pod)
     Terminal().line("note: \"" + namespace_ + "\" is not a built-in kind, so it was read as a namespace");
+  if (code == 1 && command.question.pod.starts_with(namespace_ + "/"))
+    Terminal().line("note: \"" + namespace_ + "\" was read as a kind; for a pod, write pod/" + command.question.pod);
   return code;
 }
 

@@ -288,7 +288,11 @@ void define_why(CommandLine& line, WhyCommand& why) {
   command.set_examples("kubeloop why jane delete pods");
   command.add("USER", why.user, "a name such as jane or system:serviceaccount:NAMESPACE:NAME").required();
   command.add("VERB", why.verb, "get, list, create, delete, ...").required();
-  command.add("TARGET", why.target, "RESOURCE[.GROUP][[/NAMESPACE]/NAME], or a path such as /metrics").required();
+  command
+      .add("TARGET", why.target,
+           "RESOURCE[.GROUP][[/NAMESPACE]/NAME][/SUBRESOURCE], or a path such as /metrics; write pods/log/ for a pod "
+           "called log")
+      .required();
   const auto take_namespace = [&why](const std::string& name) { why.namespace_ = name; };
   command.add_reader("-n,--namespace", take_namespace, "namespace of the resource (default: default)").named("NAME");
   command.add("-A,--all-namespaces", why.is_cluster_wide, "in all namespaces");

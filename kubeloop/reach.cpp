@@ -6,6 +6,7 @@
 #include "clusters/launcher/credentials.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
+#include "libs/base/text.hpp"
 #include "scenario-runner/views/ui/answers.hpp"
 
 namespace kubeloop::cli {
@@ -21,6 +22,9 @@ awaitable<int> ask_reach(const Env& env, boost::asio::io_context& context, Reach
   } else {
     print_text(simulator::reach_text(*answer));
   }
+  // "shop/web" and "svc/web" look like the names of a Service.
+  if (const auto parts = split(command.target, '/'); parts.size() == 2 && !parts[1].empty() && !parts[0].contains(':'))
+    terminal.line(fmt::format("note: /{} was read as a URL path; name a Service as SERVICE.NAMESPACE:PORT", parts[1]));
   co_return answer->value("reached", false) ? 0 : 4;
 }
 

@@ -2,6 +2,7 @@
 import json
 import os
 import pathlib
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -17,6 +18,7 @@ SHOP = """  steps:
       inline:
       - {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
       - {apiVersion: v1, kind: Secret, metadata: {name: db, namespace: shop}, stringData: {password: sesame}}
+      - {apiVersion: v1, kind: Event, metadata: {name: web.v2.1, namespace: shop}, involvedObject: {namespace: shop}}
   - wait: {object: serviceaccount/shop/default, within: 60s}
   - apply:
       inline:
@@ -33,6 +35,7 @@ JOB = """  steps:
         kind: Job
         metadata: {name: once}
         spec: {template: {spec: {restartPolicy: Never, containers: [{name: once, image: busybox}]}}}
+  - wait: {object: job/default/once, event: {reason: SuccessfulCreate}, within: 60s}
 """
 AUDIT_POLICY = """apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -74,9 +77,11 @@ class HabitsTest(unittest.TestCase):
                            ("run pod-creation --time virtual --keep", "--keep needs real time"),
                            ("reach a/web db:1 -n b", "different namespaces"),
                            ("flow -n shop", "--namespace needs --pod"),
+                           ("flow --pod ''", "is not of the form"),
+                           ("export logs ''", "the name is empty"),
                            ("run --list -l (", "--selector: "),
                            ("help troubleshoting", "did you mean troubleshooting")]:
-            self.assertIn(hint, self.kubeloop(*line.split(), code=2).stderr)
+            self.assertIn(hint, self.kubeloop(*shlex.split(line), code=2).stderr)
 
     def test_a_file_for_another_tool_is_not_taken_for_a_cluster_file(self):
         for text, hint in [("apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\n", "kind's configuration files"),
@@ -93,6 +98,9 @@ class HabitsTest(unittest.TestCase):
         self.kubeloop("run", "job.yaml", "--on", "kubeloop")
         self.assertIn('did you mean "job/once"?', self.kubeloop("explain", "once", code=1).stderr)
         self.assertIn("must be a pod", self.kubeloop("reach", "job/once", "kubernetes:443", code=1).stderr)
+        self.assertIn("about another kind", self.kubeloop("flow", "--pod", "once").stderr)
+        self.assertIn("write pod/jobs/once", self.kubeloop("explain", "jobs/once", "-n", "jobs", code=1).stderr)
+        self.assertIn("another: kubeloop", self.kubeloop("down", "--name", "two", "--ignore-not-found").stderr)
         self.assertIn("stop the cluster first", self.kubeloop("repair", code=7).stderr)
         self.assertRegex(self.kubeloop("down").stderr, 'Deleting cluster "kubeloop"\nThe current context is now "mine"')
 
@@ -130,13 +138,19 @@ class HabitsTest(unittest.TestCase):
 
     def test_slashes_in_the_targets_of_why_and_reach(self):
         def asked(target):
-            return json.loads(self.kubeloop("why", "jane", "get", *target.split(), "-ojson", code=4).stdout)["request"]
+            answer = self.kubeloop("why", "jane", "get", *shlex.split(target), "-ojson", code=4)
+            return json.loads(answer.stdout)["request"]
 
         self.start_shop()
         self.assertIn(", 1 node, ", self.kubeloop("status").stdout)
         for long, short in [("pods/shop/web", "pods/web -n shop"),
                             ("deploy.apps/shop/web/scale", "deploy/web -n shop --subresource scale"),
                             ("pods/web/log", "pods/web --subresource log"),
+                            ("pods/web/log --subresource log", "pods/web/log"),
+                            ("pods -n ''", "pods"),
+                            ("nodes/metrics", "nodes --subresource metrics"),
+                            ("csr/nodeclient", "csr --subresource nodeclient"),
+                            ("deploy/api/finalizers", "deploy/api --subresource finalizers"),
                             ("nodes/a/proxy", "nodes/a --subresource proxy")]:
             self.assertEqual(asked(long), asked(short))
         self.assertEqual(asked("signers/example.com/a")["resourceAttributes"]["name"], "example.com/a")
@@ -144,6 +158,8 @@ class HabitsTest(unittest.TestCase):
         for target, meant in [("pods/shop/proxy/", ["shop", "proxy", None]), ("pods/log", ["default", None, "log"])]:
             request = asked(target)["resourceAttributes"]
             self.assertEqual([request.get(key) or None for key in ("namespace", "name", "subresource")], meant)
+        self.assertIn('"evict" is ignored', self.kubeloop("why", "jane", "create", "pods/evict", code=4).stdout)
+        self.assertIn("read as a URL path", self.kubeloop("reach", "shop/web", "svc/api", code=4).stderr)
         for url in ["none/items:list", "none/v1/items:1", "none/?at=1:30"]:
             self.assertIn("no Service none", self.kubeloop("reach", "shop/web", url, code=4).stdout)
         for line, hint in [("why jane get pods/shop/web -n other", "different namespaces"),
@@ -162,6 +178,8 @@ class HabitsTest(unittest.TestCase):
             self.assertRegex(self.kubeloop("reach", *pod, "kubernetes.default:443").stdout, "^reached")
         self.assertIn("No events found for pod default/web", self.kubeloop("flow", "--pod", "web").stderr)
         self.assertEqual(self.kubeloop("flow", "--pod", "shop/web").stderr, "")
+        self.assertNotIn("web.v2", self.kubeloop("flow", "--pod", "shop/web").stdout)
+        self.assertIn("kube-scheduler\nkubelet-sim", self.kubeloop("__complete", "logs", "kube").stdout)
         self.assertIn("read as a namespace", self.kubeloop("explain", "deploymnt/web", code=1).stderr)
         self.assertIn(" scheduler", self.kubeloop("logs", "kube-scheduler").stdout)
         self.assertEqual(self.kubeloop("__complete", "explain", "-n", "shop", "").stdout, "web\n")

@@ -80,6 +80,7 @@ TEST_CASE("each topic shows a page of its own, and none hides behind a command")
 TEST_CASE("exported text has no audit events, passwords in URLs or keys") {
   CHECK(without_credentials("a\n{\"auditID\":\"1\",\"data\":\"x\"}\nb") == "a\n(an audit event is left out)\nb");
   CHECK(without_credentials("https://ada:sesame@hook/ a@b\n") == "https://REDACTED@hook/ a@b\n");
+  CHECK(without_credentials("a://b:p@ss@c d://e:x/y@f/") == "a://REDACTED@c d://REDACTED@f/");
   CHECK(without_credentials("GET /v1/0123456789abcdef0123456789abcdef/x") == "GET /v1/REDACTED/x");
   const std::string harmless = "InPlacePodVerticalScalingExclusiveCPUs https://127.0.0.1:6443/ web-5974c5bb9c-bftcj\n";
   CHECK(without_credentials(harmless) == harmless);

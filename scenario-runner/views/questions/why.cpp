@@ -25,7 +25,18 @@ const api::KindInfo* kind_called(const std::string& word, std::string_view group
   return nullptr;
 }
 
+// Subresources that are not served, but that the kubelet, a controller or an admission plugin asks permission for.
+constexpr std::pair<std::string_view, std::string_view> kPermissionSubresources[] = {
+    {"*", "finalizers"},
+    {"nodes", "checkpoint configz healthz log metrics pods spec stats"},
+    {"certificatesigningrequests", "nodeclient selfnodeclient"},
+    {"resourceclaims", "binding driver"},
+};
+
 bool is_subresource_of(const api::KindInfo& kind, std::string_view word) {
+  for (const auto& [plural, names] : kPermissionSubresources) {
+    if ((plural == "*" || plural == kind.plural) && std::ranges::count(split(names, ' '), word) > 0) return true;
+  }
   return std::ranges::count(kind.subresources, word, &api::SubresourceInfo::name) > 0;
 }
 
@@ -38,12 +49,13 @@ struct AskedAccess {
 Result<void> read_object_name(const AccessQuestion& question, const api::KindInfo& kind, AskedAccess& asked) {
   apiserver::Access& access = asked.access;
   auto parts = split(access.name, '/');
-  if (access.subresource.empty() && is_subresource_of(kind, parts.back())) {
+  const bool repeats_flag = parts.size() > 1 && parts.back() == access.subresource;
+  if ((access.subresource.empty() || repeats_flag) && is_subresource_of(kind, parts.back())) {
     access.subresource = parts.back();
     parts.pop_back();
     if (parts.size() == 1 && kind.is_namespaced && !question.namespace_)
-      asked.warning = fmt::format("{0} was read as a subresource of {1}; for an object called {0}, write {2}/{1}/{0}/",
-                                  access.subresource, parts[0], kind.plural);
+      asked.warning = fmt::format("{0} was read as a subresource of {1}; for an object called {0}, write {2}/",
+                                  access.subresource, parts[0], question.target);
   } else if (parts.back().empty()) {
     parts.pop_back();
   }
@@ -86,7 +98,10 @@ Result<AskedAccess> asked_access(const AccessQuestion& question, const apiserver
     if (!read) return failure(read.error());
   }
   // The path of a creation has no name, so resourceNames cannot allow it.
-  if (access.verb == "create" && access.subresource.empty()) access.name = "";
+  if (access.verb == "create" && access.subresource.empty() && !access.name.empty()) {
+    asked.warning = fmt::format("\"{}\" is ignored: it is not a subresource of {}, and a create request has no name",
+                                std::exchange(access.name, ""), access.resource);
+  }
   if (!is_namespaced || question.is_cluster_wide) access.namespace_ = "";
   if (access.resource == "namespaces") access.namespace_ = access.name;
   return asked;
@@ -133,6 +148,7 @@ std::string resource_warning(const apiserver::Access& access) {
 
 awaitable<Result<AccessAnswer>> explain_permission(http::Transport& hub, AccessQuestion question) {
   client::ApiClient client(hub, {.actor = "kubeloop"});
+  if (question.namespace_ == "") question.namespace_.reset();  // as in kubectl
   apiserver::User user{question.user, question.groups};
   if (const auto account = apiserver::service_account_of(user.name)) {
     user.groups.insert(user.groups.end(), {"system:serviceaccounts", "system:serviceaccounts:" + account->namespace_});
