@@ -23,7 +23,8 @@ awaitable<int> ask_reach(const Env& env, boost::asio::io_context& context, Reach
     print_text(simulator::reach_text(*answer));
   }
   // "shop/web" and "svc/web" look like the names of a Service.
-  if (const auto parts = split(command.target, '/'); parts.size() == 2 && !parts[1].empty() && !parts[0].contains(':'))
+  const auto parts = split(command.target, '/');
+  if (parts.size() == 2 && !parts[1].empty() && command.target.find_first_of(":.?") == std::string::npos)
     terminal.line(fmt::format("note: /{} was read as a URL path; name a Service as SERVICE.NAMESPACE:PORT", parts[1]));
   co_return answer->value("reached", false) ? 0 : 4;
 }

@@ -160,6 +160,7 @@ class HabitsTest(unittest.TestCase):
             self.assertEqual([request.get(key) or None for key in ("namespace", "name", "subresource")], meant)
         self.assertIn('"evict" is ignored', self.kubeloop("why", "jane", "create", "pods/evict", code=4).stdout)
         self.assertIn("read as a URL path", self.kubeloop("reach", "shop/web", "svc/api", code=4).stderr)
+        self.assertEqual(self.kubeloop("reach", "shop/web", "api.shop/healthz", code=4).stderr, "")
         for url in ["none/items:list", "none/v1/items:1", "none/?at=1:30"]:
             self.assertIn("no Service none", self.kubeloop("reach", "shop/web", url, code=4).stdout)
         for line, hint in [("why jane get pods/shop/web -n other", "different namespaces"),

@@ -99,8 +99,8 @@ Result<AskedAccess> asked_access(const AccessQuestion& question, const apiserver
   }
   // The path of a creation has no name, so resourceNames cannot allow it.
   if (access.verb == "create" && access.subresource.empty() && !access.name.empty()) {
-    asked.warning = fmt::format("\"{}\" is ignored: it is not a subresource of {}, and a create request has no name",
-                                std::exchange(access.name, ""), access.resource);
+    asked.warning = fmt::format("\"{}\" is ignored: it was read as a name, and a create request has none",
+                                std::exchange(access.name, ""));
   }
   if (!is_namespaced || question.is_cluster_wide) access.namespace_ = "";
   if (access.resource == "namespaces") access.namespace_ = access.name;
