@@ -9,7 +9,6 @@
 #include "clusters/import/import.hpp"
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/credentials.hpp"
-#include "clusters/launcher/node_disks.hpp"
 #include "lab-runner/daemon_lab.hpp"
 #include "lab-runner/handover.hpp"
 #include "lab-runner/node_console.hpp"
@@ -90,6 +89,16 @@ awaitable<Result<void>> wait_for_kubelets(Host host, std::string cluster, int si
     co_await sleep_for(host.env, 10ms);
   }
   co_return failure(504, "Timeout", "the kubelets of the lab do not report");
+}
+
+// Unlike save_disks(), this fails if kubelet-sim has exited: nodes without their setup would get a wrong grade.
+awaitable<Result<void>> save_prepared_nodes(Host host, ClusterDirectory directory, int kubelets_port) {
+  const http::Request request("POST", "save");
+  const auto saved = co_await simulator::ask_kubelets(host.env, host.context, directory, kubelets_port, request);
+  if (saved) co_return Result<void>();
+  if (saved.error().reason != simulator::kNotListening) co_return failure(saved.error());
+  const std::string log = directory.file("logs/kubelet-sim.log");
+  co_return failure(500, "InternalError", "kubelet-sim exited before it had saved the nodes of the lab; see " + log);
 }
 
 }  // namespace
@@ -225,6 +234,8 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situati
   options.components["apiserver"].flags.push_back({"call-webhook-urls", "false"});  // a lab calls no server
   auto record = co_await simulator::start_cluster(host.env, host.context, directory, options, kQuiet);
   if (!record) co_return failure(record.error());
+  const bool has_kubelets = !record->off.contains("kubelet-sim");
+  const int kubelets_port = record->daemons["kubelet-sim"].port;
   record->off.clear();  // to the learner they are dead, and `kubeloop up` starts them
   if (auto written = directory.write(*record); !written) co_return written;
   const auto config = simulator::admin_kubeconfig(directory, simulator::server_url(*record), false);
@@ -233,7 +244,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situati
   DaemonLab cluster(host, attempt);
   if (ready) ready = co_await prepare_nodes(cluster);
   if (ready) ready = co_await begin_first_step(cluster);
-  if (ready) ready = co_await simulator::save_disks(host.env, host.context, directory, *record);
+  if (ready && has_kubelets) ready = co_await save_prepared_nodes(host, directory, kubelets_port);
   if (ready) ready = simulator::write_file(attempt.kubeconfig(), *config);  // last: now the attempt has begun
   if (ready) co_return sync_path(directory.path());
   co_await kill_daemons(host.env, *record);

@@ -204,14 +204,22 @@ class Labs(Crashes):
         self.box.ssh(cluster, "node-1", "mv /root/task /root/done")
         self.box.kubeloop("stop", "--name", cluster)
 
-    def test_start(self):
-        def verify(has_succeeded):
-            if not has_succeeded:
-                self.box.attempt("lab", "start", LAB)
-            self.box.kubeloop("up", "--name", f"lab-{LAB}")
-            self.assertEqual(self.box.grade("lab", "check", LAB), 0)
+    def assert_lab_starts_unsolved(self, has_succeeded):
+        if not has_succeeded:
+            self.box.attempt("lab", "start", LAB)
+        self.box.kubeloop("up", "--name", f"lab-{LAB}")
+        self.assertEqual(self.box.grade("lab", "check", LAB), 0)
 
-        self.sweep(["lab", "start", LAB], verify)
+    def test_start(self):
+        self.sweep(["lab", "start", LAB], self.assert_lab_starts_unsolved)
+
+    def test_kubelet_sim_is_killed_while_it_saves_the_setup(self):
+        """That save is among the last ten steps."""
+        trial = ["lab", "start", LAB], lambda: None, self.assert_lab_starts_unsolved
+        self.box.remember()
+        count, _ = self.try_once(*trial, Fault.COUNT)
+        struck = [self.try_once(*trial, Fault.KILL_PROCESS, count - back)[1] for back in range(10)]
+        self.assertTrue(any(struck))
 
     def test_reset(self):
         def verify(has_succeeded):
