@@ -16,6 +16,10 @@ namespace {
 
 using namespace simulator;
 
+bool may_have_unsaved_files(ClusterRecord record) {
+  return state_of(record.daemons["kubelet-sim"].process) != ProcessState::kRunning && !are_disks_closed(record);
+}
+
 awaitable<int> snapshot(const Env& env, boost::asio::io_context& context, SnapshotCommand command, bool is_restore,
                         Terminal& terminal) {
   const auto record = read_cluster(command.name);
@@ -34,6 +38,8 @@ awaitable<int> snapshot(const Env& env, boost::asio::io_context& context, Snapsh
   const auto count = co_await std::move(work);
   if (!count) co_return terminal.fail(count.error());
   terminal.done();
+  if (!is_restore && may_have_unsaved_files(*record))
+    terminal.line("warning: kubelet-sim has crashed or is frozen, so the snapshot may lack its last changes to files");
   if (command.output == "json") {
     print_json({{"name", command.name}, {"file", command.file}, {"objects", *count}});
   } else {

@@ -1,6 +1,8 @@
 """What a cluster and a lab keep across `stop`, a crash and a snapshot, and what the user is told when they cannot."""
 import json
+import os
 import shutil
+import signal
 import socket
 import time
 import unittest
@@ -162,6 +164,23 @@ class Failures(Case):
         self.assert_fails("stop --force", "the cluster is stopped, but the last changes .* are lost")
         self.box.disarm()
         self.assert_fails("up", "warning: the last changes .* are lost", 0)
+
+    def test_a_snapshot_warns_if_kubelet_sim_could_not_save(self):
+        def warns():
+            code, output = self.box.attempt("snapshot", "save", "monday.snapshot")
+            self.assertEqual(code, 0, output)
+            return "the snapshot may lack its last changes" in output
+
+        self.assertFalse(warns())
+        self.box.kubeloop("stop")
+        self.assertFalse(warns())
+        self.box.kubeloop("up")
+        pid = self.box.read("state/kubeloop/cluster.json")["daemons"]["kubelet-sim"]["pid"]
+        os.kill(pid, signal.SIGSTOP)
+        wait_until("it is frozen", lambda: self.box.processes()[pid] == "T")
+        self.assertTrue(warns())
+        self.box.kill_all()
+        self.assertTrue(warns())
 
     def test_each_kind_of_damage_is_named_and_repaired(self):
         file = self.box.data / "disks/node-node-1"
