@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <limits>
 #include <map>
 
 #include "controller-manager/controllers/deployment/reasons.hpp"
@@ -82,8 +83,14 @@ class Planner {
   }
 
  private:
+  // As in Kubernetes, a set gets no revision if an old one has the highest possible number.
+  std::int64_t next_revision() const {
+    const std::int64_t highest = highest_revision(sets_.old);
+    return highest == std::numeric_limits<std::int64_t>::max() ? 0 : highest + 1;
+  }
+
   void update_current() {
-    set_revision_annotations(*sets_.current, deployment_, highest_revision(sets_.old) + 1);
+    set_revision_annotations(*sets_.current, deployment_, next_revision());
     sets_.current->min_ready_seconds = deployment_.spec.minReadySeconds;
     if (!has_deadline(deployment_) || api::find_condition(conditions_, "Progressing")) return;
     set_rollout_condition(conditions_, "Progressing", "True", "FoundNewReplicaSet",
@@ -96,7 +103,7 @@ class Planner {
     set.name = deployment_.metadata.name.substr(0, kLongestReplicaSetName - 1 - plan_.hash.size()) + "-" + plan_.hash;
     set.template_ = template_;
     set.min_ready_seconds = deployment_.spec.minReadySeconds;
-    set_revision_annotations(set, deployment_, highest_revision(sets_.old) + 1);
+    set_revision_annotations(set, deployment_, next_revision());
     set_size_annotations(set, deployment_);
     set.reason = api::Reason("new-template");
     if (sets_.total() > 0) set.reason.with("size", growth_reason(deployment_, sets_));

@@ -34,8 +34,8 @@ struct DeploymentPlan {
   std::optional<Duration> requeue_after;
 };
 
-// `template_` is the deployment's canonical template, `sets` are the ReplicaSets it controls. Write the parts of the
-// plan in the order of its members, and stop at the first failure: the next sync plans again.
+// `template_` is the deployment's canonical template, `sets` are the ReplicaSets it controls. The writes stop at the
+// first failure (see write_deployment_plan): the next sync plans again.
 DeploymentPlan plan_deployment(const api::Deployment& deployment, const std::string& template_,
                                std::vector<SetState> sets, WallTime now);
 

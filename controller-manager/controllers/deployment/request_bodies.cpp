@@ -50,6 +50,18 @@ json optional_json(std::optional<std::int64_t> count) {
   return count ? json(*count) : json();
 }
 
+bool has_rollout_revision(const api::Deployment& deployment, const std::string& revision) {
+  return revision.empty() || entry_of(deployment.metadata.annotations, kRevision) == revision;
+}
+
+// Leaves the annotations that record the size, because they must be written together with the replicas.
+api::StringMap take_revision_annotations(SetChange& change) {
+  api::StringMap taken;
+  for (const auto& [key, value] : std::exchange(change.annotations, {}))
+    (key == kDesiredReplicas || key == kMaxReplicas ? change.annotations : taken)[key] = value;
+  return taken;
+}
+
 }  // namespace
 
 std::string canonical_template(const std::string& text) {
@@ -94,8 +106,7 @@ Result<nlohmann::json> new_set_body(const api::Deployment& deployment, const Dep
 
 Effects write_deployment_status(const api::Deployment& deployment, const api::DeploymentStatus& status,
                                 const std::string& revision) {
-  const bool has_revision = revision.empty() || entry_of(deployment.metadata.annotations, kRevision) == revision;
-  if (has_revision && is_same(status, deployment.status)) return {};
+  if (has_rollout_revision(deployment, revision) && is_same(status, deployment.status)) return {};
   json body = json::object();
   body["observedGeneration"] = null_if_zero(status.observedGeneration);
   body["replicas"] = null_if_zero(status.replicas);
@@ -138,11 +149,25 @@ Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& depl
         .or_warn(about, "ReplicaSetCreateError", failure_text);
     if (plan.creation->replicas > 0) report_scaling(plan.creation->name, 0, plan.creation->replicas);
   }
-  for (const auto& change : plan.changes) {
+  // As in Kubernetes, no set is scaled until the status has the new revision. Otherwise a rollout could take all of its
+  // steps while status writes fail: no progress would be seen, and the progress deadline would never start.
+  const bool is_status_first = plan.creation || !has_rollout_revision(*deployment, plan.revision);
+  auto changes = plan.changes;
+  if (is_status_first) {
+    for (auto& change : changes) {
+      if (!change.annotations.contains(kRevision)) continue;
+      effects.patch(api::kReplicaSets, set_named(change.name, change.uid),
+                    {{"metadata.annotations", take_revision_annotations(change)}});
+    }
+    auto status = write_deployment_status(*deployment, plan.status, plan.revision);
+    for (auto& sequence : status.writes) effects.append(std::move(sequence.front()));
+  }
+  for (const auto& change : changes) {
     Fields fields;
     if (!change.annotations.empty()) fields.push_back({"metadata.annotations", change.annotations});
     if (change.replicas) fields.push_back({"spec.replicas", *change.replicas});
     if (change.min_ready_seconds) fields.push_back({"spec.minReadySeconds", *change.min_ready_seconds});
+    if (fields.empty()) continue;
     effects.append(Write::patch(api::kReplicaSets, set_named(change.name, change.uid), document_of(fields))
                        .because(change.reason));
     if (change.replicas) report_scaling(change.name, change.old_replicas, *change.replicas);
@@ -154,8 +179,9 @@ Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& depl
   effects.wait = plan.wait;
 
   effects.again_after = plan.requeue_after;
-  effects.then = [deployment, wanted = plan.status, revision = plan.revision, failure_text,
+  effects.then = [deployment, wanted = plan.status, revision = plan.revision, failure_text, is_status_first,
                   is_name_taken](const Outcome& outcome) {
+    if (outcome.is_complete() && is_status_first) return Effects();
     if (outcome.is_complete()) return write_deployment_status(*deployment, wanted, revision);
     auto status = deployment->status;
     const bool is_creation_refused = outcome.error && !failure_text.empty() && outcome.answer.empty();
