@@ -118,7 +118,7 @@ awaitable<int> stop_cluster(const Env& env, boost::asio::io_context& context, St
   terminal.begin("Stopping cluster \"" + command.name + "\"");
   const ClusterRecord& record = cluster->record;
   const bool has_kubelets = is_daemon_alive(record, "kubelet-sim");
-  auto saved = co_await save_disks(env, context, cluster->directory, record);
+  auto saved = co_await save_disks_before_stop(env, context, cluster->directory, record);
   const bool is_older = !saved && saved.error().code == 404;
   if (!saved && !is_older && !command.is_forced) {
     saved.error().message += "\nThe cluster keeps running, so nothing is lost. Remove the cause, or add --force.";

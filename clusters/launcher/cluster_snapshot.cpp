@@ -347,7 +347,7 @@ awaitable<Result<std::size_t>> restore_cluster(SnapshotJob job) {
   Restorer restorer(job, *record, std::move(*snapshot));
   if (auto fits = restorer.check(); !fits) co_return failure(fits.error());
   // If the restore fails, the cluster goes on with these files.
-  const auto saved = co_await save_disks(job.env, job.context, job.directory, *record);
+  const auto saved = co_await save_disks_before_stop(job.env, job.context, job.directory, *record);
   if (!saved && saved.error().code != 404) co_return failure(saved.error());
 
   co_await asio::this_coro::reset_cancellation_state(asio::disable_cancellation());

@@ -1,6 +1,7 @@
 // Reads the records of kubelet-sim, and asks it to save them.
 #include "clusters/launcher/node_disks.hpp"
 
+#include <csignal>
 #include <cstdio>
 
 #include "clusters/launcher/credentials.hpp"
@@ -39,6 +40,12 @@ awaitable<Result<void>> save_disks(const Env& env, boost::asio::io_context& cont
   // One that does not listen is starting or ending, and has nothing new to save.
   if (!saved && saved.error().reason != kNotListening) co_return failure(saved.error());
   co_return Result<void>();
+}
+
+awaitable<Result<void>> save_disks_before_stop(const Env& env, boost::asio::io_context& context,
+                                               ClusterDirectory directory, ClusterRecord record) {
+  if (is_daemon_alive(record, "kubelet-sim")) send_signal(record.daemons["kubelet-sim"].process, SIGCONT);
+  co_return co_await save_disks(env, context, directory, record);
 }
 
 Result<void> note_losses(const ClusterDirectory& directory, const std::vector<std::string>& losses) {

@@ -16,6 +16,9 @@ bool are_disks_closed(const ClusterRecord& record);
 // 404 if it is of a release that cannot.
 awaitable<Result<void>> save_disks(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
                                    ClusterRecord record);
+// The same, but first continues a frozen kubelet-sim, so that a failure is known while it still has the files.
+awaitable<Result<void>> save_disks_before_stop(const Env& env, boost::asio::io_context& context,
+                                               ClusterDirectory directory, ClusterRecord record);
 
 // Both are for a kubelet-sim that does not run. They add a line to kLossFile for each loss, and return those lines.
 // Finds out whether it has ended while it could not save.

@@ -47,7 +47,7 @@ Result<void> check_flags_fit(const ClusterRecord& target) {
 }
 
 awaitable<Result<void>> stop_for_release(const ClusterStart& change, ClusterRecord record) {
-  const auto saved = co_await save_disks(change.env, change.context, change.directory, record);
+  const auto saved = co_await save_disks_before_stop(change.env, change.context, change.directory, record);
   if (!saved && saved.error().code != 404) co_return saved;
   std::erase_if(record.daemons, [](const auto& daemon) { return is_etcd_name(daemon.first); });
   co_await stop_daemons(change.env, record);

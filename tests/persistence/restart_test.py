@@ -149,6 +149,22 @@ class Failures(Case):
         self.box.create_box_cluster()
         self.box.write_everywhere("monday")
 
+    def freeze_kubelet_sim(self):
+        pid = self.box.read("state/kubeloop/cluster.json")["daemons"]["kubelet-sim"]["pid"]
+        os.kill(pid, signal.SIGSTOP)
+        wait_until("it is frozen", lambda: self.box.processes()[pid] == "T")
+
+    def test_a_frozen_kubelet_sim_on_a_full_disk_is_not_stopped(self):
+        self.box.kubeloop("snapshot", "save", "monday.snapshot")
+        self.box.arm(Fault.DISK_FULL)
+        self.box.write_files("tuesday")
+        for command in ["up --kubernetes-version 1.36", "stop", "snapshot restore monday.snapshot"]:
+            self.freeze_kubelet_sim()
+            self.assert_fails(command, "cannot be saved: .*No space left on device")
+        self.box.disarm()
+        self.restart()
+        self.assertEqual(self.box.words_in_files(), content_after("tuesday")[1])
+
     def test_stop_on_a_full_disk_loses_nothing(self):
         self.box.arm(Fault.DISK_FULL)
         self.box.write_files("tuesday")
@@ -175,9 +191,7 @@ class Failures(Case):
         self.box.kubeloop("stop")
         self.assertFalse(warns())
         self.box.kubeloop("up")
-        pid = self.box.read("state/kubeloop/cluster.json")["daemons"]["kubelet-sim"]["pid"]
-        os.kill(pid, signal.SIGSTOP)
-        wait_until("it is frozen", lambda: self.box.processes()[pid] == "T")
+        self.freeze_kubelet_sim()
         self.assertTrue(warns())
         self.box.kill_all()
         self.assertTrue(warns())
