@@ -13,47 +13,16 @@
 #include "controller-manager/framework/field_values.hpp"
 #include "controller-manager/framework/template_hash.hpp"
 #include "libs/api/time.hpp"
+#include "tests/controller-manager/deployment_samples.hpp"
 
 using namespace kubeloop;
 using namespace kubeloop::controller_manager;
+using namespace kubeloop::controller_manager::deployment_samples;
 using nlohmann::json;
 
 namespace {
 
 using Strings = std::vector<std::string>;
-
-const WallTime kDeploymentNow = *api::parse_time("2026-01-01T01:00:00Z");
-
-api::Deployment deployment(std::int64_t replicas, std::string surge = "25%", std::string unavailable = "25%") {
-  api::Deployment result;
-  result.metadata.name = "web";
-  result.metadata.namespace_ = "default";
-  result.metadata.uid = "d-uid";
-  result.metadata.generation = 1;
-  result.spec.replicas = replicas;
-  result.spec.revisionHistoryLimit = 10;
-  result.spec.progressDeadlineSeconds = 600;
-  result.spec.selector.matchLabels["app"] = "web";
-  result.spec.strategy.type = "RollingUpdate";
-  result.spec.strategy.rollingUpdate.emplace();
-  result.spec.strategy.rollingUpdate->maxSurge = std::move(surge);
-  result.spec.strategy.rollingUpdate->maxUnavailable = std::move(unavailable);
-  result.spec.template_.text = R"({"metadata":{"labels":{"app":"web"}},"spec":{"containers":[]}})";
-  return result;
-}
-
-SetState set_of(std::string name, std::int64_t replicas, std::int64_t available, int age = 0) {
-  SetState set;
-  set.name = std::move(name);
-  set.uid = "uid-" + set.name;
-  set.template_ = set.name;
-  set.created = fmt::format("2026-01-01T00:{:02}:00Z", 59 - age);
-  set.replicas = replicas;
-  set.status.replicas = replicas;
-  set.status.readyReplicas = set.status.availableReplicas = available;
-  set.status.terminatingReplicas = 0;
-  return set;
-}
 
 // Names and sizes after the step, oldest first.
 std::string sizes(const SetStates& sets) {
@@ -371,43 +340,6 @@ TEST_CASE("a paused deployment is scaled but not rolled out, and its progress de
         Strings{"Available True MinimumReplicasAvailable", "Progressing Unknown DeploymentResumed"});
   rollout.run("b");
   CHECK(conditions_of(rollout.subject.status)[1] == "Progressing True NewReplicaSetAvailable");
-}
-
-TEST_CASE("the status gets a new revision after its set has it, and before any set is scaled") {
-  auto subject = deployment(4);
-  subject.metadata.annotations[kRevision] = "2";
-  auto old = set_of("a", 4, 4), current = set_of("b", 0, 0);
-  old.annotations[kRevision] = "2";
-  current.template_ = canonical_template(subject.spec.template_.text);
-  const auto writes_for = [&](const std::vector<SetState>& sets) {
-    const auto plan = plan_deployment(subject, current.template_, sets, kDeploymentNow);
-    const auto first = write_deployment_plan(std::make_shared<const api::Deployment>(subject), plan, false);
-    REQUIRE(first.writes.size() == 1);
-    Strings result;
-    for (const auto& write : first.writes.front()) {
-      const std::string revision = write.body.at("metadata").at("annotations").value(kRevision, "-");
-      result.push_back(fmt::format("{} {}{}", write.plural, revision, write.body.contains("spec") ? " spec" : ""));
-    }
-    if (!first.then({.codes = {200}}).writes.empty()) result.emplace_back("then the status");
-    return result;
-  };
-  SUBCASE("a new template") {
-    CHECK(writes_for({old}) == Strings{"replicasets 3 spec", "deployments 3", "replicasets - spec"});
-  }
-  SUBCASE("an undo") {
-    current.annotations[kRevision] = "1";
-    CHECK(writes_for({old, current}) == Strings{"replicasets 3", "deployments 3", "replicasets - spec"});
-  }
-  SUBCASE("after a failed status write, and after one that has succeeded") {
-    current.annotations[kRevision] = "3";
-    CHECK(writes_for({old, current}) == Strings{"deployments 3", "replicasets - spec"});
-    subject.metadata.annotations[kRevision] = "3";
-    CHECK(writes_for({old, current}) == Strings{"replicasets - spec", "then the status"});
-  }
-  SUBCASE("there is no higher revision") {
-    old.annotations[kRevision] = "9223372036854775807";
-    CHECK(writes_for({old, current}) == Strings{"replicasets - spec", "then the status"});
-  }
 }
 
 TEST_CASE("revisionHistoryLimit old sets are kept, those with the highest revisions") {

@@ -54,6 +54,14 @@ bool has_rollout_revision(const api::Deployment& deployment, const std::string& 
   return revision.empty() || entry_of(deployment.metadata.annotations, kRevision) == revision;
 }
 
+Fields changed_set_fields(const SetChange& change) {
+  Fields fields;
+  if (!change.annotations.empty()) fields.push_back({"metadata.annotations", change.annotations});
+  if (change.replicas) fields.push_back({"spec.replicas", *change.replicas});
+  if (change.min_ready_seconds) fields.push_back({"spec.minReadySeconds", *change.min_ready_seconds});
+  return fields;
+}
+
 // Leaves the annotations that record the size, because they must be written together with the replicas.
 api::StringMap take_revision_annotations(SetChange& change) {
   api::StringMap taken;
@@ -163,10 +171,7 @@ Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& depl
     for (auto& sequence : status.writes) effects.append(std::move(sequence.front()));
   }
   for (const auto& change : changes) {
-    Fields fields;
-    if (!change.annotations.empty()) fields.push_back({"metadata.annotations", change.annotations});
-    if (change.replicas) fields.push_back({"spec.replicas", *change.replicas});
-    if (change.min_ready_seconds) fields.push_back({"spec.minReadySeconds", *change.min_ready_seconds});
+    const Fields fields = changed_set_fields(change);
     if (fields.empty()) continue;
     effects.append(Write::patch(api::kReplicaSets, set_named(change.name, change.uid), document_of(fields))
                        .because(change.reason));
@@ -177,7 +182,6 @@ Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& depl
     effects.append(Write::remove(api::kReplicaSets, set_named(set.name, set.uid)).because(reason));
   }
   effects.wait = plan.wait;
-
   effects.again_after = plan.requeue_after;
   effects.then = [deployment, wanted = plan.status, revision = plan.revision, failure_text, is_status_first,
                   is_name_taken](const Outcome& outcome) {
