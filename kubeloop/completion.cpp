@@ -12,6 +12,7 @@
 #include "clusters/spec/object_reference.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/cluster_choice.hpp"
+#include "kubeloop/habits.hpp"
 #include "kubeloop/manual_pages.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
@@ -59,22 +60,22 @@ struct TypedLine {
   }
 };
 
-// The option whose value follows `word`; null if there is none.
-const OptionHelp* option_wanting_value(const CommandHelp& command, const std::string& word) {
-  const auto found = std::ranges::find_if(command.options, [&](const OptionHelp& option) {
-    return !option.value.empty() && std::ranges::count(option.words, word) > 0;
-  });
-  return found == command.options.end() ? nullptr : &*found;
+// Bash passes "--time=real" and "suite=flow" as three words each.
+CompletionWords with_joined_equals_signs(const CompletionWords& words) {
+  CompletionWords out;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    if (i == 0 || words[i].starts_with('-') || (words[i] != "=" && words[i - 1] != "=")) out.emplace_back();
+    out.back() += words[i];
+  }
+  return out;
 }
 
-// Makes two words of "-nshop", and of "--time=real", which bash passes as three. The last word is that at the cursor.
+// Makes two words of "-nshop", "-n=shop" and "--time=real". The last word is that at the cursor.
 CompletionWords with_separate_values(const CompletionWords& words) {
   CompletionWords out;
   for (const auto& word : words) {
     const auto equals = word.find('=');
-    if (word == "=" && !out.empty() && out.back().starts_with("--")) {
-      if (&word == &words.back()) out.emplace_back();
-    } else if (word.starts_with("--") && equals != std::string::npos) {
+    if (word.starts_with("--") ? equals != std::string::npos : word.starts_with('-') && equals == 2) {
       out.insert(out.end(), {word.substr(0, equals), word.substr(equals + 1)});
     } else if (word.starts_with("-n") && word != "-n" && &word != &words.back()) {
       out.insert(out.end(), {"-n", word.substr(2)});
@@ -133,11 +134,14 @@ class Finder {
   Finder(const TypedLine& line, const std::string& prefix, const CompletionWords& clusters, const ObjectLookup& lookup)
       : line_(line), prefix_(prefix), clusters_(clusters), lookup_(lookup) {}
 
+  // A complete word is offered too. Otherwise the shell would replace "ci" with "ci2".
   void offer(const std::string& word) {
-    if (word.starts_with(prefix_) && word != prefix_) found_.words.push_back(word);
+    if (word.starts_with(prefix_)) found_.words.push_back(word);
   }
   void offer_values(const OptionHelp& option) {
-    if (takes_files(option)) found_.are_files = true;
+    const bool is_after_format = option.value.ends_with("=FILE") && prefix_.contains('=');
+    if (takes_files(option) || is_after_format) found_.are_files = true;
+    if (is_after_format) return;
     for (const auto& value : values_of(option)) offer(value);
   }
   void offer_options() {
@@ -242,7 +246,8 @@ CompletionWords names_in_cluster(ObjectQuery query) {
 Candidates find_candidates(const CompletionWords& words, const CompletionWords& clusters, const ObjectLookup& lookup) {
   Commands commands;
   const CommandHelp program = define_commands(commands).describe();
-  CompletionWords before = with_separate_values(words);
+  const CompletionWords joined = with_joined_equals_signs(words);
+  CompletionWords before = with_separate_values(joined);
   const std::string last = before.empty() ? "" : before.back();
   if (!before.empty()) before.pop_back();
   // The words after `help` are those of a command.
@@ -259,14 +264,16 @@ Candidates find_candidates(const CompletionWords& words, const CompletionWords& 
     if (const auto* positional = open_positional(line); positional != nullptr && !is_help)
       finder.offer_values(*positional);
     if (is_help && line.command == &program) {
+      finder.offer("topics");
       for (const auto& topic : manual_topics(command_names(program))) finder.offer(topic);
     }
   }
   Candidates found = finder.take();
-  // zsh and fish replace the whole word "--time=r".
-  if (!words.empty() && words.back().starts_with("--") && words.back().contains('=')) {
-    for (auto& word : found.words) word.insert(0, before.back() + "=");
-  }
+  if (words.empty()) return found;
+  // zsh and fish replace the whole word at the cursor, and bash only what follows its last equals sign.
+  const std::string& whole = joined.back();
+  const std::size_t kept = whole == words.back() ? 0 : whole.rfind('=') + 1;
+  for (auto& word : found.words) word = (whole + word.substr(last.size())).substr(kept);
   return found;
 }
 

@@ -2,6 +2,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <filesystem>
+
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/restore_journal.hpp"
@@ -77,6 +79,9 @@ awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
   auto removed = cluster->directory.remove(record);
   if (!removed) co_return terminal.fail(removed.error());
   terminal.done();
+  if (std::error_code ignored; !command.kubeconfig.empty() && !std::filesystem::exists(command.kubeconfig, ignored))
+    terminal.line(fmt::format("note: {} does not exist; `kubectl config delete-context {}` removes the context",
+                              command.kubeconfig, context_of(command.name)));
   if (const std::string context = current_context_in(command.kubeconfig); context != old_context)
     terminal.line(context.empty() ? "There is no current context now"
                                   : "The current context is now \"" + context + "\"");

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <span>
 
 #include "clusters/spec/object_reference.hpp"
 #include "libs/base/text.hpp"
@@ -19,8 +20,9 @@ struct ForeignCommand {
 // The first row that matches applies.
 constexpr ForeignCommand kForeignCommands[] = {
     {"create", "`kubeloop up` creates a cluster; create objects with kubectl"},
-    {"delete clusters", "`kubeloop down --all` deletes all clusters"},
-    {"delete", "`kubeloop down` deletes a cluster; delete objects with kubectl"},
+    {"delete clusters --all", "`kubeloop down --all` deletes all clusters"},
+    {"delete clusters -A", "`kubeloop down --all` deletes all clusters"},
+    {"delete", "`kubeloop down --name NAME` deletes a cluster; delete objects with kubectl"},
     {"get kubeconfig", "`kubeloop kubeconfig` prints the kubeconfig of a cluster"},
     {"get components", "`kubeloop status` lists the components of a cluster"},
     {"get nodes", "`kubectl get nodes` lists the nodes of a cluster"},
@@ -51,14 +53,40 @@ std::string pointer_for_foreign_command(const std::vector<std::string>& argument
   return "";
 }
 
-std::vector<std::string> with_own_spellings(std::vector<std::string> arguments) {
-  if (arguments.size() < 3) return arguments;
-  if (arguments[0] == "run") std::erase(arguments, "-f");
-  if (arguments[0] == "explain" && simulator::find_resource(arguments[1]) && !arguments[2].starts_with('-')) {
-    arguments[1] += "/" + arguments[2];
-    arguments.erase(arguments.begin() + 2);
+const OptionHelp* option_wanting_value(const CommandHelp& command, const std::string& word) {
+  const auto found = std::ranges::find_if(command.options, [&](const OptionHelp& option) {
+    return !option.value.empty() && std::ranges::count(option.words, word) > 0;
+  });
+  return found == command.options.end() ? nullptr : &*found;
+}
+
+std::vector<std::string> with_own_spellings(const CommandHelp& program, const std::vector<std::string>& arguments) {
+  const CommandHelp* command = &program;
+  const auto dashes = std::ranges::find(arguments, "--");
+  std::vector<std::string> out;
+  std::optional<std::size_t> first_positional;  // its index in `out`
+  for (const auto& word : std::span(arguments.begin(), dashes)) {
+    const bool is_value = !out.empty() && option_wanting_value(*command, out.back()) != nullptr;
+    if (word.find('=') == 2 && option_wanting_value(*command, word.substr(0, 2)) != nullptr) {
+      out.insert(out.end(), {word.substr(0, 2), word.substr(3)});
+    } else if (word.starts_with("-f=") && command == program.find("run")) {
+      out.push_back(word.substr(3));
+    } else if (is_value || word.starts_with('-')) {
+      out.push_back(word);
+    } else if (const auto* below = command->find(word)) {
+      command = below;
+      out.push_back(word);
+    } else if (command == program.find("explain") && first_positional &&
+               simulator::find_resource(out[*first_positional])) {
+      out[*first_positional] += "/" + word;
+    } else {
+      if (!first_positional) first_positional = out.size();
+      out.push_back(word);
+    }
   }
-  return arguments;
+  out.insert(out.end(), dashes, arguments.end());
+  if (command == program.find("run")) std::erase(out, "-f");
+  return out;
 }
 
 Result<NamedObject> parse_named_object(const std::string& word, const std::optional<std::string>& given_namespace,

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "libs/base/command_help.hpp"
 #include "libs/base/result.hpp"
 
 namespace kubeloop::cli {
@@ -11,8 +12,12 @@ namespace kubeloop::cli {
 // If the arguments are a command of kind, kwokctl or kubectl, a message that names the one to use here; otherwise "".
 std::string pointer_for_foreign_command(const std::vector<std::string>& arguments);
 
-// Turns kubectl's `explain KIND NAME` into `explain KIND/NAME`, and `run -f FILE` into `run FILE`.
-std::vector<std::string> with_own_spellings(std::vector<std::string> arguments);
+// The option whose value follows `word`; null if there is none.
+const OptionHelp* option_wanting_value(const CommandHelp& command, const std::string& word);
+
+// Turns kubectl's `explain KIND NAME` into `explain KIND/NAME`, `run -f FILE` into `run FILE`, and `-n=shop` into
+// `-n shop`.
+std::vector<std::string> with_own_spellings(const CommandHelp& program, const std::vector<std::string>& arguments);
 
 struct NamedObject {
   std::string kind;  // as typed; "" = a pod

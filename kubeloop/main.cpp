@@ -13,7 +13,7 @@ namespace {
 // Gives the chosen command its pod or object in the one form that it takes. Returns the problem, or "".
 std::string resolve_named_object(const CommandLine& line, Commands& commands) {
   const auto parse = [&line](const std::string& word, const std::string& namespace_, bool allows_kinds) {
-    const auto given = line.has_option("--namespace") ? std::optional(namespace_) : std::nullopt;
+    const auto given = line.has_option("--namespace") && !namespace_.empty() ? std::optional(namespace_) : std::nullopt;
     return parse_named_object(word, given, allows_kinds);
   };
   if (line.has_command("explain")) {
@@ -68,7 +68,7 @@ int main(int argc, char** argv) {
   }
   Commands commands;
   kubeloop::CommandLine line = define_commands(commands);
-  auto arguments = with_own_spellings({argv + std::min(argc, 1), argv + argc});
+  auto arguments = with_own_spellings(line.describe(), {argv + std::min(argc, 1), argv + argc});
   if (const auto pointer = pointer_for_foreign_command(arguments); !pointer.empty()) return line.refuse(pointer);
   // The parser must not see the command of `ssh`: it would read "[ -f x ]" as a list.
   const auto end = arguments.end();

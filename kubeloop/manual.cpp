@@ -43,10 +43,10 @@ constexpr ManualRow kVariables[] = {
 };
 
 constexpr std::string_view kHabits =
-    "Results go to stdout. Progress, notes and errors go to stderr. Without --name, a command uses the cluster named "
-    "\"kubeloop\". If that cluster does not exist, most commands use kubectl's current context; up, stop, down, repair "
-    "and snapshot never do. After Ctrl-C, a command prints its results so far and lists the components that are still "
-    "running.";
+    "Results go to stdout. Progress, notes and errors go to stderr. Without --name, a command uses the lab whose "
+    "kubeconfig is in $KUBECONFIG, or else the cluster named \"kubeloop\". If that cluster does not exist, most "
+    "commands use kubectl's current context; up, stop, down, repair and snapshot never do. After Ctrl-C, a command "
+    "prints its results so far and lists the components that are still running.";
 
 // Those without subcommands, in the order of the help.
 void collect_commands(const CommandHelp& command, std::vector<const CommandHelp*>& found) {
@@ -110,15 +110,15 @@ std::string markdown_index(const CommandHelp& program) {
   return out;
 }
 
-// Returns false if `word` is no topic of the manual.
-bool print_manual_topic(const CommandHelp& program, const std::string& word) {
-  if (word == "topics") {
-    fmt::print("{}", manual_contents(command_names(program)));
-    return true;
+// The first word is "topics", or names a page of the manual.
+int print_manual_topic(const CommandHelp& program, const std::vector<std::string>& words) {
+  if (words.size() > 1) {
+    Terminal().error("The following argument was not expected: " + words[1]);
+    return 2;
   }
-  const BuiltInFile* file = find_manual_file(word);
-  if (file != nullptr) fmt::print("{}", file->text);
-  return file != nullptr;
+  const BuiltInFile* file = find_manual_file(words[0]);
+  fmt::print("{}", file != nullptr ? std::string(file->text) : manual_contents(command_names(program)));
+  return 0;
 }
 
 int refuse_help_word(const CommandHelp& parent, bool is_program, const std::string& word) {
@@ -183,7 +183,8 @@ int run_help(const CommandHelp& program, const HelpCommand& command) {
     return 0;
   }
   const auto& words = command.words;
-  if (words.size() == 1 && program.find(words[0]) == nullptr && print_manual_topic(program, words[0])) return 0;
+  const bool is_page = !words.empty() && (words[0] == "topics" || find_manual_file(words[0]) != nullptr);
+  if (is_page && program.find(words[0]) == nullptr) return print_manual_topic(program, words);
   const CommandHelp* topic = &program;
   for (const auto& word : words) {
     const CommandHelp* found = topic->find(word);

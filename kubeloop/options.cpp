@@ -323,7 +323,8 @@ void define_explain(CommandLine& line, ExplainCommand& command) {
       .in_range(1, scheduler::kMaxCapacity)
       .shows_default();
   for (auto* both : {&explain, &capacity}) {
-    both->add("-n,--namespace", question.namespace_, "namespace of the object").named("NAME").shows_default();
+    const char* help = both == &explain ? "namespace of the object" : "namespace, if the manifest does not specify one";
+    both->add("-n,--namespace", question.namespace_, help).named("NAME").shows_default();
     add_asked_cluster(*both, command.name);
     both->add("-o,--output", question.output, "output format; table is the same as text")
         .one_of({"table", "text", "json", "yaml"})

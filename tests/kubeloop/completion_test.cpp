@@ -63,6 +63,18 @@ TEST_CASE("values are completed after an equals sign too, as bash and as zsh pas
   CHECK(at({"run", "--time", "="}).words == Words{"real", "virtual"});
   CHECK(at({"run", "--time", "=", "v"}).words == Words{"virtual"});
   CHECK(at({"run", "--time=v"}).words == Words{"--time=virtual"});
+  CHECK(at({"run", "-l", "suite", "=", "fl"}).words == Words{"flow"});
+  CHECK(at({"run", "--selector", "=", "suite", "=", "fl"}).words == Words{"flow"});
+  CHECK(at({"run", "-l", "suite", "=", "--tw"}).words == Words{"--twice"});
+  CHECK(at({"run", "-l=suite=fl"}).words == Words{"-l=suite=flow"});
+  CHECK(at({"explain", "-n", "=", "shop", ""}).words == Words{"pods-in-shop-of-"});
+  CHECK(at({"run", "--report", "html", "="}).words.empty());
+  CHECK(at({"run", "--report", "html", "=", "r"}).are_files);
+}
+
+TEST_CASE("a complete word is not replaced by a longer one") {
+  CHECK(find_candidates({"down", "--name", "ci"}, {"ci", "ci2"}, {}).words == Words{"ci", "ci2"});
+  CHECK(at({"help", "topics"}).words == Words{"topics"});
 }
 
 TEST_CASE("values that depend on the command, and topics") {

@@ -39,16 +39,27 @@ TEST_CASE("a kind wins over a namespace of the same name only where kinds are al
 
 TEST_CASE("kubectl's ways to name an object and a file are accepted") {
   using Words = std::vector<std::string>;
-  CHECK(with_own_spellings({"explain", "deploy", "web", "-n", "a"}) == Words{"explain", "deploy/web", "-n", "a"});
-  CHECK(with_own_spellings({"run", "-f", "a.yaml", "-f", "b.yaml"}) == Words{"run", "a.yaml", "b.yaml"});
-  for (const Words& words :
-       {Words{"explain", "job", "-n", "a"}, Words{"explain", "web", "db"}, Words{"logs", "-f", "a"}})
-    CHECK(with_own_spellings(words) == words);
+  Commands commands;
+  const CommandHelp program = define_commands(commands).describe();
+  const auto own = [&program](const Words& words) { return with_own_spellings(program, words); };
+  CHECK(own({"explain", "deploy", "web", "-n", "a"}) == Words{"explain", "deploy/web", "-n", "a"});
+  CHECK(own({"explain", "-n", "jobs", "pod", "web"}) == Words{"explain", "-n", "jobs", "pod/web"});
+  CHECK(own({"explain", "pod", "-n=a", "web", "db"}) == Words{"explain", "pod/web", "-n", "a", "db"});
+  CHECK(own({"run", "-f", "a.yaml", "-f", "b.yaml"}) == Words{"run", "a.yaml", "b.yaml"});
+  CHECK(own({"run", "-f=a.yaml"}) == Words{"run", "a.yaml"});
+  CHECK(own({"run", "-l=suite=flow"}) == Words{"run", "-l", "suite=flow"});
+  CHECK(own({"sched", "record", "-o=a"}) == Words{"sched", "record", "-o", "a"});
+  for (const Words& words : {Words{}, Words{"explain", "job", "-n", "a"}, Words{"explain", "-n", "jobs", "web"},
+                             Words{"explain", "web", "db"}, Words{"logs", "-f", "a"}, Words{"run", "--", "-n=a"}})
+    CHECK(own(words) == words);
 }
 
 TEST_CASE("the commands of kind and kwokctl lead to ours, and ours are left alone") {
   CHECK(pointer_for_foreign_command({"create", "cluster", "--name", "a"}).contains("`kubeloop up`"));
-  CHECK(pointer_for_foreign_command({"delete", "cluster"}).contains("`kubeloop down`"));
+  CHECK(pointer_for_foreign_command({"delete", "cluster"}).contains("`kubeloop down --name NAME`"));
+  CHECK(pointer_for_foreign_command({"delete", "clusters", "two"}).contains("`kubeloop down --name NAME`"));
+  for (const char* all : {"--all", "-A"})
+    CHECK(pointer_for_foreign_command({"delete", "clusters", all}).contains("`kubeloop down --all`"));
   CHECK(pointer_for_foreign_command({"get", "clusters"}).contains("`kubeloop list`"));
   CHECK(pointer_for_foreign_command({"get", "kubeconfig"}).contains("`kubeloop kubeconfig`"));
   CHECK(pointer_for_foreign_command({"start"}).contains("`kubeloop up`"));
