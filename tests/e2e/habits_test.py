@@ -2,6 +2,7 @@
 import json
 import os
 import pathlib
+import re
 import shlex
 import subprocess
 import sys
@@ -12,6 +13,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
 import ports  # noqa: E402
 import suite  # noqa: E402
 
+RECORDED_ROLES = pathlib.Path(__file__).resolve().parents[1] / "golden/conversations/rbac/bootstrap-cluster-roles.jsonl"
 SCENARIO = "apiVersion: kubeloop.dev/v1\nkind: Scenario\nmetadata: {name: s}\nspec:\n"
 SHOP = """  steps:
   - apply:
@@ -80,6 +82,7 @@ class HabitsTest(unittest.TestCase):
                            ("flow --pod ''", "is not of the form"),
                            ("export logs ''", "the name is empty"),
                            ("run --list -l (", "--selector: "),
+                           ("help clusters extra", "not expected: extra"),
                            ("help troubleshoting", "did you mean troubleshooting")]:
             self.assertIn(hint, self.kubeloop(*shlex.split(line), code=2).stderr)
 
@@ -168,12 +171,26 @@ class HabitsTest(unittest.TestCase):
                            ("why jane get pods/shop/web -A", "different namespaces"),
                            ("why jane get nodes/shop/a", "not of the form RESOURCE/NAME"),
                            ("why jane get pods//web", "not of the form"),
+                           ("reach - kubernetes.default:443 -n shpo", '"shpo" not found'),
                            ("reach shop/web default/kubernetes:443", "SERVICE.NAMESPACE:PORT")]:
             self.assertIn(hint, self.kubeloop(*line.split(), code=1).stderr)
 
+    def test_why_knows_the_subresources_in_the_default_roles_of_kubernetes(self):
+        self.start_shop()
+        targets = set(re.findall(r'"([a-z]+)/([a-z]+)"', RECORDED_ROLES.read_text()))
+        self.assertGreater(len(targets), 30)
+        for resource, subresource in sorted(targets):
+            answer = self.kubeloop("why", "jane", "get", f"{resource}/{subresource}", "-ojson", code=4)
+            self.assertEqual(json.loads(answer.stdout)["request"]["resourceAttributes"].get("subresource"), subresource)
+
+    def test_down_says_that_its_kubeconfig_is_missing(self):
+        self.start_shop()
+        self.assertIn("typo does not exist", self.kubeloop("down", "--kubeconfig", "typo").stderr)
+
     def test_names_of_pods_and_components(self):
         self.start_shop()
-        for pod in [["shop/web"], ["web", "-n", "shop"], ["pod/web", "-n", "shop"]]:
+        for pod in [["shop/web"], ["web", "-n", "shop"], ["web", "-n=shop"], ["shop/web", "-n="],
+                    ["pod/web", "-n", "shop"]]:
             self.assertIn("shop/web is on node-1", self.kubeloop("explain", *pod).stdout)
             self.assertIn("wrote pods/shop/web", self.kubeloop("flow", "--pod", *pod).stdout)
             self.assertRegex(self.kubeloop("reach", *pod, "kubernetes.default:443").stdout, "^reached")

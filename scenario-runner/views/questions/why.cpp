@@ -25,9 +25,10 @@ const api::KindInfo* kind_called(const std::string& word, std::string_view group
   return nullptr;
 }
 
-// Subresources that are not served, but that the kubelet, a controller or an admission plugin asks permission for.
+// Subresources that are not served, but that a default role grants or a component asks permission for.
 constexpr std::pair<std::string_view, std::string_view> kPermissionSubresources[] = {
     {"*", "finalizers"},
+    {"deployments", "rollback"},
     {"nodes", "checkpoint configz healthz log metrics pods spec stats"},
     {"certificatesigningrequests", "nodeclient selfnodeclient"},
     {"resourceclaims", "binding driver"},

@@ -53,6 +53,11 @@ awaitable<Result<nlohmann::json>> ask_kubelet_for_reach(http::Transport& hub, st
     co_return failure(400, "BadRequest", text);
   }
   const auto space = http::url_encode(namespace_), name = http::url_encode(pod);
+  if (name == "-") {
+    // A misspelled namespace has no NetworkPolicy, so its pod would reach too much.
+    auto known = co_await fetch_document(hub, "/api/v1/namespaces/" + space);
+    if (!known) co_return known;
+  }
   // Any node can answer for the imaginary pod.
   const auto path = name == "-" ? "/api/v1/nodes?limit=1" : api::kPods.path(space, name);
   const nlohmann::json::json_pointer field(name == "-" ? "/items/0/metadata/name" : "/spec/nodeName");
