@@ -154,7 +154,7 @@ std::string Director::reasoned_write(const Write& write) {
   const auto known = known_.find(write.key);
   const std::string words = reason_in_words(reason);
   if (known == known_.end() || std::exchange(known->second.wait, words) == words) return predicate;
-  return with_reason(predicate.empty() ? "waits with " + object_in_words(write.name) : predicate + ". It waits",
+  return with_reason(predicate.empty() ? "waits on " + object_in_words(write.name) : predicate + ". It waits",
                      reason);
 }
 

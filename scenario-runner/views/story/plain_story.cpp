@@ -247,7 +247,7 @@ class Narrator {
     }
     if (!is_wait_reason(reason)) return;
     waits_[change.key] = {
-        sentence_of(commit.time, actor_in_words(commit.actor()), "waits with " + object_in_words(about_), reason)};
+        sentence_of(commit.time, actor_in_words(commit.actor()), "waits on " + object_in_words(about_), reason)};
   }
 
   void take_commit(const FlowEvent& event) {
