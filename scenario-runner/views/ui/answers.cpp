@@ -55,7 +55,7 @@ awaitable<Result<nlohmann::json>> ask_kubelet_for_reach(http::Transport& hub, st
   const auto space = http::url_encode(namespace_), name = http::url_encode(pod);
   if (name == "-") {
     // A misspelled namespace has no NetworkPolicy, so its pod would reach too much.
-    auto known = co_await fetch_document(hub, "/api/v1/namespaces/" + space);
+    auto known = co_await fetch_document(hub, api::kNamespaces.path("", space));
     if (!known) co_return known;
   }
   // Any node can answer for the imaginary pod.
