@@ -1,5 +1,5 @@
 # Embeds files in the program kubeloop: the labs, the scenarios and the JSON schemas (kubeloop/built_in_files.hpp),
-# and the manual (kubeloop/manual_pages.hpp). Each of the two sets has a generated source of its own. When a file has
+# and the manual (kubeloop/about/manual_pages.hpp). Each of the two sets has a generated source of its own. When a file has
 # changed, the build runs this file once more as a script, which writes that source.
 if(CMAKE_SCRIPT_MODE_FILE)
   file(STRINGS ${LIST} paths)

@@ -3,8 +3,8 @@
 #include <string_view>
 
 #include "kubeloop/cluster_choice.hpp"
-#include "kubeloop/exam_rules.hpp"
 #include "kubeloop/habits.hpp"
+#include "kubeloop/learn/exam_rules.hpp"
 #include "kubeloop/options.hpp"
 
 namespace kubeloop::cli {

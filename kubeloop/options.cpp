@@ -5,7 +5,7 @@
 #include "clusters/launcher/cluster_up.hpp"
 #include "kubeloop/editor_schemas.hpp"
 #include "kubeloop/habits.hpp"
-#include "kubeloop/play.hpp"
+#include "kubeloop/run/play.hpp"
 #include "kubeloop/version_option.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/version.hpp"

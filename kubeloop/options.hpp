@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "kubeloop/balance.hpp"
+#include "kubeloop/cluster/balance.hpp"
+#include "kubeloop/cluster/snapshot.hpp"
 #include "kubeloop/commands.hpp"
-#include "kubeloop/envtest.hpp"
-#include "kubeloop/export_logs.hpp"
-#include "kubeloop/snapshot.hpp"
-#include "kubeloop/ui.hpp"
+#include "kubeloop/inspect/export_logs.hpp"
+#include "kubeloop/operator/envtest.hpp"
+#include "kubeloop/run/ui.hpp"
 #include "libs/base/command_line.hpp"
 
 namespace kubeloop::cli {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "kubeloop/manual_pages.hpp"
+#include "kubeloop/about/manual_pages.hpp"
 #include "kubeloop/options.hpp"
 
 namespace kubeloop::cli {

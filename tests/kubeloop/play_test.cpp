@@ -1,5 +1,5 @@
 // Tests the values that `kubeloop run --speed` accepts.
-#include "kubeloop/play.hpp"
+#include "kubeloop/run/play.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // Tests the command line that kubeloop prints so that the user can repeat a run.
-#include "kubeloop/run.hpp"
+#include "kubeloop/run/run.hpp"
 
 #include <doctest/doctest.h>
 

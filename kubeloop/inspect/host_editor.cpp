@@ -1,0 +1,121 @@
+// Finds an editor, runs it on a copy at the user's terminal, and reads the copy again.
+#include "kubeloop/inspect/host_editor.hpp"
+
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+
+#include "libs/base/text.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kMaxCopyNameBytes = 64;
+constexpr std::string_view kPlainExtensions[] = {"conf", "json", "service", "sh", "toml", "txt", "yaml", "yml"};
+
+// The one that was typed, or else another. Empty if there is none.
+fs::path find_host_editor(const std::string& typed) {
+  const char* first = typed == "nano" ? "nano" : typed == "vi" ? "vi" : "vim";
+  const char* search = std::getenv("PATH");
+  for (const char* name : {first, "vim", "vi", "nano"}) {
+    for (auto folder : split(search ? search : "", ':')) {
+      const fs::path path = fs::path(folder) / name;
+      if (path.is_absolute() && access(path.c_str(), X_OK) == 0) return path;
+    }
+  }
+  return {};
+}
+
+// Modelines would let the text set options. The user's vimrc may switch them on, so they go off again for the file.
+std::vector<std::string> editor_command(const fs::path& editor, const fs::path& copy) {
+  std::error_code ignored;
+  const bool is_vim = fs::canonical(editor, ignored).filename().string().contains("vim");
+  if (is_vim || editor.filename() == "vim") {
+    return {editor,  "-n",
+            "-i",    "NONE",
+            "--cmd", "set nomodeline",
+            "--cmd", "autocmd BufReadPre * set nomodeline modelines=0",
+            copy};
+  }
+  if (editor.filename() == "nano") return {editor, copy};
+  // This vi may not know Vim's flags, or be a Vim nevertheless.
+  return {"/usr/bin/env", "VIMINIT=set nocompatible nomodeline", editor, copy};
+}
+
+// Returns false if it cannot be started.
+bool run_at_terminal(std::vector<std::string> command) {
+  constexpr int kCannotRun = 127, kMostOpenFiles = 1024;
+  std::vector<char*> arguments;
+  arguments.reserve(command.size() + 1);
+  for (auto& word : command) arguments.push_back(word.data());
+  arguments.push_back(nullptr);
+  // Ctrl-C is meant for the editor, and must not end the session.
+  struct sigaction ignore{};
+  struct sigaction before{};
+  ignore.sa_handler = SIG_IGN;
+  sigaction(SIGINT, &ignore, &before);
+  const pid_t child = fork();
+  if (child == 0) {
+    for (int descriptor = STDERR_FILENO + 1; descriptor < kMostOpenFiles; ++descriptor) close(descriptor);
+    std::signal(SIGINT, SIG_DFL);
+    std::signal(SIGPIPE, SIG_DFL);
+    execv(arguments[0], arguments.data());
+    _exit(kCannotRun);
+  }
+  int status = 0;
+  while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) {
+  }
+  sigaction(SIGINT, &before, nullptr);
+  return child > 0 && !(WIFEXITED(status) && WEXITSTATUS(status) == kCannotRun);
+}
+
+kubelet_sim::EditMessage refused_edit(std::string why) {
+  return {std::move(why), "", ""};
+}
+
+kubelet_sim::EditMessage edit_copy(const fs::path& editor, const fs::path& copy, const std::string& before) {
+  std::error_code error;
+  if (!(std::ofstream(copy, std::ios::binary) << before << std::flush))
+    return refused_edit("the copy cannot be written on your machine");
+  if (!run_at_terminal(editor_command(editor, copy))) return refused_edit("the editor cannot be started");
+  const bool is_file = fs::is_regular_file(fs::symlink_status(copy, error));
+  if (!is_file || fs::file_size(copy, error) > kubelet_sim::kMaxEditedBytes)
+    return refused_edit("the copy is gone or larger than 1 MiB, so the file stays as it was");
+  auto text = read_text_file(copy);
+  if (!text) return refused_edit("the copy cannot be read, so the file stays as it was");
+  return {"", "", std::move(*text)};
+}
+
+}  // namespace
+
+std::string name_of_edited_copy(std::string_view name) {
+  const auto dot = name.rfind('.');
+  const auto* extension = std::ranges::find(kPlainExtensions, dot == name.npos ? "" : name.substr(dot + 1));
+  const bool is_plain = extension != std::end(kPlainExtensions);
+  std::string stem(name.substr(0, std::min(is_plain ? dot : name.size(), kMaxCopyNameBytes)));
+  for (char& c : stem) {
+    const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    if (!is_letter && !is_digit(c) && (c != '-' || &c == stem.data())) c = '_';
+  }
+  return concatenated({stem.empty() ? "_" : stem, ".", is_plain ? *extension : "txt"});
+}
+
+kubelet_sim::EditMessage edit_on_host(const kubelet_sim::EditMessage& request) {
+  if (request.name.empty()) return refused_edit("the request names no file");
+  const fs::path editor = find_host_editor(request.editor);
+  if (editor.empty()) return refused_edit("no editor found on your machine: install vim, vi or nano");
+  std::error_code error;
+  std::string folder = fs::absolute(fs::temp_directory_path(error) / "kubeloop-edit-XXXXXX", error);
+  if (error || !mkdtemp(folder.data())) return refused_edit("cannot create a temporary directory on your machine");
+  auto answer = edit_copy(editor, fs::path(folder) / name_of_edited_copy(request.name), request.text);
+  fs::remove_all(folder, error);
+  return answer;
+}
+
+}  // namespace kubeloop::cli

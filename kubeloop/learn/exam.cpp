@@ -1,0 +1,264 @@
+// `kubeloop exam`: several labs against the clock, without hints or checks. A task gets its cluster when it is opened.
+// The title and the id of a lab are hints, so only the result shows them.
+#include <fmt/format.h>
+
+#include <filesystem>
+
+#include "clusters/launcher/cluster_health.hpp"
+#include "kubeloop/lab_commands.hpp"
+#include "kubeloop/learn/exam_tasks.hpp"
+#include "lab-runner/exam_plan.hpp"
+#include "lab-runner/lab_contents.hpp"
+#include "libs/api/codec/format_mark.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+constexpr int kExamFormat = 2;  // adds weights; an exam without them stays in format 1
+constexpr std::int64_t kSecondsToHandIn = 60;
+constexpr Duration kTimeToRestart = 10s;  // for an API server whose manifest was changed at the last moment
+
+struct ExamTask {
+  std::string id, title, domain, folder;
+  int points = 0;
+  bool is_flagged = false;
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ExamTask, id, title, domain, folder, points, is_flagged)
+
+// The contents of exam.json. Times are seconds since 1970.
+struct Exam {
+  std::string track, title;
+  int pass_percent = 0;
+  std::uint64_t seed = 0;
+  std::int64_t started = 0, ends = 0;
+  std::vector<ExamTask> tasks;
+  std::vector<double> weights;  // of a full exam: for each task, its percentage of the score
+  std::optional<KubernetesRelease> release;  // for the labs that name none
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Exam, track, title, pass_percent, seed, started, ends, tasks)
+
+std::string exam_file() {
+  return lab::state_folder() + "/exam.json";
+}
+
+Result<void> save_exam(const Exam& exam) {
+  std::error_code ignored;
+  std::filesystem::create_directories(lab::state_folder(), ignored);
+  nlohmann::json file = exam;
+  file["format"] = exam.weights.empty() ? 1 : kExamFormat;
+  if (!exam.weights.empty()) file["weights"] = exam.weights;
+  if (exam.release) file["kubernetesVersion"] = exam.release->text();
+  return simulator::write_file(exam_file(), file.dump(2) + "\n");
+}
+
+// It must have a task with that number.
+Result<Exam> load_exam(int number = 1) {
+  const auto text = simulator::read_file(exam_file());
+  if (!text) return failure(404, "NotFound", "no exam is running; start one with `kubeloop exam start --track ckad`");
+  try {
+    const auto file = nlohmann::json::parse(*text);
+    if (auto known = api::check_format_mark(file, exam_file(), kExamFormat); !known) return failure(known.error());
+    Exam exam = file;
+    exam.weights = file.value("weights", std::vector<double>());
+    if (!exam.weights.empty()) exam.weights.resize(exam.tasks.size());
+    if (const auto release = parse_release(file.value("kubernetesVersion", ""))) exam.release = *release;
+    if (number >= 1 && number <= std::ssize(exam.tasks)) return exam;
+    return failure(400, "BadRequest", fmt::format("the exam has tasks 1 to {}", exam.tasks.size()));
+  } catch (const nlohmann::json::exception&) {
+    return failure(500, "InternalError", exam_file() + " is damaged; `kubeloop exam start` begins a new exam");
+  }
+}
+
+std::int64_t seconds_now(const LabCall& call) {
+  return call.host.env.clock.wall().time_since_epoch() / 1s;
+}
+
+std::string time_left(const LabCall& call, const Exam& exam) {
+  const auto left = exam.ends - seconds_now(call);
+  return left > 0 ? fmt::format("Time left: {}:{:02}.", left / 60, left % 60) : "The time is up.";
+}
+
+std::string cluster_of_task(int number) {
+  return lab::kExamPrefix + std::to_string(number);
+}
+
+awaitable<Result<void>> end_exam_clusters(LabCall& call) {
+  for (const auto& cluster : lab::attempt_names()) {
+    if (!cluster.starts_with(lab::kExamPrefix)) continue;
+    const auto ended = co_await lab::end_attempt(call.host, cluster);
+    if (!ended) co_return ended;
+  }
+  co_return Result<void>();
+}
+
+// Begun, or only planned. `number` counts from 1.
+Result<lab::Attempt> attempt_of_task(const Exam& exam, int number) {
+  const std::string cluster = cluster_of_task(number);
+  if (lab::is_attempt(cluster)) return lab::load_attempt(cluster);
+  auto attempt = lab::plan_attempt(cluster, exam.tasks[static_cast<std::size_t>(number - 1)].folder,
+                                   exam.seed + static_cast<std::uint64_t>(number));
+  if (attempt) attempt->lab.choose_release(exam.release);
+  return attempt;
+}
+
+bool is_passing_error(const Status& error) {
+  return error.reason == "AddressInUse" || simulator::is_disk_full(error.message) ||
+         error.message.contains("I/O error");
+}
+
+// A task that cannot be graded gets no points and says why, so that the exam can still end. A full disk or another
+// command that holds the cluster is an error instead: that passes, and the work must not be thrown away for it.
+awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& exam, int number) {
+  const ExamTask& task = exam.tasks[static_cast<std::size_t>(number - 1)];
+  lab::TaskResult result{.id = task.id, .title = task.title, .domain = task.domain, .max_points = task.points};
+  if (!exam.weights.empty()) result.weight = exam.weights[static_cast<std::size_t>(number - 1)];
+  result.digest = lab::digest_of_lab(task.folder);
+  auto attempt = attempt_of_task(exam, number);
+  if (attempt) {
+    result.task = task_text(*attempt);
+    result.debrief = attempt->lab.debrief;
+  }
+  if (!lab::is_attempt(cluster_of_task(number))) co_return result;
+  Result<lab::TaskResult> graded = failure(attempt ? Status() : attempt.error());
+  Result<void> revived;  // if that fails, so does the grading
+  if (attempt) revived = co_await lab::revive_attempt(call.host, *attempt);
+  if (!revived && is_passing_error(revived.error())) co_return failure(revived.error());
+  const Instant deadline = call.host.env.clock.now() + kTimeToRestart;
+  const lab::GoesOn waits = [&call, deadline](const lab::TaskResult& now, Instant) {
+    return now.is_api_down && call.host.env.clock.now() < deadline;
+  };
+  if (attempt) graded = co_await lab::grade(call.host, *attempt, waits);
+  if (graded) {
+    result.points = graded->points;
+    result.checks = graded->checks;
+    result.is_api_down = graded->is_api_down;
+  } else {
+    if (is_passing_error(graded.error())) co_return failure(graded.error());
+    if (!revived || graded.error().reason == lab::kStateLost) result.max_points = 0;  // not the learner's fault
+    result.checks.push_back({.sentence = "The task could not be graded.", .detail = graded.error().message});
+  }
+  co_return result;
+}
+
+ExamTask task_of_lab(const lab::LabInfo& one, const lab::Track& track, const std::string& exam) {
+  const auto domain = track.domains.find(domain_in(one, exam));  // a teacher may name a lab of another exam
+  return {one.id, one.title, domain == track.domains.end() ? "Other" : domain->second.title,
+          std::filesystem::absolute(one.folder).string(), one.points};
+}
+
+}  // namespace
+
+awaitable<Result<int>> exam_start(LabCall& call) {
+  const LabCommand& command = call.command;
+  if (load_exam())
+    co_return failure(409, "Conflict",
+                      "an exam is running: `kubeloop exam status` shows it, `kubeloop exam finish` ends it");
+  const auto catalogue = catalogue_of(command);
+  if (!catalogue) co_return failure(catalogue.error());
+  if (command.track.empty()) co_return failure(400, "BadRequest", "--track is not a known exam");
+  const lab::Track& track = catalogue->tracks.at(command.track);
+  const std::uint64_t seed = seed_of(command);
+  const auto chosen = choose_tasks(call, *catalogue, seed);
+  if (!chosen) co_return failure(chosen.error());
+  const auto now = seconds_now(call);
+  Exam exam{command.track, track.title, track.pass_percent, seed, now, now + std::int64_t{chosen->minutes} * 60};
+  for (const auto& id : chosen->ids) exam.tasks.push_back(task_of_lab(catalogue->labs.at(id), track, exam.track));
+  exam.release = command.release;
+  if (command.is_full) exam.weights = lab::task_weights(*catalogue, exam.track, chosen->ids);
+  auto begun = co_await end_exam_clusters(call);
+  if (begun) begun = save_exam(exam);
+  if (!begun) co_return failure(begun.error());
+  print_text(fmt::format("Practice exam: {} (seed {}). You pass with {} % of the {}.\n{}\n", exam.title, exam.seed,
+                         exam.pass_percent, command.is_full ? "weighted score" : "points", chosen->notes));
+  co_return co_await exam_status(call);
+}
+
+awaitable<Result<int>> exam_status(LabCall& call) {
+  const auto exam = load_exam();
+  if (!exam) co_return failure(exam.error());
+  const auto opened = lab::attempt_names();
+  lab::Table table = {{"TASK", "POINTS", "DOMAIN", "STATE"}};
+  if (!exam->weights.empty()) table[0].insert(table[0].begin() + 2, "WEIGHT");
+  auto tasks = nlohmann::ordered_json::array();
+  for (int number = 0; const auto& task : exam->tasks) {
+    const std::string state = std::ranges::count(opened, cluster_of_task(++number)) > 0 ? "opened" : "new";
+    table.push_back({std::to_string(number), std::to_string(task.points), task.domain,
+                     state + (task.is_flagged ? ", flagged" : "")});
+    tasks.push_back({{"number", number},
+                     {"points", task.points},
+                     {"title", fmt::format("Task {}", number)},
+                     {"domain", task.domain},
+                     {"state", state},
+                     {"flagged", task.is_flagged}});
+    if (exam->weights.empty()) continue;
+    const double weight = exam->weights[static_cast<std::size_t>(number - 1)];
+    table.back().insert(table.back().begin() + 2, fmt::format("{:.1f} %", weight));
+    tasks.back()["weight"] = weight;
+  }
+  if (call.command.output == "json") {
+    const auto left = std::max<std::int64_t>(0, exam->ends - seconds_now(call));
+    print_json({{"track", exam->track}, {"secondsLeft", left}, {"tasks", tasks}});
+    co_return 0;
+  }
+  print_text(fmt::format("{}\n{} `kubeloop exam task N` opens a task, `flag N` marks it, `finish` grades all.\n",
+                         lab::to_text(table), time_left(call, *exam)));
+  co_return 0;
+}
+
+awaitable<Result<int>> exam_task(LabCall& call) {
+  const int number = call.command.number;
+  const auto exam = load_exam(number);
+  if (!exam) co_return failure(exam.error());
+  if (seconds_now(call) >= exam->ends)
+    co_return failure(403, "Forbidden", "the time is up; `kubeloop exam finish` grades your work");
+  auto attempt = attempt_of_task(*exam, number);
+  if (!attempt) co_return failure(attempt.error());
+  const auto runs = co_await lab::revive_attempt(call.host, *attempt);
+  if (!runs) co_return failure(runs.error());
+  attempt->lab.title += fmt::format(" of {}", exam->tasks.size());
+  print_task(*attempt);
+  const std::string next = number < std::ssize(exam->tasks) ? fmt::format("task {}", number + 1) : "finish";
+  co_return enter(
+      call, *attempt,
+      fmt::format("{} Each task has its own cluster. Next: kubeloop exam {}", time_left(call, *exam), next));
+}
+
+awaitable<Result<int>> exam_flag(LabCall& call) {
+  auto exam = load_exam(call.command.number);
+  if (!exam) co_return failure(exam.error());
+  bool& is_flagged = exam->tasks[static_cast<std::size_t>(call.command.number - 1)].is_flagged;
+  is_flagged = !is_flagged;
+  if (auto saved = save_exam(*exam); !saved) co_return failure(saved.error());
+  fmt::print("Task {} is {}flagged.\n", call.command.number, is_flagged ? "" : "no longer ");
+  co_return 0;
+}
+
+awaitable<Result<int>> exam_finish(LabCall& call) {
+  const auto exam = load_exam();
+  if (!path_exists(exam_file())) co_await end_exam_clusters(call);  // those that an interruption has left
+  if (!exam) co_return failure(exam.error());
+  const auto late = seconds_now(call) - exam->ends;
+  lab::Outcome outcome{.id = "exam-" + exam->track,
+                       .title = "Practice exam: " + exam->title,
+                       .seed = exam->seed,
+                       .seconds_late = late > kSecondsToHandIn ? late : 0,
+                       .pass_percent = exam->pass_percent};
+  for (int number = 1; number <= std::ssize(exam->tasks); ++number) {
+    auto result = co_await grade_exam_task(call, *exam, number);
+    if (!result) co_return failure(result.error());
+    outcome.tasks.push_back(std::move(*result));
+  }
+  if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
+  call.terminal.line("Practice a task with `kubeloop lab start ID`, or get a suggestion from `kubeloop lab next`.");
+  if (lab::attempt_in_environment().starts_with(lab::kExamPrefix))
+    call.terminal.line("Run `unset KUBECONFIG` to use your own clusters again. The task's directory is deleted.");
+  // The exam ends before its clusters do. Otherwise an interruption would leave one whose solved tasks are gone.
+  std::fflush(stdout);
+  std::filesystem::remove(exam_file());
+  auto ended = sync_path(lab::state_folder());
+  if (ended) ended = co_await end_exam_clusters(call);
+  if (!ended) co_return failure(ended.error());
+  co_return outcome.is_passed() ? 0 : kNotPassed;
+}
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,139 @@
+// `kubeloop lab pack`, and the unpacking of the archives that other commands get in place of folders. An archive is
+// unpacked into the state folder under its digest, so that a lab goes on unchanged when the file is moved or replaced.
+#include <fmt/format.h>
+#include <utime.h>
+
+#include <filesystem>
+
+#include "kubeloop/built_in_files.hpp"
+#include "kubeloop/lab_commands.hpp"
+#include "kubeloop/run/run.hpp"
+#include "lab-runner/archive/archive.hpp"
+#include "lab-runner/archive/unpack.hpp"
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/text.hpp"
+#include "libs/base/user_file.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::string_view kArchivePrefix = "archive.";  // with a dot, so that no cluster can have such a name
+constexpr std::size_t kArchiveDigestLength = 16;
+
+std::unexpected<Status> error_in_archive(const std::string& path, const Status& error) {
+  return failure(error.code, error.reason, path + ": " + error.message);
+}
+
+bool may_be_archive(const std::string& path) {
+  std::error_code ignored;
+  return fs::is_regular_file(path, ignored) && fs::path(path).filename() != "index.json";  // of a Killercoda scenario
+}
+
+// Returns the folder that has the labs.
+Result<std::string> unpack_archive(const std::string& path) {
+  const auto bytes = read_user_bytes(path, {.max_bytes = lab::kMaxArchiveBytes, .pipes = Pipes::kRefuse});
+  if (!bytes) return bytes;
+  const auto files = lab::read_archive(*bytes);
+  if (!files) return error_in_archive(path, files.error());
+  const fs::path root = fmt::format("{}/{}{}", lab::state_folder(), kArchivePrefix,
+                                    crypto::sha256_hex(*bytes).substr(0, kArchiveDigestLength));
+  const fs::path top = lab::top_of_archive(root, fs::path(path).filename(), *files);
+  const bool is_new = !path_exists(top);
+  auto written = lab::write_tree(top, *files);
+  if (written && is_new) written = sync_tree(root);  // an attempt needs its lab after a power loss too
+  const fs::path folder = written ? lab::folder_with_labs(top) : "";
+  std::error_code ignored;
+  if (folder.empty() && is_new) fs::remove_all(top, ignored);
+  if (!written) return error_in_archive(path, written.error());
+  if (folder.empty()) return failure(404, "NotFound", path + ": there is no lab in this archive");
+  utime(root.c_str(), nullptr);  // it is in use
+  remove_unused_folders(kArchivePrefix, root);
+  return folder.string();
+}
+
+// `lab start ARCHIVE` means the only lab in it.
+Result<void> start_from_archive(LabCommand& command) {
+  const auto folder = unpack_archive(command.id);
+  if (!folder) return failure(folder.error());
+  const auto catalogue = lab::load_catalogue({*folder});
+  if (!catalogue) return failure(catalogue.error());
+  // Without the built-in tracks, labs may seem broken here.
+  std::vector<std::string> ids;
+  for (const auto& [id, one] : catalogue->labs) ids.push_back(id);
+  for (const auto& [id, error] : catalogue->broken) ids.push_back(id);
+  if (ids.size() > 1) {
+    return failure(400, "BadRequest",
+                   fmt::format("{0} has several labs; start one with `kubeloop lab start ID --labs {0}`: {1}",
+                               command.id, fmt::join(ids, ", ")));
+  }
+  command.id = ids.front();
+  command.labs.push_back(*folder);
+  return {};
+}
+
+// The labs in `folder`, each under its id, and the tracks.yaml that belongs to them.
+Result<lab::FileTree> files_to_pack(const LabCommand& command, const std::vector<std::string>& folders) {
+  LabCommand beside = command;
+  beside.labs = {(fs::path(folders.front()) / "..").lexically_normal()};
+  const auto catalogue = catalogue_of(beside);
+  if (!catalogue) return failure(catalogue.error());
+  lab::FileTree files;
+  if (auto tracks = read_user_bytes(beside.labs[0] + "/tracks.yaml", {.pipes = Pipes::kRefuse}))
+    files["tracks.yaml"].bytes = std::move(*tracks);
+  std::size_t bytes = 0;
+  for (const auto& folder : folders) {
+    const auto one = lab::load_lab(folder, 1, &catalogue->tracks);
+    auto contents = one ? lab::read_lab_contents(folder) : failure(one.error());
+    if (!contents) return contents;
+    if (!files.emplace(one->id + "/", lab::WorkFile()).second)
+      return failure(409, "Conflict", fmt::format("{}: another lab has the id {} too; rename one", folder, one->id));
+    for (auto& [path, file] : *contents) {
+      bytes += file.bytes.size();
+      files.emplace(concatenated({one->id, "/", path}), std::move(file));
+    }
+    if (files.size() > lab::kMaxTreeEntries) return error_in_archive(command.archive, lab::too_many_entries().error());
+    if (bytes > lab::kMaxTreeBytes) return error_in_archive(command.archive, lab::too_many_bytes().error());
+  }
+  return files;
+}
+
+}  // namespace
+
+Result<LabCommand> with_archives_unpacked(LabCommand command, std::string_view verb) {
+  std::vector<std::string*> paths;
+  if (verb == "lint") paths.push_back(&command.folder);
+  for (auto& path : command.labs) paths.push_back(&path);
+  for (std::string* path : paths) {
+    if (!may_be_archive(*path)) continue;
+    auto folder = unpack_archive(*path);
+    if (!folder) return failure(folder.error());
+    *path = std::move(*folder);
+  }
+  if (verb == "start" && !lab::check_lab_id(command.id) && may_be_archive(command.id)) {
+    if (auto chosen = start_from_archive(command); !chosen) return failure(chosen.error());
+  }
+  return command;
+}
+
+awaitable<Result<int>> lab_pack(LabCall& call) {
+  const LabCommand& command = call.command;
+  const std::string name = to_lower(command.archive);
+  if (!name.ends_with(".zip") && !name.ends_with(".tar.gz") && !name.ends_with(".tgz"))
+    co_return failure(400, "BadRequest", "the name of the archive must end in .zip, .tar.gz or .tgz");
+  const auto folders = lab::lab_folders(command.folder);
+  if (folders.empty())
+    co_return failure(404, "NotFound", command.folder + ": there is no lab.yaml in it or in its subdirectories");
+  const auto files = files_to_pack(command, folders);
+  if (!files) co_return failure(files.error());
+  const std::string bytes = name.ends_with(".zip") ? lab::write_zip(*files) : lab::write_tar_gz(*files);
+  // What learners could not open is not written.
+  if (const auto read = lab::read_archive(bytes); !read) co_return error_in_archive(command.archive, read.error());
+  if (auto written = write_file(command.archive, bytes, 0666); !written) co_return failure(written.error());
+  print_text(fmt::format("{0} has {1} lab{2}, with solutions. Learners use it with: kubeloop lab list --labs {0}\n",
+                         shell_word(command.archive), folders.size(), folders.size() == 1 ? "" : "s"));
+  co_return 0;
+}
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,94 @@
+// Keeps the learner's history up to date, and has `kubeloop lab next`, which reads it.
+#include "kubeloop/learn/lab_history.hpp"
+
+#include <fmt/format.h>
+
+#include "kubeloop/run/run.hpp"
+#include "lab-runner/next_lab.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+// The command that starts the lab or, if it runs, goes on with it.
+std::string command_for_lab(const LabCommand& command, const std::string& id) {
+  if (lab::is_attempt(lab::kLabPrefix + id)) return "kubeloop lab task " + id;
+  std::string line = "kubeloop lab start " + id;
+  for (const auto& folder : command.labs) line.append(" --labs ").append(shell_word(folder));
+  return line;
+}
+
+}  // namespace
+
+lab::HistoryStore history_store(LabCall& call) {
+  return {lab::state_folder(), call.host.env.clock.wall().time_since_epoch() / 1s,
+          [&call](const std::string& problem) { call.terminal.line("warning: " + problem); }};
+}
+
+void recall_help(LabCall& call, lab::Attempt& attempt) {
+  lab::Progress& progress = attempt.progress;
+  history_store(call).update(attempt.lab.id, [&](const lab::LabHistory& past) {
+    progress.hints = std::min(past.hints, static_cast<int>(attempt.lab.hints.size()));
+    progress.saw_solution = past.saw_solution;
+  });
+  if (progress.hints == 0 && !progress.saw_solution) return;
+  call.terminal.line(fmt::format("note: {}. This affects your score until you have not used this lab for {} days.",
+                                 progress.saw_solution ? "you have seen the solution" : "you have used hints before",
+                                 lab::kDaysHelpCounts));
+}
+
+void remember_help(LabCall& call, const std::string& cluster) {
+  const auto directory = simulator::ClusterDirectory::of(cluster);
+  if (!directory || !cluster.starts_with(lab::kLabPrefix)) return;
+  const auto progress = lab::load_progress(*directory);
+  if (!progress) return;
+  const std::string id = cluster.substr(std::string_view(lab::kLabPrefix).size());
+  history_store(call).update(id, [&progress](lab::LabHistory& past) {
+    past.hints = std::max(past.hints, progress->hints);
+    // To the next attempt, a play gives the answers away.
+    past.saw_solution = past.saw_solution || progress->saw_solution || progress->saw_play;
+  });
+}
+
+void remember_grades(LabCall& call, const lab::Outcome& outcome) {
+  const lab::HistoryStore store = history_store(call);
+  for (const auto& task : outcome.tasks) {
+    store.update(task.id, [&task](lab::LabHistory& past) {
+      if (task.checks.empty() || task.max_points == 0) return;  // not graded, but the result shows the task
+      past.percent = task.saw_solution ? 0 : lab::Outcome{.tasks = {task}}.percent();
+      past.is_solved = task.is_solved();
+    });
+  }
+}
+
+awaitable<Result<int>> lab_next(LabCall& call) {
+  const LabCommand& command = call.command;
+  auto catalogue = catalogue_of(command);
+  if (!catalogue) co_return failure(catalogue.error());
+  std::erase_if(catalogue->labs, [](const auto& one) { return !lab::missing_program(one.second).empty(); });
+  const lab::History history = history_store(call).of_labs(*catalogue);
+  const std::string exam = command.track.empty() ? lab::usual_exam(*catalogue, history) : command.track;
+  const auto proposal = lab::propose_lab(*catalogue, exam, history);
+  if (!proposal) co_return failure(404, "NotFound", "no labs match");
+  const lab::LabInfo& next = catalogue->labs.at(proposal->id);
+  const lab::ObjectiveCoverage& objective = proposal->objective;
+  if (command.output == "json") {
+    nlohmann::ordered_json out = {{"id", next.id},
+                                  {"title", next.title},
+                                  {"track", exam},
+                                  {"domain", objective.domain},
+                                  {"objective", objective.key},
+                                  {"reason", proposal->reason}};
+    if (proposal->percent) out["percent"] = *proposal->percent;
+    print_json(out);
+    co_return 0;
+  }
+  print_text(fmt::format("{}: {} ({}, about {} minutes)\n\nExam objective ({}, {}): {}\n{}", next.id, next.title,
+                         next.level, next.minutes, exam, objective.domain_title, objective.info.title,
+                         proposal->reason));
+  std::fflush(stdout);
+  call.terminal.line("\nNext: " + command_for_lab(command, next.id));
+  if (command.track.empty()) call.terminal.line("For another exam than " + exam + ", add --track.");
+  co_return 0;
+}
+
+}  // namespace kubeloop::cli

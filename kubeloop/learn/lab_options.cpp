@@ -1,0 +1,174 @@
+// The verbs of `kubeloop lab` and `kubeloop exam` with their options, as a table.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include "kubeloop/built_in_files.hpp"
+#include "kubeloop/lab_commands.hpp"
+#include "kubeloop/learn/lab_history.hpp"
+#include "kubeloop/learn/lab_steps.hpp"
+#include "kubeloop/options.hpp"
+#include "kubeloop/version_option.hpp"
+#include "libs/base/text.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+template <AttemptVerb* verb, bool is_allowed_in_exam = false>
+awaitable<Result<int>> on_attempt(LabCall& call) {
+  const auto cluster = present_attempt(call.command);
+  if (!cluster) co_return failure(cluster.error());
+  auto attempt = lab::load_attempt(*cluster);
+  if (!attempt) co_return failure(attempt.error());
+  if (attempt->is_in_exam() && !is_allowed_in_exam) {
+    co_return failure(403, "Forbidden", "an exam has no checks, hints or solutions; `kubeloop exam finish` grades it");
+  }
+  auto code = co_await verb(call, *attempt);
+  remember_help(call, *cluster);
+  co_return code;
+}
+
+struct VerbRow {
+  const char *command, *name, *options, *help;
+  LabVerb* run;
+  const char* example = "";  // its arguments
+};
+constexpr VerbRow kLabVerbs[] = {
+    {"lab", "list", "--track --domain --coverage --labs --output", "list the labs, with your best results", lab_list,
+     "--track ckad"},
+    {"lab", "next", "--track --labs --output", "suggest a lab for your weakest objective", lab_next, "--track cka"},
+    {"lab", "start", "ID --seed --shell --labs --kubernetes-version",
+     "start a lab on a cluster of its own, and print the task", lab_start, "services-do-not-answer --seed 1"},
+    {"lab", "task", "[ID] --shell", "print the task again", on_attempt<lab_task, true>},
+    {"lab", "hint", "[ID]", "show the next hint (costs points)", on_attempt<lab_hint>},
+    {"lab", "answer", "N CHOICE [ID]", "answer a question of the task", on_attempt<lab_answer, true>, "1 b"},
+    {"lab", "play", "[ID]", "run a prediction lab, and grade your answers", on_attempt<lab_play>},
+    {"lab", "check", "[ID] --watch --report --output", "grade your work (exit code 4 if a check fails)",
+     on_attempt<lab_check>, "--learner ada --report json=ada.json"},
+    {"lab", "skip", "[ID]", "skip the current step, and forfeit its points", on_attempt<lab_skip>},
+    {"lab", "reset", "[ID]", "reset the cluster and the working directory; hint penalties remain",
+     on_attempt<lab_reset, true>},
+    {"lab", "solution", "[ID]", "show the solution; this attempt will not count toward your best score",
+     on_attempt<lab_solution>},
+    {"lab", "stop", "[ID] --all", "end the lab, and delete its cluster and working directory", lab_stop},
+    {"lab", "new", "DIR", "create a lab from a template", lab_new, "my-lab"},
+    {"lab", "lint", "DIR --seed --static --only --labs --kubernetes-version --output",
+     "validate labs, and run their solutions on this machine", lab_lint, "my-lab"},
+    {"lab", "pack", "DIR ARCHIVE", "package a lab or a directory of labs as an archive for --labs", lab_pack,
+     "my-labs week-1.zip"},
+    {"lab", "results", "DIR --table --labs", "summarize the JSON results in a directory", lab_results,
+     "handed-in -o csv"},
+    {"exam", "start", "[IDS] --track! --full --minutes --seed --labs --kubernetes-version",
+     "pick random tasks, and start the timer", exam_start, "--track ckad --full"},
+    {"exam", "task", "N --shell", "open a task, on a cluster of its own", exam_task, "1"},
+    {"exam", "answer", "N CHOICE", "answer question N of the open task", on_attempt<lab_answer, true>, "1 b"},
+    {"exam", "flag", "N", "mark a task for later, or remove the mark", exam_flag, "1"},
+    {"exam", "status", "--output", "show the tasks and the time that is left", exam_status},
+    {"exam", "finish", "--report --output", "grade all tasks and end the exam (exit code 4 if not passed)",
+     exam_finish},
+};
+
+std::string check_result_file(const std::string& text) {
+  return text.size() > 5 && (text.starts_with("json=") || text.starts_with("html=")) ? ""
+                                                                                     : "write json=FILE or html=FILE";
+}
+
+std::string check_is_number(const std::string& text) {
+  return std::ranges::all_of(text, is_digit) ? "" : "first give the number of the question or task, such as 1";
+}
+
+void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
+  if (name == "ID") verb.add("ID", to.id, "a lab ID from `kubeloop lab list`, or a lab directory").required();
+  if (name == "[ID]") verb.add("ID", to.id, "lab ID (default: the lab in $KUBECONFIG, or the only running lab)");
+  if (name == "DIR") verb.add("DIR", to.folder, "path of the directory").required();
+  if (name == "ARCHIVE")
+    verb.add("ARCHIVE", to.archive, "the file to write: NAME.zip or NAME.tar.gz").named("FILE").required();
+  if (name == "[IDS]") verb.add("ID", to.ids, "use these labs in this order, instead of random tasks").named("ID...");
+  if (name == "--full")
+    verb.add("--full", to.is_full, "about 17 tasks in 120 minutes, scored by the weights of the domains");
+  if (name == "N") verb.add("N", to.number, "number of the question or task").checked(check_is_number).required();
+  if (name == "CHOICE") verb.add("CHOICE", to.choice, "a letter, or a part of the choice's text").required();
+  if (name == "--track") verb.add("--track", to.track, "only labs for this exam: cka, ckad, cks or kcna").named("EXAM");
+  if (name == "--track!") verb.add("--track", to.track, "cka, ckad, cks or kcna").named("EXAM").required();
+  if (name == "--domain")
+    verb.add("--domain", to.domain, "only labs of this domain, such as troubleshooting").named("NAME");
+  if (name == "--labs") verb.add("--labs", to.labs, "extra directory or archive of labs").named("DIR").repeatable();
+  if (name == "--seed")
+    verb.add("--seed", to.seed, "random seed; the same seed gives the same tasks, names and numbers").named("SEED");
+  if (name == "--kubernetes-version") add_version_option(verb, to.release, "version for labs that do not specify one");
+  if (name == "--shell")
+    verb.add("--shell", to.opens_shell, "open a shell in the working directory, with KUBECONFIG set");
+  if (name == "--watch") verb.add("--watch", to.is_watching, "regrade on every change until all checks pass");
+  if (name == "--all") verb.add("--all", to.is_for_all, "delete all running labs");
+  if (name == "--coverage")
+    verb.add("--coverage", to.shows_coverage, "list the objectives of the exams, each with its labs");
+  if (name == "--only") {
+    verb.add("--only", to.only, "run only this: solution, right-NAME, wrong-NAME, or the ID of a mutant").named("NAME");
+    verb.add("--jobs", to.jobs, "number of solutions to run in parallel").in_range(1, 16).shows_default();
+  }
+  if (name == "--output") add_output_option(verb, to.output);
+  if (name == "--table") {
+    verb.add("-o,--output", to.output, "output format")
+        .one_of({"text", "csv", "excel", "excel-semicolon", "json"})
+        .shows_default();
+  }
+  if (name == "--static") {
+    verb.add("--static", to.is_static, "only read the files; do not run the solutions");
+    verb.add("--virtual", to.is_virtual, "run the solutions in a simulated shell, in virtual time");
+    verb.add("--mutate", to.tries_mutants, "also run mutation tests, in virtual time where possible");
+    verb.add("-v,--verbose", to.is_verbose, "print what each check says when it fails");
+  }
+  if (name == "--minutes") {
+    verb.add("--minutes", to.minutes, "the time for all tasks (default: 60; with --full 120)").in_range(1, 600);
+    verb.add("--tasks", to.tasks, "how many tasks (default: 8; with --full about 17)").in_range(1, 50);
+  }
+  if (name == "--report") {
+    verb.add("--report", to.reports, "also write json=FILE or html=FILE")
+        .checked(check_result_file, "FORMAT=FILE")
+        .repeatable();
+    verb.add("--learner", to.learner, "your name in the result (default: $USER)").named("NAME");
+  }
+}
+
+awaitable<int> run_verb(LabVerb* verb, LabCall call) {
+  const auto code = co_await verb(call);
+  co_return code ? *code : call.terminal.fail(code.error());
+}
+
+}  // namespace
+
+void define_lab_commands(CommandLine& line, LabCommand& command) {
+  auto labs = line.add_command("lab", "start and grade practice labs");
+  labs.set_examples(
+      "kubeloop lab list --track ckad\nkubeloop lab start services-do-not-answer --shell\nkubeloop lab check");
+  auto exam = line.add_command("exam", "take a timed practice exam");
+  exam.set_examples("kubeloop exam start --track ckad\nkubeloop exam task 1\nkubeloop exam finish");
+  for (const auto& row : kLabVerbs) {
+    auto verb = (std::string_view(row.command) == "lab" ? labs : exam).add_command(row.name, row.help);
+    verb.set_examples(
+        fmt::format("kubeloop {} {}{}{}", row.command, row.name, before_any(" ", row.example), row.example));
+    for (auto option : split(row.options, ' ')) add_lab_option(verb, option, command);
+  }
+}
+
+int run_lab_command(const CommandLine& line, const LabCommand& command) {
+  const auto* row = std::ranges::find_if(
+      kLabVerbs, [&](const VerbRow& one) { return line.has_command(std::string(one.command) + " " + one.name); });
+  const bool has_color = isatty(STDOUT_FILENO) && !std::getenv("NO_COLOR");
+  const auto unpacked = with_archives_unpacked(command, row->name);
+  if (!unpacked) return Terminal().fail(unpacked.error());
+  return run_real([&](const Env& env, boost::asio::io_context& context) {
+    return run_verb(row->run, LabCall{{env, context, program_folder()}, *unpacked, Terminal(), has_color});
+  });
+}
+
+std::vector<std::string> lab_ids() {
+  std::vector<std::string> ids;
+  for (const auto& file : built_in_files()) {
+    const auto parts = split(file.path, '/');
+    const bool is_lab = parts.size() == 3 && parts[0] == "labs" && parts[2] == "lab.yaml";
+    if (is_lab && !parts[1].starts_with('_')) ids.emplace_back(parts[1]);
+  }
+  return ids;
+}
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,82 @@
+// Builds the command line that repeats a run (declared in run.hpp).
+#include "kubeloop/built_in_files.hpp"
+#include "kubeloop/run/run.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstring>
+
+namespace kubeloop::cli {
+namespace {
+
+std::string fault_options(const RunCommand& command) {
+  if (command.fault_areas.empty()) return command.draws_faults ? " --faults" : "";
+  std::string areas;
+  for (const auto& area : command.fault_areas) areas += (areas.empty() ? "" : ",") + area;
+  return " --fault-areas " + areas;
+}
+
+std::string manifest_words(const RunCommand& command) {
+  const ManifestOptions& options = command.manifests;
+  std::string text;
+  for (const auto& file : command.files) text += (text.empty() ? "" : " ") + shell_word(file);
+  for (const auto& file : options.next) text += " --then " + shell_word(file);
+  for (const auto& image : options.images) text += " --image " + shell_word(image);
+  if (options.nodes) text += fmt::format(" --nodes {}", *options.nodes);
+  if (!options.cluster_file.empty()) text += " --config " + shell_word(options.cluster_file);
+  if (!options.namespace_.empty()) text += " -n " + shell_word(options.namespace_);
+  return text;
+}
+
+std::string store_words(const simulator::StoreOptions& store) {
+  std::string text = store.store ? " --store " + *store.store : "";
+  if (store.etcd_members) text += fmt::format(" --etcd-members {}", *store.etcd_members);
+  if (store.apiservers) text += fmt::format(" --apiservers {}", *store.apiservers);
+  const auto add = [&text](const char* option, const std::string& value) {
+    if (!value.empty()) text += fmt::format(" {} {}", option, shell_word(value));
+  };
+  add("--etcd-servers", fmt::format("{}", fmt::join(store.etcd.servers, ",")));
+  add("--etcd-cafile", store.etcd.ca_file);
+  add("--etcd-certfile", store.etcd.certificate_file);
+  add("--etcd-keyfile", store.etcd.key_file);
+  return text;
+}
+
+}  // namespace
+
+std::string repeating_command(const RunCommand& command, const std::string& file, const simulator::Scenario& scenario,
+                              bool is_virtual, std::uint64_t seed, std::optional<std::uint64_t> shuffle_seed) {
+  std::string text = fmt::format("kubeloop run {} --time {} --seed {}",
+                                 file.empty() ? manifest_words(command) : shell_word(name_or_path(file)),
+                                 is_virtual ? "virtual" : "real", seed);
+  if (shuffle_seed) text += fmt::format(" --shuffle {}", *shuffle_seed);
+  text += fault_options(command) + fidelity_options(command);
+  for (const auto& [name, value] : scenario.parameters) text += " --set " + shell_word(name + "=" + value);
+  return text;
+}
+
+std::string fidelity_options(const RunCommand& command) {
+  std::string text;
+  if (command.is_wire) text += " --wire";
+  if (command.has_sqlite) text += " --sqlite";
+  if (command.plays_all_heartbeats) text += " --all-heartbeats";
+  text += store_words(command.store);
+  if (command.release) text += " --kubernetes-version " + command.release->text();
+  if (!command.scheduler_config.empty()) text += " --scheduler-config " + shell_word(command.scheduler_config);
+  return text;
+}
+
+std::string shell_word(const std::string& word) {
+  auto is_plain = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           (c != 0 && std::strchr("/._-+=:,@", c));
+  };
+  if (!word.empty() && std::ranges::all_of(word, is_plain)) return word;
+  std::string out = "'";
+  for (char c : word) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return out + "'";
+}
+
+}  // namespace kubeloop::cli

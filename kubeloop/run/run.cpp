@@ -1,0 +1,234 @@
+// `kubeloop run`: runs scenario files one after the other, each on a cluster of its own, and reports the results.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstring>
+
+#include "kubeloop/command_runtime.hpp"
+#include "kubeloop/commands.hpp"
+#include "kubeloop/long_work.hpp"
+#include "kubeloop/run/play.hpp"
+#include "kubeloop/run/run.hpp"
+#include "kubeloop/run/ui.hpp"
+#include "libs/base/real_clock.hpp"
+#include "scenario-runner/language/workload.hpp"
+#include "scenario-runner/run/run_scenario.hpp"
+#include "scenario-runner/views/report/formats.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using namespace simulator;
+
+RunReport run_virtual(const RunCommand& command, const Scenario& scenario, Detail detail, Terminal& terminal) {
+  VirtualRunOptions options = virtual_options(command, scenario);
+  options.detail = detail;
+  const Interruption interruption;
+  std::optional<Player> player;
+  if (!command.speed.empty() || command.is_paused || !command.break_at.empty()) {
+    player.emplace(command.speed.empty() ? 0 : parse_speed(command.speed).value_or(0), command.is_paused,
+                   command.break_at);
+    options.spectator = player->spectator();
+  } else {
+    options.spectator = progress_spectator(terminal, scenario.name, scenario.steps.size());
+  }
+  RunReport report = run_and_compare(scenario, options, command.is_twice);
+  terminal.done();
+  return report;
+}
+
+// Tells the user which settings of the scenario a running cluster ignores.
+void report_ignored_settings(const RunCommand& command, const Scenario& scenario, Terminal& terminal) {
+  if (command.on.empty()) return;
+  if (const auto record = read_cluster(command.on);
+      record && scenario.release && *scenario.release != release_of(*record)) {
+    terminal.line(fmt::format("warning: {} is for Kubernetes {}, but the cluster {} has {}", scenario.name,
+                              scenario.release->text(), command.on, release_of(*record).text()));
+  }
+  std::string ignored;
+  auto add = [&ignored](bool is_there, const char* what) {
+    if (is_there) ignored += (ignored.empty() ? "" : ", ") + std::string(what);
+  };
+  add(!scenario.node_pools.empty(), "nodePools");
+  add(!scenario.components.empty(), "components");
+  add(scenario.control_plane.has_etcd, "store and apiservers");
+  add(scenario.is_kubeadm, "control plane and add-ons");
+  add(!scenario.state.path.empty(), "imported objects");
+  add(!scenario.behaviours.empty(), "behaviours");
+  if (!ignored.empty()) {
+    terminal.line("note: " + scenario.name + ": its " + ignored +
+                  " are ignored, because it runs on an existing cluster");
+  }
+}
+
+RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Detail detail, bool is_live,
+                        Terminal& terminal, bool& is_interrupted) {
+  RunReport report;
+  report.scenario = scenario.name;
+  report.verdict = Verdict::kError;
+  report.message = kInterruptedMessage;
+  report_ignored_settings(command, scenario, terminal);
+  int code = run_real([&](const Env& env, boost::asio::io_context& context) -> awaitable<int> {
+    RealRunOptions options;
+    options.seed = command.seed.value_or(scenario.seed);
+    options.on = command.on;
+    options.etcd = command.store.etcd;
+    options.detail = detail;
+    options.keeps_cluster = command.keeps_cluster;
+    options.bin_dir = program_folder();
+    options.progress = [&](const std::string& text) {
+      if (command.verbosity > 0) {
+        terminal.begin(text);
+      } else {
+        terminal.begin_briefly(text);
+      }
+    };
+    options.step_progress = [&terminal](std::int64_t done, std::int64_t all) { terminal.count(done, all, "objects"); };
+    options.on_interruption = [&report](RunReport so_far) { report = std::move(so_far); };
+    if (is_live) {
+      options.print_story = [&terminal](const std::string& text) {
+        terminal.done();
+        print_text(text);
+      };
+    }
+    if (scenario.runs_in_virtual_time && command.on.empty())
+      options.on_long_step = [&terminal] {
+        terminal.line("note: this waits in real time; --time virtual skips all waits");
+      };
+    if (command.shows_page)
+      options.beside = std::bind_front(serve_running_scenario, std::cref(env), std::ref(context), command.page);
+    auto result = co_await run_in_real_time(env, context, scenario, options);
+    report = std::move(result.report);
+    if (!result.kept_cluster.empty()) {
+      terminal.line("the cluster is kept: kubeloop status --name " + result.kept_cluster + ", kubeloop down --name " +
+                    result.kept_cluster);
+    }
+    co_return 0;
+  });
+  is_interrupted = code == kInterrupted;
+  report.verdict == Verdict::kPassed ? terminal.done() : terminal.failed();
+  return report;
+}
+
+std::string measurements(const RunReport& report) {
+  std::string text;
+  for (const auto& step : report.steps) {
+    if (step.verdict == Verdict::kPassed && !step.message.empty()) text += "  " + step.message + "\n";
+  }
+  return text;
+}
+
+// "12 passed, 1 failed: NAME"
+std::string summary(const std::vector<RunReport>& reports) {
+  std::size_t passed = 0, skipped = 0;
+  std::string failed;
+  for (const auto& report : reports) {
+    skipped += report.skipped().size();
+    if (report.verdict == Verdict::kPassed) {
+      ++passed;
+    } else {
+      failed += (failed.empty() ? "" : ", ") + report.scenario;
+    }
+  }
+  std::string text = fmt::format("{} passed", passed);
+  if (!failed.empty()) text += fmt::format(", {} failed: {}", reports.size() - passed, failed);
+  if (skipped > 0) text += fmt::format("; steps and checks skipped under faults: {}", skipped);
+  return text;
+}
+
+void print_report(const RunCommand& command, const RunReport& report, bool is_first, bool is_only) {
+  // With several runs, print the whole story only of those that failed, unless the user asked for more.
+  if (is_only || !command.reports.empty() || command.verbosity > 0 || report.verdict != Verdict::kPassed) {
+    const auto verbosity = static_cast<Verbosity>(std::min(command.verbosity, static_cast<int>(Verbosity::kRequests)));
+    print_text((is_first ? "" : "\n") + to_text(report, verbosity));
+  } else {
+    print_text(verdict_line(report) + "\n");
+  }
+}
+
+// Runs them in turn and prints their text. Returns false when the user has interrupted that.
+bool run_each(const RunCommand& command, const std::vector<SelectedRun>& runs, const ReportFiles& wanted,
+              std::vector<RunReport>& reports, Terminal& terminal) {
+  const Duration began = monotonic_time();
+  for (const auto& [file, scenario, is_virtual] : runs) {
+    if (runs.size() > 1) {
+      const std::string left = time_left_text(std::ssize(reports), std::ssize(runs), monotonic_time() - began);
+      terminal.line(fmt::format("[{}/{}{}] {}", reports.size() + 1, runs.size(), terminal.is_interactive() ? left : "",
+                                scenario.name));
+    }
+    // A benchmark would spend most of its time on the story.
+    const bool is_benchmark = is_perf_workload(scenario) && command.reports.empty() && !command.shows_page;
+    const Detail detail = command.shows_page ? Detail::kObjects : is_benchmark ? Detail::kSteps : wanted.detail();
+    const bool is_live = runs.size() == 1 && wanted.has_text() && command.verbosity == 0 && !is_benchmark;
+    bool is_interrupted = false;
+    reports.push_back(is_virtual ? run_virtual(command, scenario, detail, terminal)
+                                 : run_real_time(command, scenario, detail, is_live, terminal, is_interrupted));
+    RunReport& report = reports.back();
+    report.command = repeating_command(command, file, scenario, report.is_virtual, report.seed, report.shuffle_seed);
+    if (!wanted.has_text()) {
+      terminal.line(verdict_line(report));
+    } else if (is_benchmark) {
+      print_text(verdict_line(report) + "\n" + measurements(report));
+    } else {
+      print_report(command, report, reports.size() == 1, runs.size() == 1);
+    }
+    if (is_interrupted || Interruption::is_requested()) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+int run_run(const RunCommand& command) {
+  if (command.lists_built_in) return list_scenarios(command.selector, command.output == "json");
+  Terminal terminal;
+  if (command.files.empty()) {
+    terminal.error(
+        "name your manifests or a scenario, as in `kubeloop run pod-creation`; `kubeloop run --list` shows the "
+        "built-in ones");
+    return static_cast<int>(Verdict::kUsage);
+  }
+  if (command.shows_page && command.seeds > 0) {
+    terminal.error("--ui shows a single run; select one of the seeds with --seed");
+    return static_cast<int>(Verdict::kUsage);
+  }
+  const PageOptions& page = command.page;
+  if (!command.shows_page && (page.port != 0 || page.opens_nothing || page.listens_everywhere)) {
+    terminal.error("--port, --no-browser and --all-interfaces need --ui");
+    return static_cast<int>(Verdict::kUsage);
+  }
+  auto wanted = ReportFiles::parse(command.reports, command.output == "json");
+  if (!wanted) {
+    terminal.error(wanted.error().message);
+    return static_cast<int>(Verdict::kUsage);
+  }
+  if (auto checked = wanted->check(); !checked) {
+    terminal.error(checked.error().message);
+    return 1;
+  }
+  auto runs = select_runs(command, terminal);
+  if (!runs) return runs.error();
+  if (command.seeds > 0) return run_sweep(command, *runs, *wanted, terminal);
+  std::vector<RunReport> reports;
+  const bool is_complete = run_each(command, *runs, *wanted, reports, terminal);
+  Verdict verdict = Verdict::kPassed;
+  for (const auto& report : reports) verdict = worse(verdict, report.verdict);
+  if (runs->size() > 1) {
+    const std::size_t unrun = runs->size() - reports.size();
+    terminal.line(summary(reports) + (unrun > 0 ? fmt::format("; {} not run", unrun) : ""));
+  }
+  auto failed = std::ranges::find_if(reports, [](const auto& r) { return r.verdict != Verdict::kPassed; });
+  if (is_complete && !command.shrink_to.empty() && failed != reports.end()) {
+    const SelectedRun& run = (*runs)[static_cast<std::size_t>(failed - reports.begin())];
+    auto shrunk = shrink_failure(command, run, virtual_options(command, run.scenario), *failed, terminal);
+    if (!shrunk) terminal.error(shrunk.error().message);
+  }
+  auto written = wanted->write(reports);
+  if (!written) terminal.error(written.error().message);
+  if (!is_complete) return kInterrupted;
+  if (const int code = command.shows_page ? serve_recording(to_html(reports), command.page) : 0; code != 0) return code;
+  return static_cast<int>(worse(verdict, written ? Verdict::kPassed : Verdict::kError));
+}
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,146 @@
+// Makes a scenario of plain manifests: each version is applied, and then diagnosed. Declared in run.hpp.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <filesystem>
+
+#include "clusters/spec/cluster_view.hpp"
+#include "kubeloop/run/run.hpp"
+#include "libs/base/printable.hpp"
+#include "libs/base/whole_files.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
+#include "scenario-runner/language/parse.hpp"
+#include "scenario-runner/language/run_size.hpp"
+#include "scenario-runner/sweep/shrink.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using namespace simulator;
+using nlohmann::json;
+
+// Builds the scenario, and beside it the document that --save writes.
+class ManifestRun {
+ public:
+  ManifestRun(const ManifestOptions& options, Terminal& terminal) : options_(options), terminal_(terminal) {}
+
+  Result<void> set_cluster(std::optional<KubernetesRelease> release) {
+    json cluster = {{"nodes", options_.nodes.value_or(scenario_.nodes)}};
+    if (const std::string& file = options_.cluster_file; !file.empty()) {
+      if (const auto checked = load_cluster_file(file); !checked) return failure(checked.error());
+      const json written = read_scenario_document(file, read_input_file(file).value()).value().value;
+      cluster = written.value("spec", written).value("cluster", written);
+      cluster.erase("podPorts");
+    }
+    if (release) cluster["kubernetesVersion"] = release->text();
+    for (const auto& image : options_.images) cluster["behaviours"].push_back({{"image", image}, {"pull", "2s"}});
+    const api::YamlDocument document{cluster};
+    Source source(options_.cluster_file, document);
+    parse_cluster(source, cluster, "", scenario_);
+    if (auto error = source.first_error()) return failure(*error);
+    for (const char* field : {"/state", "/components/scheduler/config"}) {
+      const json::json_pointer name(field);
+      if (cluster.contains(name) && cluster[name].is_string())
+        cluster[name] = saved_path(path_beside(options_.cluster_file, cluster[name]));
+    }
+    spec_["cluster"] = cluster;
+    return {};
+  }
+
+  Result<void> add_version(const std::vector<std::string>& paths, bool is_last) {
+    const api::YamlDocument nothing;
+    Source errors("", nothing);
+    ApplyStep apply{.is_diagnosed = true};
+    json written;
+    bool has_pipe = false;
+    for (const auto& path : paths) {
+      const auto manifests = read_manifests(path, Pipes::kRemember);
+      if (!manifests) return failure(manifests.error());
+      if (manifests->empty()) return failure(400, "BadRequest", path + ": contains no objects");
+      for (const auto& manifest : *manifests) add_manifest(errors, manifest, apply);
+      has_pipe = has_pipe || path == "-" || path.starts_with("/dev/") || std::filesystem::is_fifo(path);
+      written["file"].push_back(saved_path(path));
+    }
+    if (auto error = errors.first_error()) return failure(*error);
+    if (has_pipe) written = {{"inline", apply.objects}};
+    if (!options_.namespace_.empty()) written["namespace"] = options_.namespace_;
+    Step step = apply_step_of(std::move(apply), options_.namespace_);
+    add_namespaces(std::get<ApplyStep>(step.action).objects);
+    add(std::move(step), {{"apply", written}});
+    add({.text = "diagnose", .action = DiagnoseStep{.may_fail = !is_last}},
+        {{"diagnose", is_last ? json::object() : json{{"mayFail", true}}}});
+    return {};
+  }
+
+  Result<Scenario> finish(const std::string& name) {
+    scenario_.name = name;
+    scenario_.applies_like_kubectl = true;
+    scenario_.comes_to_rest = false;
+    if (const auto oversize = find_oversize(scenario_))
+      return failure(400, "BadRequest", name + ": " + oversize->message);
+    if (options_.save_to.empty()) return std::move(scenario_);
+    if (std::error_code ignored; std::filesystem::exists(options_.save_to, ignored))
+      return failure(409, "AlreadyExists", options_.save_to + " already exists; --save does not overwrite files");
+    spec_.update({{"times", json::array({"virtual"})}, {"applyMode", "kubectl"}, {"restless", true}});
+    const json document = {{"apiVersion", "kubeloop.dev/v1"},
+                           {"kind", "Scenario"},
+                           {"metadata", {{"name", std::filesystem::path(options_.save_to).stem().string()}}},
+                           {"spec", spec_}};
+    const auto saved = write_file(
+        options_.save_to,
+        scenario_text(document,
+                      "Add your own steps, such as `- node: {stop: node-1}`, and run it with `kubeloop run`."));
+    if (!saved) return failure(saved.error());
+    terminal_.line("the scenario is saved as " + options_.save_to);
+    return std::move(scenario_);
+  }
+
+ private:
+  void add(Step step, json written) {
+    scenario_.steps.push_back(std::move(step));
+    spec_["steps"].push_back(std::move(written));
+  }
+
+  [[nodiscard]] std::string saved_path(const std::string& path) const {
+    if (options_.save_to.empty()) return path;
+    std::error_code ignored;
+    return std::filesystem::proximate(path, std::filesystem::absolute(options_.save_to).parent_path(), ignored)
+        .string();
+  }
+
+  // Manifests that bring no Namespace, as those of a Helm chart, expect theirs to exist.
+  void add_namespaces(const std::vector<json>& objects) {
+    brings_namespaces_ =
+        brings_namespaces_ || std::ranges::any_of(objects, [](const json& one) { return one["kind"] == "Namespace"; });
+    for (const json& object : objects) {
+      const std::string name = text_at(object, {"metadata", "namespace"});
+      if ((brings_namespaces_ && name != options_.namespace_) || !namespaces_.insert(name).second) continue;
+      terminal_.line("note: the namespace " + name + " is created first");
+      const json space = {{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", name}}}};
+      add(apply_step_of({std::vector<json>(1, space)}, ""), {{"apply", space}});
+    }
+  }
+
+  const ManifestOptions& options_;
+  Terminal& terminal_;
+  Scenario scenario_;
+  json spec_;
+  bool brings_namespaces_ = false;
+  std::set<std::string> namespaces_ = {"", "default", "kube-system", "kube-public", "kube-node-lease"};
+};
+
+}  // namespace
+
+Result<Scenario> scenario_of_manifests(const RunCommand& command, Terminal& terminal) {
+  const auto& next = command.manifests.next;
+  ManifestRun run(command.manifests, terminal);
+  auto done = run.set_cluster(command.release);
+  if (done) done = run.add_version(command.files, next.empty());
+  for (std::size_t i = 0; done && i < next.size(); ++i) done = run.add_version({next[i]}, i + 1 == next.size());
+  if (!done) return failure(done.error());
+  return run.finish(command.files.front() == "-" ? "stdin"
+                                                 : printable_line(fmt::format("{}", fmt::join(command.files, " "))));
+}
+
+}  // namespace kubeloop::cli

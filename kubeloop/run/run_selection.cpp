@@ -1,0 +1,247 @@
+// Selects what `kubeloop run` runs: the scenario files, the combinations of their parameters, and real or virtual time.
+// Declared in run.hpp.
+#include "kubeloop/run/run.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "clusters/spec/component_options.hpp"
+#include "kubeloop/built_in_files.hpp"
+#include "libs/api/selectors/label_selector.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/manifest_file.hpp"
+#include "scenario-runner/steps/engine.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using namespace simulator;
+
+constexpr int kUsage = static_cast<int>(Verdict::kUsage);
+constexpr int kError = static_cast<int>(Verdict::kError);
+
+// Parses "replicas=3".
+std::optional<Settings> read_settings(const std::vector<std::string>& texts, Terminal& terminal) {
+  Settings settings;
+  for (const auto& text : texts) {
+    auto equals = text.find('=');
+    if (equals == 0 || equals == std::string::npos) {
+      terminal.error("--set takes NAME=VALUE, not \"" + text + "\"");
+      return std::nullopt;
+    }
+    if (!settings.emplace(text.substr(0, equals), text.substr(equals + 1)).second) {
+      terminal.error("--set gives \"" + text.substr(0, equals) + "\" twice");
+      return std::nullopt;
+    }
+  }
+  return settings;
+}
+
+// A parameter that no scenario has is probably a typo.
+bool are_known(const Settings& settings, const std::vector<SelectedRun>& runs, Terminal& terminal) {
+  for (const auto& [name, value] : settings) {
+    bool is_known = std::ranges::any_of(runs, [&](const SelectedRun& run) {
+      return std::ranges::any_of(run.scenario.parameters, [&](const auto& one) { return one.first == name; });
+    });
+    if (is_known) continue;
+    terminal.error("--set " + name + "=" + value + ": no scenario has a parameter \"" + name + "\" in its matrix");
+    return false;
+  }
+  return true;
+}
+
+enum class Fit { kReal, kVirtual, kNotDeclared };
+
+bool needs_real_time(const RunCommand& command) {
+  return command.keeps_cluster || !command.on.empty() || command.time == "real" || !command.store.etcd.servers.empty();
+}
+
+// For a command that needs both kinds of time: names one option for each.
+std::string time_conflict(const RunCommand& command) {
+  using Options = std::initializer_list<std::pair<bool, const char*>>;
+  const auto first_given = [](Options options, const char* otherwise) {
+    const auto* given = std::ranges::find_if(options, [](const auto& option) { return option.first; });
+    return given == options.end() ? otherwise : given->second;
+  };
+  const char* for_virtual = first_given({{command.draws_faults || !command.fault_areas.empty(), "--faults"},
+                                         {command.is_twice, "--twice"},
+                                         {command.shuffle_seed || command.shuffles, "--shuffle"},
+                                         {command.seeds > 0, "--seeds"},
+                                         {!command.speed.empty(), "--speed"},
+                                         {command.is_paused, "--pause"},
+                                         {!command.break_at.empty(), "--break"},
+                                         {command.is_wire, "--wire"},
+                                         {command.has_sqlite, "--sqlite"},
+                                         {!command.shrink_to.empty(), "--shrink"}},
+                                        nullptr);
+  const char* for_real = first_given({{command.keeps_cluster, "--keep"},
+                                      {!command.on.empty(), "--on"},
+                                      {!command.store.etcd.servers.empty(), "--etcd-servers"}},
+                                     "--time real");
+  if (!for_virtual) return fmt::format("{} needs real time, and cannot be used with --time virtual", for_real);
+  return fmt::format("{} needs virtual time, and cannot be used with {}", for_virtual, for_real);
+}
+
+// Gives the scenarios the store and the API servers that the command asks for.
+Result<void> replace_control_planes(const RunCommand& command, std::vector<SelectedRun>& runs) {
+  if (command.store.wants_etcd() && !command.on.empty()) {
+    return failure(400, "BadRequest", "--on uses a cluster with the store and the API servers that it has");
+  }
+  for (auto& run : runs) {
+    ClusterRecord record;
+    auto chosen = choose_store(with_control_plane(command.store, run.scenario.control_plane), record);
+    if (!chosen) return chosen;
+    run.scenario.control_plane = record.plane;
+  }
+  return {};
+}
+
+Fit fit(const RunCommand& command, bool needs_virtual, const Scenario& scenario) {
+  // The page keeps its own time, so nobody should wait for the run.
+  const bool prefers_virtual = !scenario.runs_in_real_time || (command.shows_page && scenario.runs_in_virtual_time);
+  bool is_virtual = needs_virtual || (!needs_real_time(command) && prefers_virtual);
+  bool is_declared = is_virtual ? scenario.runs_in_virtual_time : scenario.runs_in_real_time;
+  if (!is_declared) return Fit::kNotDeclared;
+  return is_virtual ? Fit::kVirtual : Fit::kReal;
+}
+
+std::string undeclared(const Scenario& scenario, bool needs_virtual) {
+  return scenario.name + " cannot run in " + (needs_virtual ? "virtual" : "real") + " time (see its spec.times)";
+}
+
+std::expected<std::vector<SelectedRun>, int> read_all(const std::vector<ScenarioFile>& files, const Settings& settings,
+                                                      Terminal& terminal) {
+  std::vector<SelectedRun> runs;
+  for (const auto& file : files) {
+    auto scenarios = load_scenarios(file.path, settings);
+    if (!scenarios) {
+      terminal.error(scenarios.error().message);
+      return std::unexpected(kError);
+    }
+    for (auto& scenario : *scenarios) {
+      SelectedRun run;
+      run.file = file.path;
+      run.scenario = std::move(scenario);
+      runs.push_back(std::move(run));
+    }
+  }
+  return runs;
+}
+
+std::vector<std::string> paths_of(const std::vector<ScenarioFile>& files) {
+  std::vector<std::string> paths;
+  for (const auto& file : files) paths.push_back(file.path);
+  return paths;
+}
+
+bool was_named(const std::vector<ScenarioFile>& files, const std::string& path) {
+  return std::ranges::any_of(files, [&](const ScenarioFile& file) { return file.path == path && file.is_named; });
+}
+
+// Returns 0, or the exit code of an error that it has printed.
+int adapt_clusters(const RunCommand& command, std::vector<SelectedRun>& runs, Terminal& terminal) {
+  if (!command.scheduler_config.empty()) {
+    auto config = load_scheduler_config(command.scheduler_config);
+    if (!config) return terminal.fail(config.error());
+    for (auto& run : runs) run.scenario.components["scheduler"].config = *config;
+  }
+  for (auto& run : runs) {
+    if (command.release) run.scenario.release = command.release;
+  }
+  if (auto replaced = replace_control_planes(command, runs); !replaced) {
+    terminal.error(replaced.error().message);
+    return kUsage;
+  }
+  return 0;
+}
+
+std::expected<std::vector<SelectedRun>, int> select_manifests(const RunCommand& command,
+                                                              const std::vector<std::string>& paths,
+                                                              Terminal& terminal) {
+  std::string problem;
+  if (!command.shrink_to.empty() || !command.selector.empty() || !command.settings.empty())
+    problem = "--shrink, --selector and --set need a scenario; --save makes one of manifests";
+  for (const auto& path : paths) {
+    if (has_only_manifests(path) || !read_manifests(path, Pipes::kRemember)) continue;
+    problem = name_or_path(path) +
+              " is not a plain manifest. Scenarios cannot be combined with manifests, or with --then, --nodes, "
+              "--config, --image, --namespace or --save";
+  }
+  if (!problem.empty()) {
+    terminal.error(problem);
+    return std::unexpected(kUsage);
+  }
+  auto scenario = scenario_of_manifests(command, terminal);
+  if (!scenario) return std::unexpected(terminal.fail(scenario.error()));
+  std::vector<SelectedRun> runs = {{"", std::move(*scenario), !needs_real_time(command)}};
+  if (const int code = adapt_clusters(command, runs, terminal); code != 0) return std::unexpected(code);
+  return runs;
+}
+
+}  // namespace
+
+std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& command, Terminal& terminal) {
+  bool needs_virtual = needs_virtual_time(command);
+  if (needs_virtual && needs_real_time(command)) {
+    terminal.error(time_conflict(command));
+    return std::unexpected(kUsage);
+  }
+  auto selector = api::parse_label_selector(command.selector);
+  if (!selector) {
+    terminal.error("--selector: " + selector.error().message);
+    return std::unexpected(kUsage);
+  }
+  auto settings = read_settings(command.settings, terminal);
+  if (!settings) return std::unexpected(kUsage);
+  const auto paths = with_built_in_scenarios(command.files);
+  if (!paths) return std::unexpected(terminal.fail(paths.error()));
+  if (command.manifests != ManifestOptions() || std::ranges::any_of(*paths, has_only_manifests))
+    return select_manifests(command, *paths, terminal);
+  auto files = find_scenario_files(*paths, [&](const std::string& note) { terminal.line("note: " + note); });
+  if (!files) {
+    terminal.error(files.error().message);
+    return std::unexpected(kUsage);
+  }
+  if (!lint_before_run(paths_of(*files))) return std::unexpected(kError);
+  auto runs = read_all(*files, *settings, terminal);
+  if (!runs) return runs;
+  if (!are_known(*settings, *runs, terminal)) return std::unexpected(kUsage);
+  std::erase_if(*runs, [&](const SelectedRun& run) { return !selector->matches(run.scenario.labels); });
+  if (runs->empty()) {
+    terminal.error(fmt::format("no scenario of {} has labels that match \"{}\"",
+                               files->size() == 1 ? "1 file" : fmt::format("{} files", files->size()),
+                               command.selector));
+    return std::unexpected(kUsage);
+  }
+  if (const int code = adapt_clusters(command, *runs, terminal); code != 0) return std::unexpected(code);
+  std::vector<SelectedRun> chosen;
+  for (auto& run : *runs) {
+    Fit found = fit(command, needs_virtual, run.scenario);
+    run.is_virtual = found == Fit::kVirtual;
+    if (found != Fit::kNotDeclared) {
+      chosen.push_back(std::move(run));
+      continue;
+    }
+    std::string text = undeclared(run.scenario, needs_virtual);
+    if (was_named(*files, run.file)) {
+      terminal.error(text);
+      return std::unexpected(kUsage);
+    }
+    terminal.line("note: " + text + ": it is skipped");
+  }
+  if (!chosen.empty()) return chosen;
+  terminal.error("nothing is left to run");
+  return std::unexpected(kUsage);
+}
+
+bool needs_virtual_time(const RunCommand& command) {
+  bool has_faults = command.draws_faults || !command.fault_areas.empty();
+  bool explores = command.is_twice || command.shuffle_seed || command.shuffles || command.seeds > 0;
+  bool is_watched = !command.speed.empty() || command.is_paused || !command.break_at.empty();
+  return explores || is_watched || has_faults || command.is_wire || command.has_sqlite || !command.shrink_to.empty() ||
+         command.time == "virtual";
+}
+
+}  // namespace kubeloop::cli

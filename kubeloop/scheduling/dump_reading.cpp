@@ -1,0 +1,77 @@
+// Reads and settles dumps for a command.
+#include "kubeloop/scheduling/dump_reading.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "clusters/import/refused_objects.hpp"
+#include "clusters/import/watch_history.hpp"
+#include "kubeloop/long_work.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+// Lets the next phase of the work show its count, in units of `unit`, and end at Ctrl-C.
+void begin_dump_phase(simulator::Dump& dump, Terminal& terminal, const std::string& text, std::size_t unit,
+                      const char* unit_name) {
+  terminal.begin_briefly(text);
+  dump.goes_on = [&terminal, unit, unit_name](std::size_t done, std::size_t all) {
+    terminal.count(static_cast<std::int64_t>(done / unit), static_cast<std::int64_t>(all / unit), unit_name);
+    return !Interruption::is_requested();
+  };
+}
+
+Result<void> check_dumped_objects(simulator::Dump& dump, Terminal& terminal) {
+  constexpr std::size_t kListedRefusals = 20;
+  std::vector<std::string> refusals;
+  auto checked = simulator::leave_out_refused_objects(dump, refusals);
+  if (Interruption::is_requested()) return failure(interrupted_after(dump.objects.size()));
+  for (const auto& refusal : std::span(refusals).first(std::min(refusals.size(), kListedRefusals))) {
+    terminal.line("warning: left out: " + refusal);
+  }
+  if (refusals.size() > kListedRefusals) {
+    terminal.line(fmt::format("warning: left out: {} more rejected objects", refusals.size() - kListedRefusals));
+  }
+  return checked;
+}
+
+}  // namespace
+
+Status interrupted_after(std::size_t objects) {
+  return {500, kInterruptedReason, fmt::format("interrupted after reading {} objects; nothing was written", objects)};
+}
+
+Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch,
+                        std::optional<KubernetesRelease> release, simulator::Dump& dump, Terminal& terminal) {
+  constexpr std::size_t kMegabyte = 1'000'000;
+  simulator::WatchHistory history;
+  for (const auto& path : paths) {
+    begin_dump_phase(dump, terminal, "Reading " + path, kMegabyte, "MB");
+    history.begin_watch();
+    dump.history = follows_watch ? &history : nullptr;
+    auto read = simulator::read_dump(path, dump);
+    dump.history = nullptr;
+    if (Interruption::is_requested()) return failure(interrupted_after(dump.objects.size()));
+    if (!read) return read;
+  }
+  if (follows_watch && history.size() == 0) {
+    return failure(
+        400, "BadRequest",
+        "--watch: the files contain no events; record them with: kubectl get pods -A -w --output-watch-events -o json");
+  }
+  history.move_into(dump);
+  dump.header.format = simulator::kStateFormat;
+  dump.header.is_one_by_one = true;
+  dump.header.release = release.value_or(dump.header.release);
+  begin_dump_phase(dump, terminal, "Checking", 1, "objects");
+  if (auto settled = simulator::settle_dump(dump); !settled) return settled;
+  if (auto checked = check_dumped_objects(dump, terminal); !checked) return checked;
+  // An imported state names its gaps already.
+  for (auto& gap : simulator::find_gaps(dump)) {
+    if (std::ranges::count(dump.header.gaps, gap) == 0) dump.header.gaps.push_back(std::move(gap));
+  }
+  return {};
+}
+
+}  // namespace kubeloop::cli

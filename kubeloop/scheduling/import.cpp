@@ -1,0 +1,170 @@
+// `kubeloop import`: writes the start state of a cluster from dumps of a real one, with two small files that use it.
+#include "clusters/import/import.hpp"
+#include "kubeloop/scheduling/dump_reading.hpp"
+#include "libs/api/codec/yaml.hpp"
+#include "libs/base/user_file.hpp"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+
+#include "clusters/import/newer_parts.hpp"
+#include "clusters/launcher/cluster_directory.hpp"
+#include "kubeloop/long_work.hpp"
+#include "kubeloop/run/run.hpp"
+#include "scenario-runner/scheduling/cases/cases.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using namespace simulator;
+
+constexpr const char* kImportedCluster = R"(# The imported cluster, for `kubeloop up --config`.
+state: state.json
+)";
+
+constexpr const char* kReplayScenario = R"(apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata:
+  name: {}
+  description: The scheduler places the pods of the imported cluster once more.
+spec:
+  times: [virtual]
+  cluster:
+    state: state.json
+    reschedule: all  # the pods of every profile; without this line, only the Pending pods are scheduled
+    components: {{controller-manager: off, kubelet-sim: off}}
+  steps:
+  - barrier: {{quiet: 15s, within: 1h}}
+)";
+
+// "3 Node, 20 Pod"
+std::string counts_text(const std::map<std::string, std::size_t>& counts) {
+  std::string text;
+  for (const auto& [what, count] : counts) text += fmt::format("{}{} {}", text.empty() ? "" : ", ", count, what);
+  return text;
+}
+
+// They may have plugins that only another scheduler knows.
+Result<std::vector<nlohmann::json>> read_configurations(const ImportCommand& command) {
+  std::vector<nlohmann::json> configurations;
+  for (const auto& file : command.configs) {
+    if (!command.redacts) return failure(400, "BadRequest", "--config is redacted with the dump, so it needs --redact");
+    const auto copy = std::filesystem::path(command.folder) / std::filesystem::path(file).filename();
+    const std::set<std::string> taken = {"state.json", "cluster.yaml", "replay.yaml"};
+    if (std::error_code ignored; std::filesystem::equivalent(file, copy, ignored) || taken.contains(copy.filename())) {
+      return failure(400, "BadRequest", file + ": its copy would replace " + copy.string());
+    }
+    const auto text = read_user_file(file);
+    auto documents = text ? api::parse_yaml(*text, file) : failure(text.error());
+    if (!documents) return failure(documents.error());
+    if (documents->size() != 1 || !documents->front().value.is_object() ||
+        documents->front().value["kind"] != "KubeSchedulerConfiguration") {
+      return failure(400, "BadRequest", file + ": expected one KubeSchedulerConfiguration");
+    }
+    configurations.push_back(std::move(documents->front().value));
+  }
+  return configurations;
+}
+
+void print_import(const ImportCommand& command, const std::map<std::string, std::size_t>& kinds, const Dump& summary,
+                  Terminal& terminal) {
+  for (const auto& gap : summary.header.gaps) {
+    if (gap.starts_with(kNotUnderstood)) terminal.line("warning: " + gap);
+  }
+  if (command.output == "json") {
+    print_json({{"folder", command.folder},
+                {"kubernetesVersion", summary.header.release.text()},
+                {"imported", kinds},
+                {"leftOut", summary.left_out},
+                {"notTested", summary.header.gaps}});
+    return;
+  }
+  if (const auto release = summary.header.release; release != KubernetesRelease()) {
+    terminal.line("Kubernetes: " + release.text());
+  }
+  terminal.line("imported: " + counts_text(kinds));
+  if (!summary.left_out.empty()) terminal.line("left out: " + counts_text(summary.left_out));
+  for (const auto& gap : summary.header.gaps) {
+    if (!gap.starts_with(kNotUnderstood)) terminal.line("cannot be tested: " + gap);
+  }
+  const std::filesystem::path folder = command.folder;
+  terminal.line("Next, start the cluster or record its scheduling:");
+  fmt::print("kubeloop up --config {}\nkubeloop sched record {} -o golden.json\n", shell_word(folder / "cluster.yaml"),
+             shell_word(folder / "replay.yaml"));
+}
+
+}  // namespace
+
+int run_import(const ImportCommand& command) {
+  Terminal terminal;
+  const Interruption interruption;
+  auto configurations = read_configurations(command);
+  if (!configurations) return terminal.fail(configurations.error());
+  Dump dump;
+  dump.header.kept_annotations.insert(command.kept_annotations.begin(), command.kept_annotations.end());
+  const auto read = read_dumps(command.files, command.follows_watch, command.release, dump, terminal);
+  if (!read) return terminal.fail(read.error());
+  if (command.redacts) redact(dump, *configurations);
+  // The codes sort differently.
+  if (auto settled = command.redacts ? settle_dump(dump) : Result<void>(); !settled)
+    return terminal.fail(settled.error());
+  const std::string state = state_text(dump);
+  std::map<std::string, std::size_t> kinds;
+  for (const auto& object : dump.objects) ++kinds[dump_kind(object)];
+  const Dump summary{.header = dump.header, .left_out = dump.left_out};
+  const std::size_t objects = dump.objects.size();
+  // Reading has validated the objects, but redaction changes them.
+  const auto tried = command.redacts ? make_start_state(std::move(dump), {}) : StartState();
+  if (Interruption::is_requested()) return terminal.fail(interrupted_after(objects));
+  if (!tried) return terminal.fail(tried.error());
+  auto written = write_imported(command.folder, state);
+  for (std::size_t i = 0; written && i < configurations->size(); ++i) {
+    const auto copy = command.folder / std::filesystem::path(command.configs[i]).filename();
+    written = write_file(copy, api::to_yaml((*configurations)[i]), 0644);
+  }
+  if (!written) return terminal.fail(written.error());
+  terminal.done();
+  print_import(command, kinds, summary, terminal);
+  return 0;
+}
+
+Result<void> write_imported(const std::filesystem::path& folder, const std::string& state) {
+  std::error_code error;
+  std::filesystem::create_directories(folder, error);
+  if (error) return failure(500, "InternalError", folder.string() + ": " + error.message());
+  const nlohmann::json name = std::filesystem::canonical(folder, error).filename().string() + "-replay";
+  const std::map<std::string, std::string> files = {{"cluster.yaml", kImportedCluster},
+                                                    {"replay.yaml", fmt::format(kReplayScenario, name.dump())}};
+  for (const auto& [file, text] : files) {
+    if (std::filesystem::exists(folder / file, error)) continue;  // the user may have edited it
+    if (auto written = write_file(folder / file, text, 0644); !written) return written;
+  }
+  return write_file(folder / "state.json", state, 0644);
+}
+
+Result<void> check_has_no_state(const std::filesystem::path& folder) {
+  if (std::error_code ignored; !std::filesystem::exists(folder / "state.json", ignored)) return {};
+  return failure(409, "AlreadyExists",
+                 (folder / "state.json").string() + " already exists; remove it, or choose another directory");
+}
+
+int run_sched_generate(const GenerateCommand& command) {
+  constexpr int kPodsPerNode = 10;
+  Terminal terminal;
+  const int pods = command.pods > 0 ? command.pods : command.nodes * kPodsPerNode;
+  Dump dump{.header = {.format = kStateFormat, .is_one_by_one = true}};
+  auto done = check_has_no_state(command.folder);
+  if (done) done = parse_dump(nlohmann::json(generate_cluster(command.seed, command.nodes, pods)).dump(), "", dump);
+  dump.header.release = command.release.value_or(KubernetesRelease());
+  if (done) done = settle_dump(dump);
+  if (done) done = write_imported(command.folder, state_text(dump));
+  if (!done) return terminal.fail(done.error());
+  terminal.line(fmt::format("generated: {} nodes and {} pods, with seed {}", command.nodes, pods, command.seed));
+  terminal.line("Next, record its scheduling:");
+  fmt::print("kubeloop sched record {} -o golden.json\n",
+             shell_word(std::filesystem::path(command.folder) / "replay.yaml"));
+  return 0;
+}
+
+}  // namespace kubeloop::cli

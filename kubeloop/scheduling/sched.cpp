@@ -1,0 +1,262 @@
+// `kubeloop sched record` and `kubeloop sched diff`: record where the pods of scenarios go, and compare two sides
+// (sched_sides.hpp), each in a run of its own or both in lockstep.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "kubeloop/built_in_files.hpp"
+#include "kubeloop/scheduling/dump_reading.hpp"
+#include "kubeloop/scheduling/sched_sides.hpp"
+#include "scenario-runner/scheduling/cases/cases.hpp"
+#include "scenario-runner/scheduling/replay/direct_replay.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using namespace simulator;
+
+constexpr std::size_t kListedPods = 20;  // of each scenario, without --all
+
+std::expected<std::vector<SelectedRun>, int> select_recorded(RunCommand selection, Terminal& terminal) {
+  if (selection.files.empty()) return {};
+  selection.time = "virtual";
+  auto runs = select_runs(selection, terminal);
+  if (!runs) return runs;
+  std::set<std::string> names;
+  for (auto& run : *runs) {
+    run.scenario.seed = selection.seed.value_or(run.scenario.seed);
+    if (names.insert(run.scenario.name).second) continue;
+    terminal.error("two scenarios have the name " + run.scenario.name);
+    return std::unexpected(static_cast<int>(Verdict::kUsage));
+  }
+  return runs;
+}
+
+bool has_estimates(const std::vector<RunDifference>& runs) {
+  return std::ranges::any_of(
+      runs, [](const auto& run) { return std::ranges::any_of(run.changed, &PodDifference::is_estimated); });
+}
+
+int refuse_usage(Terminal& terminal, const std::string& text) {
+  terminal.error(text);
+  return static_cast<int>(Verdict::kUsage);
+}
+
+class Comparison {
+ public:
+  Comparison(const SchedCommand& command, std::array<Side, 2> sides, std::vector<SelectedRun> runs, Terminal& terminal)
+      : command_(command), sides_(std::move(sides)), runs_(std::move(runs)), terminal_(terminal) {}
+
+  // The result points into this object.
+  Result<std::vector<RunDifference>> run() {
+    // Before anything runs.
+    for (const auto& side : sides_) {
+      if (!side.recording.empty() || !side.build.empty()) continue;
+      if (auto setup = setup_of_side(side, runs_.front().scenario); !setup) return failure(setup.error());
+    }
+    return command_.is_lockstep ? in_lockstep() : freely();
+  }
+
+ private:
+  Result<void> obtain(const Side& side, const SchedRecording& other, SchedRecording& into) {
+    auto recording = !side.recording.empty() ? load_recording(side.recording)
+                     : side.build.empty()    ? record_here(runs_, side, {.other = &other}, terminal_)
+                                             : record_by_build(command_.selection, side, other);
+    if (!recording) return failure(recording.error());
+    into = std::move(*recording);
+    if (!side.recording.empty()) take_releases_of(into);
+    return {};
+  }
+
+  // A scenario that names no version runs with the one that its recording names.
+  void take_releases_of(const SchedRecording& recording) {
+    for (auto& run : runs_) {
+      const RecordedRun* recorded = find_run(recording, run.scenario.name);
+      if (recorded != nullptr && !run.scenario.release) run.scenario.release = recorded->release;
+    }
+  }
+
+  Result<std::vector<RunDifference>> freely() {
+    const auto& [side_a, side_b] = sides_;
+    auto done = obtain(side_a, {}, a_);
+    if (done) done = obtain(side_b, a_, b_);
+    // Only now is it known which other nodes A should rate. A program might decide otherwise a second time.
+    const bool can_repeat = side_a.recording.empty() && side_a.program.line.empty();
+    const bool must_adapt = std::ranges::count(b_, DecidedBy::kEarlierRelease, &RecordedRun::decided_by) > 0;
+    if (done && can_repeat && (must_adapt || has_estimates(compare_recordings(a_, b_)))) done = obtain(side_a, b_, a_);
+    if (!done) return failure(done.error());
+    auto differences = compare_recordings(a_, b_);
+    std::vector<OutcomeLimit> limits;
+    for (const auto& text : command_.limits) limits.push_back(parse_outcome_limit(text).value());
+    if (auto applied = apply_limits(differences, limits); !applied) return failure(applied.error());
+    return differences;
+  }
+
+  Result<std::vector<RunDifference>> in_lockstep() {
+    const auto& [side_a, side_b] = sides_;
+    const bool is_recorded = !side_a.recording.empty() || !side_a.build.empty();
+    std::vector<RunDifference> unmatched;
+    if (is_recorded) {
+      if (auto obtained = obtain(side_a, {}, a_); !obtained) return failure(obtained.error());
+      unmatched = take_unmatched();
+    }
+    auto runs = is_recorded ? record_here(runs_, side_b, {.leader = &a_}, terminal_)
+                            : record_here(runs_, side_a, {.follower = &side_b}, terminal_);
+    if (!runs) return failure(runs.error());
+    b_ = std::move(*runs);
+    auto differences = compare_in_lockstep(b_);
+    differences.insert(differences.end(), unmatched.begin(), unmatched.end());
+    return differences;
+  }
+
+  // Leaves the runs that A has too.
+  std::vector<RunDifference> take_unmatched() {
+    std::vector<RunDifference> unmatched;
+    for (const auto& run : a_) {
+      const auto is_it = [&run](const SelectedRun& one) { return one.scenario.name == run.scenario; };
+      if (std::ranges::none_of(runs_, is_it)) unmatched.push_back({run.scenario, "only A has this scenario"});
+    }
+    std::erase_if(runs_, [&](const SelectedRun& run) {
+      if (find_run(a_, run.scenario.name)) return false;
+      unmatched.push_back({run.scenario.name, "only B has this scenario"});
+      return true;
+    });
+    return unmatched;
+  }
+
+  const SchedCommand& command_;
+  std::array<Side, 2> sides_;
+  std::vector<SelectedRun> runs_;
+  Terminal& terminal_;
+  SchedRecording a_, b_;
+};
+
+bool can_shrink(const std::array<Side, 2>& sides, const std::vector<SelectedRun>& runs) {
+  const auto runs_here = [](const Side& side) { return side.recording.empty() && side.build.empty(); };
+  if (!std::ranges::all_of(sides, runs_here) || runs.size() != 1) return false;
+  const Scenario& scenario = runs.front().scenario;
+  const ComponentSetup own = scheduler_setup(scenario.components);
+  return is_direct_replay(scenario) && scenario.state.reschedules_all && own.config.empty() && own.program.line.empty();
+}
+
+Result<void> shrink(const SchedCommand& command, std::array<Side, 2> sides, SelectedRun run, const RunDifference& found,
+                    Terminal& terminal) {
+  Dump dump;
+  if (auto read = read_dump(run.scenario.state.path, dump); !read) return read;
+  dump.header.gaps.clear();
+  const auto served = served_names(setup_of_side(sides[0], run.scenario).value()).value();
+  for (auto& object : dump.objects) {  // or a pod would go with the node that it had
+    const bool is_free =
+        dump_kind(object) == "Pod" && annotation_of(object, kPinnedAnnotation).empty() && object.contains("spec");
+    if (is_free && served.contains(object["spec"].value("schedulerName", "default-scheduler")))
+      object["spec"].erase("nodeName");
+  }
+  if (!found.changed.empty()) sides[0].own_queue = sides[1].own_queue = 0;
+  const auto is_minimal = shrink_dump(dump, [&](const Dump& trial) -> Result<bool> {
+    run.scenario.state.text = std::make_shared<const std::string>(state_text(trial));
+    run.scenario.name = fmt::format("shrinking: {} objects", trial.objects.size());
+    Comparison comparison(command, sides, {run}, terminal);
+    const auto runs = comparison.run();
+    if (!runs) return failure(runs.error());
+    return runs->front().differs() && runs->front().problem.empty();
+  });
+  if (!is_minimal) return failure(is_minimal.error());
+  terminal.line(fmt::format("shrunk to {} nodes and {} pods{}: {}/replay.yaml",
+                            std::ranges::count(dump.objects, "Node", dump_kind),
+                            std::ranges::count(dump.objects, "Pod", dump_kind),
+                            *is_minimal ? "" : ", and --shrink may get further on that", command.shrunk));
+  return write_imported(command.shrunk, state_text(dump));
+}
+
+std::string report_text(const std::string& report, const SchedCommand& command, const std::array<Side, 2>& sides,
+                        const std::vector<RunDifference>& differences) {
+  const std::string a = sides[0].name(), b = sides[1].name() + (command.is_lockstep ? ", in lockstep" : "");
+  if (report.starts_with("json=")) return differences_json(differences);
+  if (report.starts_with("junit=")) return differences_junit(differences);
+  if (report.starts_with("html=")) return differences_html(differences, a, b);
+  return fmt::format("A: {}\nB: {}\n{}", a, b,
+                     differences_text(differences, command.lists_all ? SIZE_MAX : kListedPods));
+}
+
+// Returns whether the run is a valid test.
+bool print_recorded(const RecordedRun& run, const SchedRecording& all, Terminal& terminal) {
+  terminal.line(placement_line(run));
+  if (const std::size_t count = run.homeless.size(); count > 0) {
+    const auto named = std::span(run.homeless).first(std::min(count, kListedPods));
+    terminal.line(fmt::format("  running in the dump, but not scheduled here: {}{}", fmt::join(named, ", "),
+                              count > named.size() ? fmt::format(" and {} more", count - named.size()) : ""));
+  }
+  const bool is_empty = tests_nothing(run, all);
+  for (const auto& line : summarize_untested(run.untested)) {
+    if (run.is_imported || is_empty) terminal.line("  not tested: " + line);
+  }
+  if (!run.queue_difference.untested.empty()) terminal.line("  not tested: " + run.queue_difference.untested);
+  if (!run.failure.empty() || is_empty) {
+    terminal.error(run.scenario + " fails: " + (run.failure.empty() ? kNothingTested : run.failure));
+  }
+  return run.failure.empty() && !is_empty;
+}
+
+}  // namespace
+
+int run_sched_record(const SchedCommand& command) {
+  Terminal terminal;
+  if (command.schedulers.size() > 1) return refuse_usage(terminal, "sched record takes one --scheduler");
+  const auto runs = select_recorded(command.selection, terminal);
+  if (!runs) return runs.error();
+  const Side side =
+      side_with(command, command.schedulers.empty() ? "" : command.schedulers[0], command.config, command.release);
+  const auto other = command.against.empty() ? SchedRecording() : load_recording(command.against);
+  const auto recording = other ? record_here(*runs, side, {.other = &*other}, terminal) : other;
+  if (!recording) return terminal.fail(recording.error());
+  if (auto written = write_output(command.file, recording_text(*recording)); !written)
+    return terminal.fail(written.error());
+  bool are_valid = true;
+  for (const auto& run : *recording) are_valid = print_recorded(run, *recording, terminal) && are_valid;
+  if (!are_valid) terminal.line("The recording was written, and contains this failure. Do not use it as a baseline.");
+  return are_valid ? 0 : static_cast<int>(Verdict::kAssertion);
+}
+
+int run_sched_diff(SchedCommand command) {
+  Terminal terminal;
+  const auto sides = choose_sides(command);
+  if (!sides) {
+    return refuse_usage(
+        terminal,
+        "sched diff needs exactly two things to compare. Use one of these forms:\n"
+        "  kubeloop sched diff RECORDING RECORDING\n"
+        "  kubeloop sched diff RECORDING SCENARIO...\n"
+        "  kubeloop sched diff SCENARIO... with --config, --build, --scheduler or --kubernetes-version");
+  }
+  if (command.is_lockstep && !(*sides)[1].recording.empty()) {
+    return refuse_usage(terminal, "--lockstep runs the scheduler for B, so it needs scenarios, not a second recording");
+  }
+  // Another build gets paths, so that both run the same scenarios.
+  auto paths = with_built_in_scenarios(command.selection.files);
+  if (!paths) return terminal.fail(paths.error());
+  command.selection.files = std::move(*paths);
+  auto runs = select_recorded(command.selection, terminal);
+  if (!runs) return runs.error();
+  if (!command.shrunk.empty()) {
+    if (!can_shrink(*sides, *runs))
+      return refuse_usage(terminal,
+                          "--shrink needs one replay.yaml from `import`, and does not work with recordings: set A and "
+                          "B with --config, --scheduler or --kubernetes-version");
+    if (auto free = check_has_no_state(command.shrunk); !free) return terminal.fail(free.error());
+  }
+  Comparison comparison(command, *sides, *runs, terminal);
+  const auto differences = comparison.run();
+  if (!differences) return terminal.fail(differences.error());
+  command.reports.push_back(command.format + "=-");
+  for (const auto& report : command.reports) {
+    const auto written =
+        write_output(report.substr(report.find('=') + 1), report_text(report, command, *sides, *differences));
+    if (!written) return terminal.fail(written.error());
+  }
+  if (!command.shrunk.empty() && differences->front().differs() && differences->front().problem.empty()) {
+    const auto written = shrink(command, *sides, runs->front(), differences->front(), terminal);
+    if (!written) return terminal.fail(written.error());
+  }
+  return std::ranges::any_of(*differences, &RunDifference::differs) ? static_cast<int>(Verdict::kAssertion) : 0;
+}
+
+}  // namespace kubeloop::cli

@@ -1,0 +1,220 @@
+// Chooses the sides of a diff from the command line, and runs the scenarios for one of them.
+#include "kubeloop/scheduling/sched_sides.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
+
+#include "clusters/import/import.hpp"
+#include "clusters/launcher/cluster_up.hpp"
+#include "clusters/spec/component_options.hpp"
+#include "clusters/spec/program_launch.hpp"
+#include "kubeloop/long_work.hpp"
+#include "libs/base/real_clock.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+using simulator::ComponentSetup;
+using simulator::SchedRecording;
+
+constexpr const char* kOurScheduler = "kubeloop";
+
+std::filesystem::path program_of_build(const std::string& build) {
+  std::filesystem::path program = std::filesystem::absolute(build);
+  for (const char* inside : {"build/bin/kubeloop", "bin/kubeloop", "kubeloop"}) {
+    if (std::error_code error; is_regular_file(program / inside, error)) program /= inside;
+  }
+  return program;
+}
+
+// The command of the daemon `scheduler` that belongs to this kubeloop.
+std::string scheduler_daemon_of(const std::filesystem::path& program, KubernetesRelease release) {
+  std::error_code ignored;
+  const auto daemon =
+      simulator::daemon_program(std::filesystem::canonical(program, ignored).parent_path(), "scheduler");
+  // An earlier kubeloop does not have the flag.
+  return shell_word(daemon) + (release == KubernetesRelease() ? "" : " --kubernetes-version=" + release.text());
+}
+
+// The command with which another build records. The two recordings lie in `folder`.
+simulator::ProgramCall recording_call(const RunCommand& selection, const Side& side, const std::string& folder) {
+  simulator::ProgramCall call;
+  call.folder = ".";
+  call.within = std::chrono::days(1);
+  call.command = {program_of_build(side.build), "sched", "record", "--against", folder + "/other.json", "-o",
+                  folder + "/own.json"};
+  if (!side.config.empty()) call.command.push_back("--config=" + side.config);
+  if (side.release) call.command.push_back("--kubernetes-version=" + side.release->text());
+  if (!selection.selector.empty()) call.command.push_back("--selector=" + selection.selector);
+  if (selection.seed) call.command.push_back(fmt::format("--seed={}", *selection.seed));
+  for (const auto& setting : selection.settings) call.command.push_back("--set=" + setting);
+  call.command.insert(call.command.end(), selection.files.begin(), selection.files.end());
+  return call;
+}
+
+awaitable<int> run_to_end(const Env* env, simulator::ProgramCall call, Result<simulator::ProgramEnd>* end) {
+  *end = co_await simulator::run_program(*env, std::move(call));
+  co_return 0;
+}
+
+Result<simulator::RecordedRun> record_one(simulator::Scenario& scenario, const Side& side,
+                                          const Counterpart& counterpart, const simulator::Spectator& spectator) {
+  simulator::RecordOptions options{.spectator = &spectator, .own_queue = side.own_queue};
+  if (counterpart.other != nullptr) options.other = simulator::find_run(*counterpart.other, scenario.name);
+  if (counterpart.leader != nullptr) options.leader = simulator::find_run(*counterpart.leader, scenario.name);
+  if (counterpart.follower != nullptr) {
+    auto follower = setup_of_side(*counterpart.follower, scenario);
+    if (!follower) return failure(follower.error());
+    options.follower_release = release_of_side(*counterpart.follower, scenario);
+    // Extenders are asked only by a scheduler that runs as a whole.
+    if (follower->program.line.empty() && simulator::configuration_of(*follower).value().contains("extenders")) {
+      follower->program.line = scheduler_daemon_of("/proc/self/exe", options.follower_release);
+    }
+    options.follower = std::move(*follower);
+  }
+  auto setup = setup_of_side(side, scenario);
+  if (!setup) return failure(setup.error());
+  scenario.components["scheduler"] = std::move(*setup);
+  if (side.release) scenario.release = side.release;
+  return simulator::record_run(scenario, options);
+}
+
+}  // namespace
+
+std::string Side::name() const {
+  if (!recording.empty()) return recording;
+  const std::string own = build.empty() ? "built-in scheduler" : build;
+  const std::string version = release ? " on Kubernetes " + release->text() : "";
+  return (program.line.empty() ? own : program.line) + (config.empty() ? "" : " with " + config) + version;
+}
+
+Side side_with(const SchedCommand& command, const std::string& line, const std::string& config,
+               std::optional<KubernetesRelease> release) {
+  Side side{.config = config, .own_queue = command.own_queue, .is_ours = line == kOurScheduler};
+  side.release = release;
+  if (side.is_ours) return side;
+  side.program.line = line;
+  side.program.names.insert(command.scheduler_names.begin(), command.scheduler_names.end());
+  side.program.patience = command.scheduler_timeout;
+  return side;
+}
+
+std::optional<std::array<Side, 2>> choose_sides(SchedCommand& command) {
+  std::vector<std::string> recordings;
+  auto& files = command.selection.files;
+  std::ranges::copy_if(files, std::back_inserter(recordings), simulator::is_recording_file);
+  std::erase_if(files, simulator::is_recording_file);
+  auto& versions = command.kubernetes_versions;
+  const std::size_t others = std::max({command.configs.size(), command.builds.size(), command.schedulers.size()});
+  if (recordings.empty() && others > 0 && versions.size() == 1) versions.push_back(versions.front());
+  const std::size_t given = recordings.size() + std::max(others, versions.size());
+  if (given == 0 || given > 2 || files.empty() != (recordings.size() == 2)) return std::nullopt;
+  // A program names its own configuration, so beside one, a single --config is for ours.
+  if (recordings.empty() && command.configs.size() == 1 && !command.schedulers.empty() &&
+      command.schedulers.back() != kOurScheduler) {
+    command.configs.emplace_back();
+  }
+  recordings.resize(2);
+  for (auto* list : {&command.configs, &command.builds, &command.schedulers, &versions}) {
+    list->insert(list->begin(), 2 - list->size(), "");
+  }
+  std::array<Side, 2> sides;
+  for (std::size_t i = 0; i < sides.size(); ++i) {
+    const auto release = versions[i].empty() ? std::nullopt : std::optional(parse_release(versions[i]).value());
+    sides.at(i) = side_with(command, command.schedulers[i], command.configs[i], release);
+    sides.at(i).recording = recordings[i];
+    sides.at(i).build = command.builds[i];
+    if (!sides.at(i).build.empty() && !sides.at(i).program.line.empty()) return std::nullopt;
+  }
+  return sides;
+}
+
+KubernetesRelease release_of_side(const Side& side, const simulator::Scenario& scenario) {
+  return side.release ? *side.release : simulator::release_of(scenario);
+}
+
+Result<ComponentSetup> setup_of_side(const Side& side, const simulator::Scenario& scenario) {
+  ComponentSetup setup = simulator::scheduler_setup(scenario.components);
+  if (side.is_ours || !side.program.line.empty()) setup.program = side.program;
+  // Only in lockstep: otherwise another build records by itself.
+  if (!side.build.empty())
+    setup.program = {scheduler_daemon_of(program_of_build(side.build), release_of_side(side, scenario))};
+  if (side.config.empty()) return setup;
+  if (setup.program.line.empty() || !side.build.empty()) {
+    auto config = simulator::load_scheduler_config(side.config);
+    if (!config) return failure(config.error());
+    setup.config = std::move(*config);
+  } else if (setup.program.line.contains("--config")) {
+    return failure(400, "BadRequest",
+                   "--config " + side.config + ": the scheduler's command has a --config of its own");
+  } else {
+    setup.program.line += " --config " + shell_word(std::filesystem::absolute(side.config));
+  }
+  return setup;
+}
+
+Result<SchedRecording> record_here(std::vector<SelectedRun> runs, const Side& side, const Counterpart& counterpart,
+                                   Terminal& terminal) {
+  const Interruption interruption;
+  const Duration began = monotonic_time();
+  SchedRecording recording;
+  for (auto& run : runs) {
+    const std::string left = time_left_text(std::ssize(recording), std::ssize(runs), monotonic_time() - began);
+    const std::string title = fmt::format("[{}/{}{}] {}", recording.size() + 1, runs.size(), left, run.scenario.name);
+    const std::string named = simulator::scheduler_setup(run.scenario.components).program.line;
+    // A scenario may come from somebody else.
+    if (!named.empty()) terminal.line("note: the scenario runs a program on this machine: " + named);
+    auto recorded =
+        record_one(run.scenario, side, counterpart, progress_spectator(terminal, title, run.scenario.steps.size()));
+    terminal.done();
+    if (recorded) recording.push_back(std::move(*recorded));
+    if (Interruption::is_requested()) {
+      for (const auto& known : recording) terminal.line(placement_line(known));
+      return failure(500, kInterruptedReason, "interrupted; nothing was written");
+    }
+    if (!recorded) return failure(recorded.error());
+  }
+  return recording;
+}
+
+Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& side, const SchedRecording& other) {
+  std::error_code error;
+  std::string folder = std::filesystem::temp_directory_path(error) / "kubeloop-diff-XXXXXX";
+  if (mkdtemp(folder.data()) == nullptr)
+    return failure(500, "InternalError", folder + ": " + std::generic_category().message(errno));
+  Result<simulator::ProgramEnd> end = failure(500, kInterruptedReason, "interrupted");
+  if (auto written = write_output(folder + "/other.json", recording_text(other)); !written) {
+    end = failure(written.error());
+  } else {
+    const auto call = recording_call(selection, side, folder);
+    run_real([&](const Env& env, boost::asio::io_context&) { return run_to_end(&env, call, &end); });
+  }
+  auto recording = simulator::load_recording(folder + "/own.json");
+  std::filesystem::remove_all(folder, error);
+  if (recording) return recording;
+  if (!end && end.error().reason == kInterruptedReason) return failure(end.error());
+  const std::string why = end ? fmt::format("exit code {} {}", end->exit_code, end->err) : end.error().message;
+  return failure(500, "InternalError",
+                 "--build " + side.build + " has recorded nothing: " + why.substr(0, why.find_last_not_of(" \n") + 1));
+}
+
+std::string placement_line(const simulator::RecordedRun& run) {
+  const auto pending = std::ranges::count(run.pods, "", &simulator::PodDecision::node);
+  return fmt::format("{}: {} placed, {} Pending", run.scenario, std::ssize(run.pods) - pending, pending);
+}
+
+Result<void> write_output(const std::string& path, const std::string& text) {
+  if (path == "-") {
+    print_text(text);
+  } else if (!(std::ofstream(path) << text << std::flush)) {
+    return failure(500, "InternalError", path + " cannot be written: " + std::generic_category().message(errno));
+  }
+  return {};
+}
+
+}  // namespace kubeloop::cli

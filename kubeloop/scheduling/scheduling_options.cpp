@@ -1,0 +1,184 @@
+// Defines the options of the commands that test scheduling: import, sched and whatif. Declared in options.hpp.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "kubeloop/options.hpp"
+#include "kubeloop/run/ui.hpp"
+#include "kubeloop/version_option.hpp"
+#include "scenario-runner/scheduling/regression/outcome.hpp"
+#include "scenario-runner/scheduling/whatif/whatif.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+constexpr const char* kDumpArgument =
+    "output of `kubectl get nodes,pods,... -A -o yaml` (or json) or of `kubectl cluster-info dump`: a file, which may "
+    "be compressed with gzip, a directory, or - for stdin";
+
+template <class T>
+std::string problem_in(const Result<T>& parsed) {
+  return parsed ? "" : parsed.error().message;
+}
+
+void define_import(CommandLine& line, ImportCommand& import) {
+  auto command =
+      line.add_command("import", "convert a dump of a real cluster for scheduling tests; Secrets are left out");
+  command.set_examples("kubectl get nodes,pods,rs,svc,pv,pvc -A -o yaml | kubeloop import - --out prod");
+  command.add("FILE", import.files, kDumpArgument).required().named("FILE...");
+  command.add("-o,--out", import.folder, "directory for state.json, cluster.yaml and replay.yaml")
+      .named("DIR")
+      .shows_default();
+  command.add("--output", import.output, "output format").one_of({"text", "json"}).shows_default();
+  add_version_option(command, import.release, "override the Kubernetes version of the newest node");
+  command.add("--redact", import.redacts, "anonymize names, labels, taints and images; selectors still match");
+  command
+      .add("--config", import.configs,
+           "with --redact: also write an anonymized copy of this KubeSchedulerConfiguration")
+      .named("FILE")
+      .repeatable();
+  command.add("--keep-annotation", import.kept_annotations, "also import this annotation, for a plugin that reads it")
+      .named("KEY")
+      .repeatable();
+  command.add("--watch", import.follows_watch,
+              "also read `kubectl get -w --output-watch-events -o json`, to replay pod creations and deletions");
+}
+
+std::string check_diff_report(const std::string& text) {
+  constexpr std::array kFormats = {"text=", "json=", "junit=", "html="};
+  const bool is_known = std::ranges::any_of(kFormats, [&text](const char* format) { return text.starts_with(format); });
+  return is_known && !text.ends_with('=') ? "" : "use text=FILE, json=FILE, junit=FILE or html=FILE";
+}
+
+void add_program_options(CommandLine& command, SchedCommand& sched, const std::string& help) {
+  command.add("--scheduler", sched.schedulers, help).named("COMMAND").repeatable();
+  command
+      .add("--scheduler-name", sched.scheduler_names,
+           "a schedulerName that the program serves (default: those of its configuration)")
+      .named("NAME")
+      .repeatable();
+  command.add("--scheduler-timeout", sched.scheduler_timeout,
+              "how long the program may take to start or to respond (default: 30s)");
+  command
+      .add("--own-queue", sched.own_queue,
+           "test an external scheduler's queue on the first N batches of changes; 0 turns it off")
+      .in_range(0, 100'000)
+      .shows_default();
+}
+
+void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
+  auto diff =
+      parent.add_command("diff", "compare two recordings or runs, A and B, and list the pods that move (exit code 4)");
+  diff.set_examples(
+      "kubeloop sched diff golden.json preemption\n"
+      "kubeloop sched diff prod/replay.yaml --lockstep --kubernetes-version 1.36\n"
+      "kubeloop sched diff prod/replay.yaml --lockstep --scheduler \"./my-scheduler --config c.yaml\"");
+  define_selection(diff, sched.selection).required();
+  diff.add("--config", sched.configs, "KubeSchedulerConfiguration for B; give two to set A and B").repeatable();
+  diff.add("--build", sched.builds, "another build of kubeloop for B; give two to set A and B")
+      .named("PATH")
+      .repeatable();
+  diff.add("--kubernetes-version", sched.kubernetes_versions,
+           "Kubernetes version for B; give two to set A and B. With --config, --build or --scheduler and no "
+           "recording, a single version applies to both")
+      .checked(release_problem, "VERSION")
+      .repeatable();
+  add_program_options(diff, sched,
+                      "scheduler command for B (`kubeloop` is the built-in one); give two to set A and B");
+  const auto lockstep = diff.add("--lockstep", sched.is_lockstep,
+                                 "let B schedule each pod on A's cluster state; ties do not count as changes");
+  diff.add("--fail-if", sched.limits,
+           "fail only if the outcome exceeds this limit, not because pods move: 'pending>+0'")
+      .checked([](const std::string& text) { return problem_in(simulator::parse_outcome_limit(text)); }, "LIMIT")
+      .repeatable()
+      .excludes(lockstep);
+  diff.add("-o,--output", sched.format, "output format").one_of({"text", "json", "junit"}).shows_default();
+  diff.add("--report", sched.reports, "also write text=FILE, json=FILE, junit=FILE or html=FILE")
+      .checked(check_diff_report, "FORMAT=FILE")
+      .repeatable();
+  diff.add("--shrink", sched.shrunk,
+           "reduce a replay to a few nodes and pods that still differ, and write it to this directory")
+      .named("DIR");
+  diff.add("--all", sched.lists_all,
+           "list all pods that changed (default: 20 per scenario), and all that was not tested");
+}
+
+void define_sched(CommandLine& line, SchedCommand& sched) {
+  auto command = line.add_command("sched", "record and compare scheduling decisions, for regression tests");
+  command.set_examples(
+      "kubeloop sched record preemption --out golden.json\nkubeloop sched diff golden.json preemption");
+  auto record = command.add_command("record", "run scenarios in virtual time, and record each pod's node and scores");
+  record.set_examples("kubeloop sched record preemption --out golden.json");
+  define_selection(record, sched.selection).required();
+  record.add("-o,--out", sched.file, "file for the recording (default: stdout)").named("FILE");
+  record.add("--config", sched.config, "a KubeSchedulerConfiguration");
+  add_version_option(record, sched.release, "override the Kubernetes version of the scenario");
+  record.add("--against", sched.against, "also score the nodes chosen in FILE, so that a diff against it is exact")
+      .named("FILE");
+  add_program_options(record, sched, "use this scheduler program: \"./my-scheduler --config c.yaml\"");
+  define_sched_diff(command, sched);
+  auto generate = command.add_command(
+      "generate", "generate a random cluster that exercises every plugin, in the format of `import`");
+  generate.set_examples("kubeloop sched generate --seed 7 --out random");
+  generate.add("-o,--out", sched.generate.folder, "directory for state.json, cluster.yaml and replay.yaml")
+      .named("DIR")
+      .shows_default();
+  generate.add("--seed", sched.generate.seed, "the same seed gives the same cluster").shows_default();
+  generate.add("--nodes", sched.generate.nodes, "number of nodes").in_range(1, 5000).shows_default();
+  generate.add("--pods", sched.generate.pods, "number of pods (default: 10 per node)").in_range(1, 150'000);
+  add_version_option(generate, sched.generate.release, "the version of Kubernetes");
+}
+
+void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
+  auto command =
+      line.add_command("whatif", "simulate a change on a copy of a cluster (exit code 4 if a workload loses pods)");
+  command.set_examples(
+      "kubeloop whatif dump.yaml --remove-zone east\nkubeloop whatif prod --apply web.yaml --add-nodes 2");
+  command.add("DUMP", what_if.dumps, "`kubectl get -o yaml` output, or a directory created by `kubeloop import`")
+      .required()
+      .named("DUMP...");
+  command.add("--remove-node", what_if.removed_nodes, "drain and delete this node").named("NAME").repeatable();
+  command.add("--remove-zone", what_if.removed_zones, "simulate an outage of this zone").named("NAME").repeatable();
+  command
+      .add("--removal", what_if.removal,
+           "how the nodes are removed: they fail, are drained and deleted, or are only deleted")
+      .one_of({"outage", "drain", "delete"});
+  command
+      .add("--add-nodes", what_if.additions,
+           "add nodes: 3 (of the most common type), 3:NODE (copies of a node), or 3:zone=east,cpu=8,memory=32Gi")
+      .checked([](const std::string& text) { return problem_in(simulator::parse_node_addition(text)); }, "COUNT")
+      .repeatable();
+  command.add("--apply", what_if.manifests, "apply a file, a directory or - (stdin), and wait for the rollouts")
+      .named("FILE")
+      .repeatable();
+  command.add("-n,--namespace", what_if.namespace_, "the namespace of those manifests").named("NAME");
+  const auto fewest =
+      command.add("--fewest-nodes", what_if.wants_fewest_nodes, "after other changes, drain as many nodes as possible");
+  const auto page = command.add("--ui", what_if.shows_page, "show the simulation in the web UI");
+  add_page_options(command, what_if.page);
+  command.add("--each-node", what_if.tries_each_node, "after other changes, simulate an outage of each node in turn")
+      .excludes(fewest)
+      .excludes(page);
+  command.add("--each-zone", what_if.tries_each_zone, "after other changes, simulate an outage of each zone in turn")
+      .excludes(fewest)
+      .excludes(page);
+  command
+      .add("--runs,--plays", what_if.plays,
+           "number of runs with different tie-breaks and timing (default: 16, fewer for large clusters)")
+      .in_range(1, 1000);
+  command.add("--config", what_if.config, "a KubeSchedulerConfiguration").named("FILE");
+  add_version_option(command, what_if.release, "override the Kubernetes version of the dump");
+  add_output_option(command, what_if.output);
+  command.add("--all", what_if.lists_all, "do not truncate the lists of pods");
+}
+
+}  // namespace
+
+void define_scheduling_commands(CommandLine& line, Commands& commands) {
+  define_import(line, commands.import);
+  define_sched(line, commands.sched);
+  define_what_if(line, commands.what_if);
+}
+
+}  // namespace kubeloop::cli
