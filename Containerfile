@@ -15,12 +15,13 @@ RUN micromamba create -y -p /opt/clients --override-channels -c conda-forge \
       "kubernetes-client=${KUBECTL_VERSION#v}" kubernetes-helm=4.2.0
 ENV PATH=$PATH:/opt/clients/bin
 WORKDIR /src
-COPY tools/install_packages tools/
+COPY tools/install_packages tools/toolchain.sh tools/
+COPY tools/installing tools/installing
 RUN tools/install_packages --packaging
 COPY . .
 RUN tools/package
 
-FROM $DEBIAN
+FROM $DEBIAN AS runtime
 COPY --from=build /src/dist/*.deb /tmp/
 COPY --from=build /opt/clients/bin/kubectl /opt/clients/bin/helm /usr/local/bin/
 RUN apt-get update \
@@ -32,3 +33,13 @@ RUN useradd --create-home --shell /bin/bash learner \
 USER learner
 WORKDIR /home/learner
 CMD ["bash"]
+
+# For .devcontainer/: with sudo, ./quickstart and ./check can install what they need.
+FROM runtime AS dev
+USER root
+RUN apt-get update && apt-get install -y --no-install-recommends git sudo \
+ && echo 'learner ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/learner
+USER learner
+
+# The last stage is the default one.
+FROM runtime

@@ -1,19 +1,27 @@
 """Tests tools/install_packages on a PATH where apt, sudo and the service managers are mocks."""
+import functools
+import hashlib
+import http.server
 import os
 import pathlib
 import shutil
 import subprocess
 import tempfile
+import threading
 import unittest
 
 import suite
 
-REAL_PROGRAMS = ["bash", "cat", "chmod", "env", "grep", "ln", "mkdir", "mktemp", "rm", "sed", "sort", "tail"]
+REAL_PROGRAMS = ["bash", "cat", "chmod", "env", "grep", "ln", "mkdir", "mktemp", "rm", "sed", "sort", "tail",
+                 "install", "sha256sum"]
 SERVICE_MANAGERS = ["systemctl", "service", "update-rc.d", "invoke-rc.d"]
 NOBODY = 65534
 MAKE_PROGRAM = r"""make() { mkdir -p "${1%/*}"; printf '#!/bin/sh\necho %s\n' "$2" >"$1"; chmod +x "$1"; }; """
 MOCKS = {
-    "sudo": 'exec "$@"',
+    "sudo": 'case $1 in -n | -v) exit 0 ;; esac; exec "$@"',
+    "uname": 'case $1 in -s) echo Linux ;; -m) echo aarch64 ;; esac',
+    "getconf": 'echo "glibc ${GLIBC:-2.36}"',
+    "apt-cache": '[ "$2" != "$NOT_OFFERED" ] && grep "^apt-get update" "$HOME/calls"',
     "dpkg": "echo amd64",
     "dpkg-query": 'grep -q "^apt-get install.* $3" "$HOME/calls" && echo installed',
     "apt-get": """[ "$1" != "$FAILING" ] || { echo "E: $1 failed"; exit 100; }
@@ -41,6 +49,8 @@ class InstallPackagesTest(unittest.TestCase):
             os.chown(self.home, self.user, -1)
             os.chown(self.home / "calls", self.user, -1)
         shutil.copy(suite.ROOT / "tools/install_packages", self.home)
+        shutil.copy(suite.ROOT / "tools/toolchain.sh", self.home)
+        shutil.copytree(suite.ROOT / "tools/installing", self.home / "installing")
         for name in REAL_PROGRAMS:
             (self.home / "bin" / name).symlink_to(shutil.which(name))
         for name, script in MOCKS.items():
@@ -72,7 +82,9 @@ class InstallPackagesTest(unittest.TestCase):
         self.assertEqual(self.cached(), {"etcd": "3.4.23", "kubectl": "v1.32.3"})
         self.assertFalse(self.installed() & {"etcd-server", "kubernetes-client", "kubectl"})
         self.assertEqual(self.calls(*SERVICE_MANAGERS), [])
-        self.assertEqual([call.split("apt-get ")[1].split()[0] for call in self.calls("sudo")], ["update", "install"])
+        probe, *as_root = self.calls("sudo")
+        self.assertEqual(probe, "sudo -n true")
+        self.assertEqual([call.split("apt-get ")[1].split()[0] for call in as_root], ["update", "install"])
         self.assertRegex(self.calls("deb ")[0], r"signed-by=.*\] file:/mirror/ trixie main$")
 
     def test_a_second_run_calls_neither_apt_nor_sudo(self):
@@ -140,6 +152,98 @@ class InstallPackagesTest(unittest.TestCase):
         (self.home / "bin/sudo").unlink()
         self.assertRegex(self.install(code=3), "missing packages: .*cmake")
         self.assertEqual(self.calls("apt-get"), [])
+
+    def test_the_compiler_and_boost_suit_the_release(self):
+        clang = {"clang-19", "lld-19"}
+        for glibc, absent, wanted in [("2.36", "", {*clang, "libboost1.81-dev"}), ("2.41", "", {*clang, "libboost-dev"}),
+                                      ("2.39", "clang-19", {"g++", "libboost-dev"}), ("2.43", "", {"g++", "libboost-dev"})]:
+            (self.home / "calls").write_text("")
+            self.install(GLIBC=glibc, NOT_OFFERED=absent)
+            self.assertEqual(self.installed() & {*clang, "g++", "libboost-dev", "libboost1.81-dev"}, wanted, glibc)
+
+    def test_an_old_release_and_a_mac_are_told_before_anything_is_installed(self):
+        self.assertRegex(self.install(code=3, GLIBC="2.35"), "(?s)too old.*Containerfile.*micromamba")
+        self.mock("uname", "echo Darwin")
+        self.mock("micromamba", MICROMAMBA)
+        self.assertIn("playground", self.install(code=3))
+        self.assertEqual(self.calls("apt-get", "sudo", "micromamba"), [])
+
+    def test_other_systems_are_told_their_command(self):
+        (self.home / "bin/apt-get").unlink()
+        for manager in ("dnf", "pacman", "zypper"):
+            self.mock(manager, "")
+            self.assertRegex(self.install("--tests", code=3), f"sudo {manager} .* cmake .* re2.* doctest")
+            self.assertEqual(self.calls(manager, "sudo"), [])
+            (self.home / "bin" / manager).unlink()
+
+    def environments(self, installer="micromamba"):
+        return [call.split("/kubeloop/")[1].split()[0] for call in self.calls(f"{installer} create")]
+
+    def test_each_conda_installer_provides_everything_once(self):
+        for installer in ("conda", "mamba", "micromamba"):
+            self.mock(installer, MICROMAMBA)
+            for _ in range(2):
+                self.install("--tests", GLIBC="2.35", XDG_CACHE_HOME=self.home / installer)
+            self.assertCountEqual(self.environments(installer), ["toolchain", "test-programs", "kubectl", "etcd", "helm"])
+        self.assertEqual(self.calls("apt-get", "sudo"), [])
+
+    def test_a_user_whom_sudo_rejects_gets_the_toolchain_and_is_not_asked_again(self):
+        self.mock("sudo", "exit 1")
+        self.mock("micromamba", MICROMAMBA)
+        self.install("--packaging", code=3)
+        self.assertEqual(self.environments(), [])
+        self.install()
+        asked = self.calls("sudo")
+        self.install()
+        self.assertEqual((self.environments(), self.calls("sudo")), (["toolchain"], asked))
+        self.assertIn("Delete it first", self.install("--packaging", code=3))
+
+    def test_a_toolchain_that_was_left_incomplete_is_installed_again(self):
+        self.mock("micromamba", MICROMAMBA + "; echo disk full; exit 1")
+        self.assertIn("disk full", self.install(code=1, GLIBC="2.35"))
+        self.mock("micromamba", MICROMAMBA)
+        self.install(GLIBC="2.35")
+        self.assertEqual(self.environments(), ["toolchain", "toolchain", "kubectl"])
+
+    def test_a_system_that_has_everything_installs_nothing(self):
+        (self.home / "bin/apt-get").unlink()
+        for name in ("micromamba", "cmake", "kubectl", "etcd", "helm", "git", "curl", "openssl", "pgrep", "jq",
+                     "python3", "node"):
+            self.mock(name, "echo v1.35.0")
+        self.assertEqual(self.install("--tests"), "")
+        self.assertEqual(self.calls("micromamba", "sudo"), [])
+
+    def test_the_probe_accepts_this_system_but_not_without_a_library(self):
+        for hidden, code in [("OFF", 0), ("ON", 1)]:
+            run = subprocess.run(["cmake", "-G", "Ninja", "-S", suite.ROOT / "tools/installing/probe", "-B", self.home,
+                                  f"-DCMAKE_DISABLE_FIND_PACKAGE_ZLIB={hidden}"], capture_output=True, text=True)
+            self.assertEqual(run.returncode, code, run.stderr)
+
+    def test_ci_gets_the_newest_headers_or_says_that_it_has_none(self):
+        self.assertIn("no Boost and fmt", self.install("--ci"))
+        self.mock("micromamba", MICROMAMBA)
+        self.install("--ci")
+        self.assertIn("newest-headers", self.environments())
+
+    def test_a_downloaded_kubectl_runs_only_if_it_has_the_published_checksum(self):
+        handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=self.home)
+        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), handler))
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        self.addCleanup(server.shutdown)
+        ubuntu = {"MIRROR": "", "KUBELOOP_KUBERNETES_MIRROR": f"http://127.0.0.1:{server.server_port}"}
+        (self.home / "bin/curl").symlink_to(shutil.which("curl"))
+        release = self.home / "release/v1.34.3/bin/linux/arm64"
+        release.mkdir(parents=True)
+        program = f'#!/bin/sh\necho kubectl >>"{self.home}/calls"\necho v1.34.3\n'.encode()
+        (release / "kubectl").write_bytes(program)
+        self.assertRegex(self.install(**ubuntu), "(?s)error: 404.*no kubectl")
+        for checksum in ("", "*", "0" * 64):
+            (release / "kubectl.sha256").write_text(checksum)
+            self.assertIn("does not have its published checksum", self.install(**ubuntu))
+        self.assertEqual((self.cached(), self.calls("kubectl")), ({}, []))
+        (release / "kubectl.sha256").write_text(hashlib.sha256(program).hexdigest())
+        self.install(**ubuntu)
+        self.assertEqual(self.cached(), {"kubectl": "v1.34.3"})
 
     def test_help_and_wrong_options_install_nothing(self):
         self.assertIn("usage:", self.install("--help"))

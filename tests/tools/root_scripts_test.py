@@ -24,7 +24,7 @@ class RootScriptsTest(unittest.TestCase):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for path in MOCKS:
             self.mock(path)
-        for path in [*SCRIPTS, "tools/check_summary"]:
+        for path in [*SCRIPTS, "tools/check_summary", "tools/toolchain.sh"]:
             shutil.copy(suite.ROOT / path, self.root / path)
         tests = "".join(f'add_test({name} sh -c "echo ran {name} >>../calls")\n' for name in SUITES)
         for directory in PRESETS.values():
@@ -114,6 +114,39 @@ class RootScriptsTest(unittest.TestCase):
         self.mock("cache/kubeloop/tools/bin/kubectl")
         self.assertIn("cache/kubeloop/tools/bin:$PATH", self.script("quickstart").stderr)
         self.assertIn("cache/kubeloop/tools/bin:$PATH", self.script("install", self.root / "prefix").stdout)
+
+    def test_a_mac_is_told_the_alternatives_at_once(self):
+        self.mock("tools/realpath", code=1)
+        self.mock("tools/uname")
+        self.write("tools/uname", "#!/bin/sh\necho Darwin\n")
+        for name in SCRIPTS:
+            self.assertRegex(self.script(name, code=1).stderr, "(?s)Darwin.*Containerfile.*playground")
+            self.assertEqual(self.calls(), [])
+
+    def test_every_script_uses_the_toolchain_from_conda_forge(self):
+        toolchain = self.root / "cache/kubeloop/toolchain"
+        self.write(toolchain / "kubeloop-packages", "")
+        for name in ("cmake", "ninja"):
+            self.mock(f"tools/{name}", code=1)
+            self.mock(toolchain / "bin" / name)
+        self.write(toolchain / "bin/cmake", '#!/bin/sh\necho "with $CXX $CMAKE_PREFIX_PATH" >>calls\n')
+        shutil.copy(suite.ROOT / "tools/configure", self.root / "tools")
+        for command in (["quickstart"], ["optimise"], ["check"], ["tools/configure", "dev"]):
+            self.script(*command)
+            self.assertEqual(self.calls("with "), [f"{toolchain}/bin/g++ {toolchain}"], command)
+        self.assertIn(f"Keep {toolchain}", self.script("install", self.root / "prefix").stdout)
+
+    def test_a_build_is_configured_afresh_only_when_the_toolchain_comes_or_goes(self):
+        def is_kept(compiler):
+            self.write("build/CMakeCache.txt", f"CMAKE_CXX_COMPILER:FILEPATH={compiler}\n")
+            self.write("build/build.ninja", "")
+            self.script("quickstart")
+            return (self.root / "build/CMakeCache.txt").exists()
+
+        compilers = ["/usr/bin/c++", self.root / "cache/kubeloop/toolchain/bin/g++"]
+        self.assertEqual([is_kept(compiler) for compiler in compilers], [True, False])
+        self.write("cache/kubeloop/toolchain/kubeloop-packages", "")
+        self.assertEqual([is_kept(compiler) for compiler in compilers], [False, True])
 
     def test_a_nightly_part_ends_at_its_first_error_and_the_next_one_runs(self):
         shutil.copytree(suite.ROOT / ".ci", self.root / ".ci")

@@ -1,0 +1,50 @@
+# Part of tools/install_packages: conda environments in the cache, from conda-forge.
+: "${cache:?}" "${toolchain:?}" "${test_programs:?}"
+# conda-gcc-specs makes g++ write the environment's lib/ into the rpath of each program.
+# An older spdlog bundles its own fmt, and the solver would choose it whenever that allows a newer fmt.
+readonly toolchain_packages=(
+  gcc gxx conda-gcc-specs binutils cmake ninja ccache pkg-config libboost-headers openssl libsqlite zlib yaml-cpp
+  'spdlog>=1.12' fmt nlohmann_json cli11 re2 libnghttp2 jemalloc doctest
+)
+readonly test_program_packages=(python=3.13 nodejs git curl openssl procps-ng jq)
+readonly newest_header_packages=(libboost-headers=1.91.0 fmt=12.1.0 spdlog=1.17.0)
+readonly cxx_runtime_version=16.2
+
+# Where the installer is only a function of the user's shell, a variable has its path.
+find_conda() {
+  local program
+  for program in micromamba mamba conda "${MAMBA_EXE:-}" "${CONDA_EXE:-}"; do
+    type -P "$program" && return
+  done
+}
+has_conda() { find_conda >/dev/null; }
+
+# create_environment PREFIX PACKAGE...: does nothing if PREFIX was made from the same list, and otherwise replaces it.
+create_environment() {
+  local prefix=$1 conda
+  shift
+  has_environment "$prefix" && [[ $(<"$prefix/kubeloop-packages") == "$*" ]] && return
+  conda=$(find_conda) || return
+  echo "installing: $* from conda-forge, in $prefix" >&2
+  rm -rf "$prefix"
+  quietly "$conda" create -y -p "$prefix" --override-channels -c conda-forge "$@" || return
+  echo "$*" >"$prefix/kubeloop-packages"
+}
+
+# The toolchain is never updated, because installed programs load its libraries.
+provide_toolchain() { create_environment "$toolchain" "${toolchain_packages[@]}"; }
+provide_test_programs() { create_environment "$test_programs" "${test_program_packages[@]}"; }
+
+provide_newest_headers() {
+  create_environment "$cache/newest-headers" "${newest_header_packages[@]}" && return
+  echo "no Boost and fmt from conda-forge: the code cannot be checked against them. To get them, install micromamba" >&2
+}
+
+# provide_cxx_runtime ARCHITECTURE: Debian's own libstdc++ and libgcc need a newer glibc than the programs do.
+provide_cxx_runtime() {
+  local prefix=$cache/cxx-runtime-$1 platform=linux-64
+  [[ -e $prefix/lib/libstdc++.so.6 ]] && return
+  [[ $1 == amd64 ]] || platform=linux-aarch64
+  create_environment "$prefix" {libstdcxx,libgcc}="$cxx_runtime_version" --platform $platform && return
+  echo "no libstdc++ from conda-forge: packages will need this machine's glibc. To get it, install micromamba" >&2
+}

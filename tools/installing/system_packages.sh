@@ -1,0 +1,127 @@
+# Part of tools/install_packages: installs the system's packages with apt, or prints the command that does.
+: "${purpose?}"
+readonly libraries=(
+  libssl-dev libsqlite3-dev libyaml-cpp-dev libspdlog-dev libfmt-dev nlohmann-json3-dev libcli11-dev zlib1g-dev
+  libjemalloc-dev libre2-dev libnghttp2-dev
+)
+# The minor version of glibc dates a release of Debian, of Ubuntu or of a derivative, even before apt has any lists.
+# Ubuntu 22.04 has 35, and 24.04 has 39.
+readonly debian_12_glibc=36
+readonly debian_13_glibc=41
+glibc=0
+if [[ $(getconf GNU_LIBC_VERSION 2>/dev/null) =~ \ 2\.([0-9]+) ]]; then
+  glibc=${BASH_REMATCH[1]}
+fi
+
+# For each other package manager: the command that installs what the build needs, and the packages for the tests.
+declare -rA build_commands=(
+  [dnf]="dnf install gcc-c++ cmake ninja-build ccache pkgconf-pkg-config boost-devel openssl-devel sqlite-devel \
+zlib-devel yaml-cpp-devel spdlog-devel fmt-devel json-devel cli11-devel re2-devel libnghttp2-devel jemalloc-devel"
+  [pacman]="pacman -S --needed gcc cmake ninja ccache pkgconf boost openssl sqlite zlib yaml-cpp spdlog fmt \
+nlohmann-json cli11 re2 libnghttp2 jemalloc"
+  [zypper]="zypper install gcc-c++ cmake ninja ccache pkgconf-pkg-config boost-devel libopenssl-devel sqlite3-devel \
+zlib-devel yaml-cpp-devel spdlog-devel fmt-devel nlohmann_json-devel cli11-devel re2-devel libnghttp2-devel \
+jemalloc-devel curl"
+)
+declare -rA test_packages=(
+  [dnf]="doctest-devel python3 nodejs git openssl procps-ng jq diffutils xxd /usr/bin/script"
+  [pacman]="doctest python nodejs git procps-ng jq diffutils"
+  [zypper]="doctest-devel python3 nodejs-default git openssl procps jq diffutils xxd"
+)
+
+has_apt() { has apt-get && has dpkg-query; }
+has_recent_apt() { has_apt && ((glibc >= debian_12_glibc)); }
+is_installed() { [[ $(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null) == installed ]]; }
+is_offered() { is_installed "$1" || [[ -n $(apt-cache show "$1" 2>/dev/null) ]]; }
+
+# No package here may bring a daemon or a timer, because Debian enables them. Use unpack_packages for those.
+list_packages() {
+  local packages=(cmake ninja-build ccache pkg-config "${libraries[@]}")
+  has curl || packages+=(curl ca-certificates) # for kubectl
+  # clang 19 builds much faster than g++, but is older than the libstdc++ of releases after Debian 13.
+  if ((glibc <= debian_13_glibc)) && is_offered clang-19; then
+    packages+=(clang-19 lld-19)
+  else
+    packages+=(g++)
+  fi
+  if ((glibc == debian_12_glibc)); then
+    packages+=(libboost1.81-dev)
+  else
+    packages+=(libboost-dev)
+  fi
+  if needs_tests; then
+    packages+=(doctest-dev python3 git curl openssl procps busybox dash mawk jq xxd bsdextrautils)
+    packages+=(dpkg-dev gcc make)  # for tools/playground
+    is_offered clang-19 && packages+=(clang-19) # for tools/tidy
+    has node || packages+=(nodejs)
+  fi
+  if needs_packaging; then
+    packages+=(binutils patchelf)
+  fi
+  if [[ $purpose == --arm64 ]]; then
+    packages+=(qemu-user binutils-aarch64-linux-gnu)
+  fi
+  if [[ $purpose == --ci ]]; then
+    packages+=(clang-tidy-22 clang-tools-22 shellcheck mypy python3-venv libclang-rt-19-dev llvm-19 g++ iproute2)
+    packages+=(chromium-headless-shell fonts-dejavu-core)
+    has npm || packages+=(npm)
+    has javac || packages+=(default-jdk-headless)
+    has mvn || packages+=(maven)
+  fi
+  printf '%s\n' "${packages[@]}" | sort -u
+}
+
+list_missing_packages() {
+  local package
+  for package in $(list_packages); do
+    is_installed "$package" || echo "$package"
+  done
+}
+
+# Fails if this user cannot get the packages from apt. Exits if apt itself fails.
+install_with_apt() {
+  local missing as_root=()
+  has_recent_apt || return
+  [[ -n $(list_missing_packages) ]] || return 0
+  if ((EUID != 0)); then
+    has sudo || return
+    sudo -n true 2>/dev/null || sudo -v || return
+    as_root=(sudo)
+  fi
+  # The choice of the compiler depends on these lists.
+  quietly "${as_root[@]}" apt-get update -qq || exit
+  mapfile -t missing < <(list_missing_packages)
+  echo "installing: ${missing[*]}" >&2
+  # Where needrestart is installed, it would restart services afterwards.
+  quietly "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 \
+    apt-get install -y -qq --no-install-recommends "${missing[@]}" || exit
+}
+
+# Says why apt was not used, and what installs the packages on this system.
+print_install_command() {
+  local manager missing line
+  if has_recent_apt; then
+    mapfile -t missing < <(list_missing_packages)
+    echo "You cannot use sudo, so nothing was installed. As root, install the missing packages:" \
+      "apt-get update && apt-get install --no-install-recommends ${missing[*]}"
+    return
+  fi
+  if has_apt; then
+    echo "This system's packages are too old, so nothing was installed. Debian 12 and Ubuntu 24.04 are recent enough."
+    echo "To use a container: docker build -f Containerfile -t kubeloop . && docker run --rm -it --init kubeloop"
+    return
+  fi
+  echo "This system has no apt, so nothing was installed."
+  for manager in "${!build_commands[@]}"; do
+    has "$manager" || continue
+    line=${build_commands[$manager]}
+    needs_tests && line+=" ${test_packages[$manager]}"
+    printf 'Run this, and try again:\n  sudo %s\n' "$line"
+    return
+  done
+  cat <<'END'
+Install these with your own package manager, the libraries with their headers: g++ 12 or clang 19 or newer, CMake 3.25,
+Ninja, Boost 1.81, OpenSSL 3, SQLite, zlib, yaml-cpp, spdlog, fmt, nlohmann-json, CLI11, RE2 and nghttp2.
+CMake names whatever is missing; see docs/guides/installing.md.
+END
+}
