@@ -17,8 +17,8 @@ jobs:
         arch: [amd64, arm64]
     steps:
     - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git
-    - uses: actions/checkout@v4
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: actions/checkout@v6
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
         micromamba-binary-path: /usr/local/bin/micromamba
@@ -28,7 +28,7 @@ jobs:
       run: tools/install_packages --tests && tests/package/try_archive dist/*.tar.gz
     - if: matrix.arch == 'arm64'
       run: tests/package/try_arm64 dist/*.tar.gz
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@v7
       with:
         name: packages-${{ matrix.arch }}
         path: dist/
@@ -41,12 +41,12 @@ jobs:
         - {arch: arm64, runner: ubuntu-24.04-arm}
     runs-on: ${{ matrix.runner }}
     steps:
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@v6
     - run: sudo buildah build -t kubeloop .
     - run: sudo tests/package/try_image kubeloop
     - run: sudo buildah push kubeloop docker-archive:image.tar:kubeloop:latest
     - run: sudo cat image.tar | gzip >kubeloop-image-${{ matrix.arch }}.tar.gz
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@v7
       with:
         name: image-${{ matrix.arch }}
         path: kubeloop-image-*.tar.gz
@@ -56,8 +56,8 @@ jobs:
     container: debian:12
     steps:
     - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git pipx
-    - uses: actions/checkout@v4
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: actions/checkout@v6
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
         micromamba-binary-path: /usr/local/bin/micromamba
@@ -65,7 +65,7 @@ jobs:
     - run: tools/install_packages --tests && tools/playground
     - run: pipx run --spec mkdocs==1.6.1 mkdocs build && cp -r dist/playground build-site/
     - run: tar -czf kubeloop-site.tar.gz -C build-site .
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@v7
       with:
         name: site
         path: kubeloop-site.tar.gz
@@ -77,7 +77,7 @@ jobs:
     permissions:
       contents: write
     steps:
-    - uses: actions/download-artifact@v4
+    - uses: actions/download-artifact@v8
       with:
         path: assets
         merge-multiple: true
