@@ -1,39 +1,24 @@
 """Renews the certificates in a copy of a cluster directory. Only their dates and signatures change."""
 import base64
-import io
 import re
 import ssl
 import subprocess
 import tempfile
 
+from disk_record import DiskRecord
+
 CERTIFICATE = re.compile(rb"-----BEGIN CERTIFICATE-----\n[^-]+-----END CERTIFICATE-----\n")
 KUBECONFIG_DATA = re.compile(rb'certificate(?:-authority)?-data"?: "?([A-Za-z0-9+/=]+)')
 CREDENTIAL_SUFFIXES = (".crt", ".key", ".pem", ".conf", "config")
-CBOR_TEXT, CBOR_MAP = 3, 5
 DER_BIT_STRING, DER_SEQUENCE = 0x03, 0x30
 ISSUER, VALIDITY, SUBJECT = 3, 4, 5  # positions in the TBSCertificate of RFC 5280
 THIS_CENTURY = b"\x17\x0d000101000000Z\x18\x0f20991231000000Z"
 
 
-def read_cbor(stream):
-    """Reads the CBOR of node files: maps, texts (as bytes), and scalars (as their raw argument)."""
-    major_type, argument = divmod(stream.read(1)[0], 32)
-    if argument >= 24:
-        argument = int.from_bytes(stream.read(1 << (argument - 24)))
-    if major_type == CBOR_MAP:
-        return {read_cbor(stream).decode(): read_cbor(stream) for _ in range(argument)}
-    return stream.read(argument) if major_type == CBOR_TEXT else argument
-
-
-def cbor_text(text):
-    """Encodes a text of 256 to 65,535 bytes, as any file with a certificate is."""
-    return b"\x79" + len(text).to_bytes(2) + text
-
-
 def credentials_on_node(path, file):
     if not isinstance(file, dict):  # a generated file, which is saved as null
         return
-    if path.endswith(CREDENTIAL_SUFFIXES):
+    if path.endswith(CREDENTIAL_SUFFIXES) and "text" in file:
         yield path, file["text"]
     for name, entry in file["entries"].items():
         yield from credentials_on_node(f"{path}/{name}", entry)
@@ -105,15 +90,13 @@ def renew(directory):
     """Rewrites the directory's files and those of its nodes, but no database. Returns {old PEM: new PEM}."""
     on_host = {path: path.read_bytes() for path in directory.rglob("*")
                if path.name.endswith(CREDENTIAL_SUFFIXES) and path.relative_to(directory).parts[0] != "data"}
-    disks = {path: path.read_bytes() for path in directory.glob("data/disks/*")}
+    disks = {path: DiskRecord(path) for path in directory.glob("data/disks/[!.]*")}
     on_nodes = {}
     for path, disk in disks.items():
-        on_nodes.update(credentials_on_node(path.name, read_cbor(io.BytesIO(disk))["root"]))
+        on_nodes.update(credentials_on_node(path.name, disk.root()))
     renewed = sign_again({str(path): text for path, text in on_host.items()} | on_nodes)
     for path, text in on_host.items():
         path.write_bytes(replace(text, renewed))
-    for path, disk in disks.items():
-        for text in on_nodes.values():
-            disk = disk.replace(cbor_text(text), cbor_text(replace(text, renewed)))
-        path.write_bytes(disk)
+    for disk in disks.values():
+        disk.replace_texts({text: replace(text, renewed) for text in on_nodes.values()})
     return renewed

@@ -60,6 +60,11 @@ class Home:
     def ssh(self, cluster, node, command):
         return self.kubeloop("ssh", "--name", cluster, node, "--", command)
 
+    def solve(self, cluster, solution):
+        """Runs a script as the learner of that lab or exam task does."""
+        directory = self.root / "state" / cluster
+        self.run("env", "-C", directory / "work", f"KUBECONFIG={directory}/kubeconfig", "bash", "-ec", solution)
+
     def read(self, name):
         return json.loads((self.root / name).read_bytes())
 

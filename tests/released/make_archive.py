@@ -59,14 +59,22 @@ def fill_cluster(home, name, *options):
     record_objects(home, name)
 
 
-def make_plain_and_etcd_clusters(home):
+def write_encryption_keys(home):
     provider = {"aescbc": {"keys": [{"name": "first", "secret": base64.b64encode(os.urandom(32)).decode()}]}}
     home.write("keys.json", {"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration",
                              "resources": [{"resources": ["secrets"], "providers": [provider]}]})
-    fill_cluster(home, "plain", ENCRYPTION)
+
+
+def make_snapshot_and_import(home):
     home.kubeloop("snapshot", "save", "plain.snapshot", "--name=plain")
     dump = kubectl(home, "get", "nodes,ns,pods,deploy,rs,svc,pv,pvc,sc,csinodes,crds,widgets,regions", "-A", "-ojson")
     home.run("kubeloop", "import", "-", "-o", "imported", stdin=dump)
+
+
+def make_plain_and_etcd_clusters(home):
+    write_encryption_keys(home)
+    fill_cluster(home, "plain", ENCRYPTION)
+    make_snapshot_and_import(home)
     kill(home, "plain")
     fill_cluster(home, "etcd", ENCRYPTION, "--store=etcd", "--apiservers=2")
     home.kubeloop("stop", "--name=etcd")
@@ -91,11 +99,6 @@ def make_kubeadm_cluster(home):
     home.kubeloop("stop", "--name=kubeadm")
 
 
-def solve(home, cluster, solution):
-    directory = home.root / "state" / cluster
-    home.run("env", "-C", directory / "work", f"KUBECONFIG={directory}/kubeconfig", "bash", "-ec", solution)
-
-
 def make_lab(home):
     """A kubeadm lab whose grade depends on objects, on a node's file and on a file in the work directory."""
     home.kubeloop("lab", "new", "labs/small")
@@ -109,7 +112,7 @@ def make_lab(home):
             file.write(text)
     home.kubeloop("lab", "start", "small", "--labs=labs", "--seed=1")
     home.kubeloop("lab", "hint", "small")
-    solve(home, "lab-small", home.kubeloop("lab", "solution", "small") + "\necho 80 > port.txt")
+    home.solve("lab-small", home.kubeloop("lab", "solution", "small") + "\necho 80 > port.txt")
     home.ssh("lab-small", "node-1", "echo done > /root/mark")
     record_objects(home, "lab-small")
     home.kubeloop("lab", "check", "small", "--learner=ada", "--report=json=results/lab.json", code=4)
@@ -136,7 +139,7 @@ def make_exam(home):
     solution = home.kubeloop("lab", "solution", first)
     home.kubeloop("lab", "stop", first)
     home.kubeloop("exam", "task", 1)
-    solve(home, "exam-1", solution)
+    home.solve("exam-1", solution)
     containers = open_task_and_copy_containers(home, 2)
     home.write("expected/logs.json", home.first_log_lines("exam-2"))
     home.kubeloop("exam", "flag", 2)
@@ -157,8 +160,9 @@ def finish_exam_and_pack(home, archive):
                  "--sort=name", "--use-compress-program=gzip -9n", "-cf", archive, "-C", copy, ".")
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+def main(description, makers):
+    """Calls each of `makers` with the Home of the release. They must leave an exam in progress."""
+    parser = argparse.ArgumentParser(description=description)
     parser.add_argument("programs", type=pathlib.Path, help="the directory of the release's programs")
     parser.add_argument("archive", type=pathlib.Path, help="the file to write: COMMIT.tar.gz")
     options = parser.parse_args()
@@ -171,7 +175,7 @@ def main():
             (home.root / directory).mkdir()
         for program in ("kubeloop", "apiserver", "scheduler", "controller-manager", "kubelet-sim"):
             shutil.copy(options.programs / program, home.root / "bin")
-        for make in (make_plain_and_etcd_clusters, make_recording, make_kubeadm_cluster, make_lab, make_exam):
+        for make in makers:
             make(home)
         finish_exam_and_pack(home, options.archive.resolve())
     finally:
@@ -180,4 +184,4 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    main(__doc__, (make_plain_and_etcd_clusters, make_recording, make_kubeadm_cluster, make_lab, make_exam))
