@@ -1,7 +1,6 @@
 // A coroutine that is suspended until somebody wakes it, or until a time. Signal, sleeping and deadlines are built
-// on it, because nearly every step of virtual time begins with one of them; `suspend` (signal.hpp) does the same for
-// any operation with a callback, but costs three more allocations. Like launch.hpp, this depends on Asio's coroutine
-// internals (1.81). Single-threaded.
+// on it, because nearly every step of virtual time begins with one of them. Like launch.hpp, this depends on Asio's
+// coroutine internals (1.81). Single-threaded.
 #pragma once
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/error.hpp>

@@ -5,6 +5,8 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/prefer.hpp>
 
+#include "libs/base/parked.hpp"
+
 namespace kubeloop {
 
 WorkerThread::WorkerThread(asio::any_io_executor executor)
@@ -26,6 +28,24 @@ void WorkerThread::run(Task work, Task done) {
     jobs_.push_back(Job{std::move(tracked), std::move(work), std::move(done)});
   }
   wake_.notify_one();
+}
+
+awaitable<void> WorkerThread::finish(Task work) {
+  std::exception_ptr error;
+  Task compute = [&work, &error] {
+    try {
+      work();
+    } catch (...) {
+      error = std::current_exception();
+    }
+  };
+  // The job owns the coroutine, so the variables of the caller outlive the work.
+  auto hand_over = [this, &compute](Parked::Frame* frame) {
+    run(std::move(compute), [caller = Parked(frame)]() mutable { std::move(caller).resume(); });
+    return static_cast<Parked::Thread*>(nullptr);
+  };
+  co_await std::move(hand_over);
+  if (error) std::rethrow_exception(error);
 }
 
 void WorkerThread::loop() {

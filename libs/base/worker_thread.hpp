@@ -26,6 +26,8 @@ class WorkerThread {
   // Runs `work` on the thread, then `done` on the executor, which counts as having work until then. The queue has no
   // limit: callers limit how much they hand in.
   void run(Task work, Task done);
+  // Waits until the thread has run `work`, even if the caller is cancelled meanwhile. Its exceptions propagate.
+  awaitable<void> finish(Task work);
 
  private:
   struct Job {
@@ -69,28 +71,10 @@ class FreedAside {
 template <class Work>
 awaitable<std::invoke_result_t<Work&>> run_aside(WorkerThread* worker, std::size_t bytes, Work work) {
   if (!worker || bytes <= kLongWork) co_return work();
-  struct Outcome {
-    std::optional<std::invoke_result_t<Work&>> value;
-    std::exception_ptr error;
-  };
-  auto outcome = std::make_shared<Outcome>();
-  auto compute = [&work, outcome] {
-    try {
-      outcome->value.emplace(work());
-    } catch (...) {
-      outcome->error = std::current_exception();
-    }
-  };
-  const bool throws = co_await asio::this_coro::throw_if_cancelled();
-  co_await asio::this_coro::throw_if_cancelled(false);
-  auto start = [worker, &compute](Resume resume) {
-    worker->run(std::move(compute), [resume = std::move(resume)]() mutable { resume({}); });
-  };
-  auto ignore_cancellation = [] {};
-  co_await suspend(std::move(start), std::move(ignore_cancellation));
-  co_await asio::this_coro::throw_if_cancelled(throws);
-  if (outcome->error) std::rethrow_exception(outcome->error);
-  co_return std::move(*outcome->value);
+  std::optional<std::invoke_result_t<Work&>> value;
+  Task compute = [&work, &value] { value.emplace(work()); };
+  co_await worker->finish(std::move(compute));
+  co_return std::move(*value);
 }
 
 }  // namespace kubeloop
