@@ -3,6 +3,7 @@
 
 #include <boost/beast/http/basic_parser.hpp>
 #include <boost/beast/http/error.hpp>
+#include <boost/version.hpp>
 
 #include <algorithm>
 #include <limits>
@@ -45,6 +46,9 @@ class ResponseMessage final : public beast::http::basic_parser<false> {
     if (is_header_done() || is_connection_field(name)) return;
     head.headers.add(std::string(text), std::string(value));
   }
+#if BOOST_VERSION >= 109000
+  void on_trailer_field_impl(beast::http::field, beast::string_view, beast::string_view, error_code&) override {}
+#endif
   void on_header_impl(error_code&) override {}
   void on_body_init_impl(const boost::optional<std::uint64_t>& length, error_code&) override {
     if (length) body.reserve(std::min(*length, kLargestResponseReserve));
