@@ -64,7 +64,7 @@ struct ControllerManager::State {
       const auto body = fmt::format(R"({{"metadata":{{"name":"{}"}}}})", name);
       while (!informers.service_accounts.find("kube-system/" + name)) {
         const auto created = co_await installer.create(api::kServiceAccounts, "kube-system", body, client::Cause());
-        if (created || created.error().code < 429) break;
+        if (created || created.error().code() < 429) break;
         co_await sleep_for(env, 1s);
       }
     }

@@ -59,7 +59,7 @@ OptionFlag idle_flag(const char* name, const char* why) {
 
 std::string choose_controllers(Options& options, const std::string& text) {
   auto chosen = parse_controllers(text);
-  if (!chosen) return chosen.error().message;
+  if (!chosen) return chosen.error().message();
   options.controllers = std::move(*chosen);
   return "";
 }

@@ -33,7 +33,7 @@ void add_pem_flag(CommandLine& line, const char* name, std::string& pem, const c
   const auto read = [&pem](const std::string& path) {
     const auto text = read_user_file(path);
     pem = text.value_or("");
-    return text ? "" : text.error().message;
+    return text ? "" : text.error().message();
   };
   line.add_reader(name, read, help).checked(read);
 }

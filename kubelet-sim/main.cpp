@@ -37,7 +37,7 @@ struct KubeadmFlags {
     const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
     auto found = kubelet_sim::local_kubeadm_options(std::filesystem::absolute(folder, ignored), programs, api_port,
                                                     own_port, is_lab);
-    if (!found) return failure(400, "BadRequest", "--kubeadm: " + found.error().message);
+    if (!found) return failure(400, "BadRequest", "--kubeadm: " + found.error().message());
     options = std::move(*found);
     return {};
   }
@@ -56,7 +56,7 @@ struct KubeadmFlags {
   bool reserve_api_port() {
     if (api_port == 0) return true;
     api_port_reservation = reserve_port(api_port);
-    if (!api_port_reservation) fmt::print(stderr, "kubelet-sim: {}\n", api_port_reservation.error().message);
+    if (!api_port_reservation) fmt::print(stderr, "kubelet-sim: {}\n", api_port_reservation.error().message());
     return api_port_reservation.has_value();
   }
 };
@@ -64,7 +64,7 @@ struct KubeadmFlags {
 Result<void> read_saved_state(kubelet_sim::PersistenceOptions& saved, const KubeadmFlags& kubeadm) {
   if (saved.directory.empty() && !kubeadm.folder.empty()) saved.directory = kubeadm.folder + "/data/disks";
   const auto snapshot = kubelet_sim::read_snapshot(saved.handover_path);
-  if (!snapshot) return failure(400, "BadRequest", "--resume: " + snapshot.error().message);
+  if (!snapshot) return failure(400, "BadRequest", "--resume: " + snapshot.error().message());
   if (!snapshot->empty()) saved.handover = nlohmann::json::from_cbor(*snapshot);
   saved.is_lab = !saved.handover_path.empty();
   if (saved.directory.empty()) {
@@ -139,13 +139,13 @@ int main(int argc, char** argv) {
   std::optional<kubelet_sim::Options> config;
   if (!config_path.empty()) {
     auto parsed = read_config_file(config_path);
-    if (!parsed) return line.refuse("--config: " + config_path + ": " + parsed.error().message);
+    if (!parsed) return line.refuse("--config: " + config_path + ": " + parsed.error().message());
     config = std::move(*parsed);
   }
   if (!kubeadm.reserve_api_port()) return kPortInUseCode;
   auto read = read_saved_state(*saved, kubeadm);
   if (read) read = kubeadm.read(options.secure_port, saved->is_lab);
-  if (!read) return line.refuse(read.error().message);
+  if (!read) return line.refuse(read.error().message());
 
   return client::run_component(options, [&](Env env, http::Transport& hub) {
     auto chosen = names.empty() ? kubelet_sim::Options::with_nodes(count) : kubelet_sim::Options::with_names(names);

@@ -24,7 +24,7 @@ http::Response answer(int code, std::string message) {
 }
 
 http::Response answer(const Result<void>& result, const std::string& done) {
-  return result ? answer(200, done) : answer(result.error().code, result.error().message);
+  return result ? answer(200, done) : answer(result.error().code(), result.error().message());
 }
 
 http::Response list_nodes(const KubeletSim& sim) {

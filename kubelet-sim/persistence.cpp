@@ -201,7 +201,7 @@ void Persistence::end_writing() {
     if (!written && name != kIndexRecord) stored_[name].is_stale = true;
   }
   const bool has_worked = problem_.empty();
-  problem_ = written ? "" : "the files of nodes and volumes cannot be saved: " + written.error().message;
+  problem_ = written ? "" : "the files of nodes and volumes cannot be saved: " + written.error().message();
   has_unsaved_work_ &= !written;
   if (has_worked && written) return;
   const std::string running = options_.directory + kRunningMark, unsaved = options_.directory + kUnsavedMark;

@@ -56,13 +56,13 @@ std::string RotatingTransport::follow(const ApiServerTrust& trust, const std::ve
     const auto ca = ca_with_key(trust.client_cas, keys);
     if (!ca) return "a new client CA without its key in the same directory is not simulated; no kubelet can connect";
     const auto own = signed_again(config.client_certificate_pem, *ca, now);
-    if (!own) return own.error().message;
+    if (!own) return own.error().message();
     config.client_certificate_pem = own->certificate_pem;
     config.client_key_pem = own->key_pem;
   }
   auto& context = env_.executor.target<asio::io_context::executor_type>()->context();
   auto transport = api::connect_hub(context, env_.child("http"), config);
-  if (!transport) return transport.error().message;
+  if (!transport) return transport.error().message();
   config_ = std::move(config);
   later_.push_back(std::move(*transport));
   if (later_.size() > kMaxKeptTransports) later_.pop_front();

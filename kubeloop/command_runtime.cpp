@@ -2,6 +2,7 @@
 #include "kubeloop/command_runtime.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <sys/ioctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -156,15 +157,15 @@ void Terminal::error(const std::string& text) {
 }
 
 int Terminal::fail(const Status& status) {
-  error(status.message);
+  error(status.message());
   return exit_code(status);
 }
 
 int exit_code(const Status& status) {
   using simulator::Verdict;
-  if (status.reason == kInterruptedReason) return kInterrupted;
-  if (status.reason == "AddressInUse") return static_cast<int>(Verdict::kInUse);
-  return static_cast<int>(status.code == 504 ? Verdict::kTimeout : Verdict::kError);
+  if (status.reason() == kInterruptedReason) return kInterrupted;
+  if (status.reason() == "AddressInUse") return static_cast<int>(Verdict::kInUse);
+  return static_cast<int>(status.code() == 504 ? Verdict::kTimeout : Verdict::kError);
 }
 
 int run_real(const std::function<awaitable<int>(const Env&, boost::asio::io_context&)>& task) {

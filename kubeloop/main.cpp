@@ -19,17 +19,17 @@ std::string resolve_named_object(const CommandLine& line, Commands& commands) {
   if (line.has_command("explain")) {
     auto& question = commands.explain.question;
     const auto object = parse(question.pod, question.namespace_, true);
-    if (!object) return object.error().message;
+    if (!object) return object.error().message();
     question.pod = object->kind.empty() ? object->name : object->kind + "/" + object->name;
     question.namespace_ = object->namespace_;
   } else if (line.has_command("reach")) {
     const auto pod = parse(commands.reach.pod, commands.reach.namespace_, false);
-    if (!pod) return pod.error().message;
+    if (!pod) return pod.error().message();
     commands.reach.pod = pod->name;
     commands.reach.namespace_ = pod->namespace_;
   } else if (line.has_command("flow") && line.has_option("--pod")) {
     const auto pod = parse(commands.flow.pod, commands.flow.namespace_, false);
-    if (!pod) return pod.error().message;
+    if (!pod) return pod.error().message();
     commands.flow.pod = pod->namespace_ + "/" + pod->name;
   } else if (line.has_command("flow") && line.has_option("--namespace")) {
     return "--namespace needs --pod";

@@ -96,7 +96,7 @@ awaitable<Result<void>> save_prepared_nodes(Host host, ClusterDirectory director
   const http::Request request("POST", "save");
   const auto saved = co_await simulator::ask_kubelets(host.env, host.context, directory, kubelets_port, request);
   if (saved) co_return Result<void>();
-  if (saved.error().reason != simulator::kNotListening) co_return failure(saved.error());
+  if (saved.error().reason() != simulator::kNotListening) co_return failure(saved.error());
   const std::string log = directory.file("logs/kubelet-sim.log");
   co_return failure(500, "InternalError", "kubelet-sim exited before it had saved the nodes of the lab; see " + log);
 }

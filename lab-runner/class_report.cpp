@@ -2,6 +2,7 @@
 #include "lab-runner/class_report.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -56,7 +56,7 @@ class Trials {
   awaitable<void> record(std::size_t index, const Situation& situation) {
     const auto tried = co_await try_one(index, situation);
     if (tried) co_return;
-    problems_[index] = tried.error().message;
+    problems_[index] = tried.error().message();
     pace_.has_failed |= index < plan_.solutions.size() && plan_.solutions[index].file == kOwnSolution;
   }
 

@@ -36,7 +36,7 @@ std::uint64_t revision_of_object(const nlohmann::json& object) {
 
 // The learner may have deleted the definition of a custom kind.
 bool is_unserved(const api::Resource& kind, const Status& answer) {
-  return answer.code == 404 && api::is_custom_group(kind.group);
+  return answer.code() == 404 && api::is_custom_group(kind.group);
 }
 
 // Where an object is created, below the root of its version; "" if the APIResourceList lacks its kind.
@@ -128,9 +128,9 @@ class Grader {
       auto judging = std::visit([this](const auto& what) { return problem(what); }, check.what);
       auto one = co_await std::move(judging);
       // 400 is a mistake of the lab.
-      if (!one && (one.error().code == 400 || (!is_kubeadm_ && needs_api_server(check))))
-        co_return failure(one.error().code, one.error().reason,
-                          fmt::format("{}/checks.yaml:{}: {}", lab_.folder, check.line, one.error().message));
+      if (!one && (one.error().code() == 400 || (!is_kubeadm_ && needs_api_server(check))))
+        co_return failure(one.error().code(), one.error().reason(),
+                          fmt::format("{}/checks.yaml:{}: {}", lab_.folder, check.line, one.error().message()));
       found.push_back(std::move(one));
     }
     TaskResult result = score_found(lab_, found, progress_.hints);
@@ -166,15 +166,15 @@ class Grader {
   awaitable<Result<std::string>> problem(const simulator::Check& check) {
     const auto result = co_await runner_.check_now(check);
     if (result) co_return result->problem;
-    if (!check.is_sampled() || (is_kubeadm_ && result.error().code != 400)) co_return failure(result.error());
-    co_return result.error().message;  // a silent kubelet may be part of the situation
+    if (!check.is_sampled() || (is_kubeadm_ && result.error().code() != 400)) co_return failure(result.error());
+    co_return result.error().message();  // a silent kubelet may be part of the situation
   }
 
   awaitable<Result<std::string>> problem(const NodeCheck& check) {
     const auto end = co_await run_in_console(cluster_, check.node, check.command, check.within);
     if (end) co_return node_problem(check, end->exit_code, end->out, end->err);
-    if (end.error().code == 503) co_return failure(end.error());
-    co_return end.error().message;
+    if (end.error().code() == 503) co_return failure(end.error());
+    co_return end.error().message();
   }
 
   // Does what `kubectl create --dry-run=server` does.
@@ -183,7 +183,7 @@ class Grader {
     const std::string kind = simulator::text_at(check.manifest, {"kind"});
     const std::string root = (version.contains('/') ? "/apis/" : "/api/") + version;
     const auto served = co_await client_.raw("GET", root, "", "", client::Cause());
-    if (!served && served.error().code != 404) co_return failure(served.error());
+    if (!served && served.error().code() != 404) co_return failure(served.error());
     const std::string path = collection_path(nlohmann::json::parse(served.value_or("{}"), nullptr, false), check);
     if (path.empty()) co_return fmt::format("the cluster has no kind {} in {}", kind, version);
     client::ApiClient grader = client_.as({std::string(simulator::kGraderActor)});
@@ -195,7 +195,7 @@ class Grader {
 
   awaitable<Result<std::string>> problem(const AnswerCheck& check) {
     const auto text = read_work_file(check.file);
-    co_return text ? answer_problem(check, *text, start_) : text.error().message;
+    co_return text ? answer_problem(check, *text, start_) : text.error().message();
   }
 
   awaitable<Result<std::string>> problem(const CompareCheck& check) {
@@ -216,11 +216,11 @@ class Grader {
         value = compared_objects(one.objects, start_);
       } else {
         const auto text = co_await read_documents(one);
-        if (!text) co_return text.error().message;
+        if (!text) co_return text.error().message();
         value = compared_documents(one, *text);
         if (!value) with_syntax_error_.insert(&check);
       }
-      if (!value) co_return value.error().message;
+      if (!value) co_return value.error().message();
       values.push_back(std::move(*value));
     }
     co_return comparison_problem(check, values);
@@ -237,19 +237,19 @@ class Grader {
 
   Result<std::string> read_work_file(const std::string& name) {
     auto text = cluster_.read_work_file(name);
-    if (text || text.error().code != 404) return text;
+    if (text || text.error().code() != 404) return text;
     return failure(404, "NotFound", fmt::format("there is no {} in {}", name, cluster_.work_folder()));
   }
 
   // Does what `kubectl --kubeconfig FILE auth whoami` does.
   awaitable<Result<std::string>> problem(const SignInCheck& check) {
     const auto hub = cluster_.sign_in(check.kubeconfig);
-    if (!hub) co_return hub.error().message;
+    if (!hub) co_return hub.error().message();
     http::Request request("POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews");
     request.body = "{}";
     const auto answer = co_await with_deadline(env_, kSignInTimeout, (*hub)->send(std::move(request)));
     if (!answer) co_return "the API server does not answer";
-    if (!*answer) co_return answer->error().message;
+    if (!*answer) co_return answer->error().message();
     const auto review = nlohmann::json::parse((*answer)->text(), nullptr, false);
     const auto* user = simulator::at(review, {"status", "userInfo"});
     if (!user) co_return "the API server says: " + simulator::text_at(review, {"message"});
@@ -282,8 +282,8 @@ class Grader {
   awaitable<Result<std::string>> problem(const NodeFilesCheck& check) {
     for (const std::string& node : check.nodes) {
       const auto end = co_await run_in_console(cluster_, node, script_to_compare_files(), kNodeFilesTimeout);
-      if (!end && end.error().code == 503) co_return failure(end.error());
-      const std::string found = end ? node_files_problem(check, node, end->out) : end.error().message;
+      if (!end && end.error().code() == 503) co_return failure(end.error());
+      const std::string found = end ? node_files_problem(check, node, end->out) : end.error().message();
       if (!found.empty()) co_return found;
     }
     co_return std::string();
@@ -317,7 +317,7 @@ class Grader {
 
   awaitable<Result<void>> read_history(api::Resource kind, std::vector<PastChange>& changes) {
     const auto read = co_await read_changes(kind, changes);
-    if (read || read.error().code != 410) co_return read;
+    if (read || read.error().code() != 410) co_return read;
     co_return failure(410, "Expired",
                       is_kubeadm_ ? "the store no longer has the history since the start"
                                   : "the lab's history is gone, after a very long run or a `snapshot restore`; "

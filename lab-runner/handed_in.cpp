@@ -54,9 +54,9 @@ HandedIn read_handed_in(const std::string& path) {
     if (outcome) {
       found.outcomes.push_back(std::move(*outcome));
     } else if (!is_folder || name.contains(".json") || (text && text->contains("\"checksum\""))) {
-      found.damaged.push_back(left_out_line(file, outcome.error().message));
+      found.damaged.push_back(left_out_line(file, outcome.error().message()));
     } else if (!name.ends_with(".html")) {
-      found.others.push_back(left_out_line(file, outcome.error().message));
+      found.others.push_back(left_out_line(file, outcome.error().message()));
     } else if (!paths.contains(fs::path(file).replace_extension(".json"))) {
       found.others.push_back(left_out_line(file, "the table needs the result of --report json=FILE"));
     }

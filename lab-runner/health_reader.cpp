@@ -41,7 +41,7 @@ awaitable<Result<std::vector<std::string>>> read_next_pod_problems(client::ApiCl
     const auto answer =
         co_await grader.raw("POST", path, "application/json", next_pod_of(one.object).dump(), client::Cause());
     if (!answer && !is_about_object(answer.error())) co_return failure(answer.error());
-    std::string problem = next_pod_problem(one, start, now, answer ? "" : answer.error().message);
+    std::string problem = next_pod_problem(one, start, now, answer ? "" : answer.error().message());
     if (!problem.empty()) problems.push_back(std::move(problem));
   }
   co_return problems;

@@ -25,7 +25,7 @@ Result<LabHistory> parse_history_file(const std::string& path) {
     const auto text = read_user_file(path, {.max_bytes = kMaxHistoryFileBytes, .pipes = Pipes::kRefuse});
     const auto file = nlohmann::json::parse(text.value_or(""));
     const auto known = api::check_format_mark(file, path, kHistoryFormat);
-    if (!known && file.value("format", 0) > kHistoryFormat) return failure(400, kNewerHistory, known.error().message);
+    if (!known && file.value("format", 0) > kHistoryFormat) return failure(400, kNewerHistory, known.error().message());
     LabHistory entry{.last_used = std::max<std::int64_t>(file.at("last_used").get<std::int64_t>(), 0),
                      .hints = std::max(file.at("hints").get<int>(), 0),
                      .saw_solution = file.at("saw_solution").get<bool>(),
@@ -83,7 +83,7 @@ std::string HistoryStore::file_of(const std::string& id) const {
 Result<LabHistory> HistoryStore::read(const std::string& id) const {
   if (!path_exists(file_of(id))) return history_of_best_result(best_result_file(state_folder_, id));
   auto entry = parse_history_file(file_of(id));
-  if (!entry) warn_(entry.error().message);
+  if (!entry) warn_(entry.error().message());
   if (entry && now_ - entry->last_used > kSecondsPerHour * 24 * kDaysHelpCounts) {
     entry->hints = 0;
     entry->saw_solution = false;
@@ -93,7 +93,7 @@ Result<LabHistory> HistoryStore::read(const std::string& id) const {
 
 std::optional<LabHistory> HistoryStore::find(const std::string& id) const {
   const auto entry = read(id);
-  if (!entry && entry.error().code == 404) return std::nullopt;
+  if (!entry && entry.error().code() == 404) return std::nullopt;
   return entry.value_or(LabHistory());
 }
 
@@ -107,7 +107,7 @@ History HistoryStore::of_labs(const Catalogue& catalogue) const {
 
 void HistoryStore::update(const std::string& id, const std::function<void(LabHistory&)>& change) const {
   const auto before = read(id);
-  if (!before && before.error().reason == kNewerHistory) return;
+  if (!before && before.error().reason() == kNewerHistory) return;
   LabHistory entry = before.value_or(LabHistory());
   change(entry);
   const std::string path = file_of(id);
@@ -118,7 +118,7 @@ void HistoryStore::update(const std::string& id, const std::function<void(LabHis
   }
   entry.last_used = now_;
   if (const auto written = write_file(path, history_text(entry)); !written)
-    warn_("the history of this lab was not saved: " + written.error().message);
+    warn_("the history of this lab was not saved: " + written.error().message());
 }
 
 }  // namespace kubeloop::lab

@@ -190,15 +190,15 @@ std::string node_problem(const NodeCheck& check, int exit_code, const std::strin
 }
 
 bool is_about_object(const Status& refusal) {
-  return refusal.code != 401 && refusal.code != 429 && refusal.code <= 500;
+  return refusal.code() != 401 && refusal.code() != 429 && refusal.code() <= 500;
 }
 
 std::string admission_problem(const AdmissionCheck& check, const Result<std::string>& answer) {
   // The name is found to be taken only after admission.
-  if (answer || answer.error().reason == "AlreadyExists") return check.is_admitted ? "" : "the API server admits it";
+  if (answer || answer.error().reason() == "AlreadyExists") return check.is_admitted ? "" : "the API server admits it";
   const Status& refusal = answer.error();
-  const bool is_meant = !check.is_admitted && refusal.code != 404 && refusal.message.contains(check.message);
-  return is_meant ? "" : "the API server says: " + refusal.message;
+  const bool is_meant = !check.is_admitted && refusal.code() != 404 && refusal.message().contains(check.message);
+  return is_meant ? "" : "the API server says: " + refusal.message();
 }
 
 std::string sign_in_problem(const SignInCheck& check, const json& user, const json* request) {
@@ -333,19 +333,19 @@ TaskResult score_found(const Lab& lab, const std::vector<Result<std::string>>& f
   problems.reserve(found.size());
   for (std::size_t i = 0; i < found.size(); ++i) {
     const bool is_constraint = lab.checks[i].weight == 0;
-    problems.push_back(found[i].value_or(found[i] || is_constraint ? "" : "not judged: " + found[i].error().message));
+    problems.push_back(found[i].value_or(found[i] || is_constraint ? "" : "not judged: " + found[i].error().message()));
   }
   // The API server may be down from the start, but a lab that keeps the cluster healthy is not solved without it.
   const bool is_otherwise_solved = std::ranges::all_of(problems, [](const std::string& one) { return one.empty(); });
   for (std::size_t i = 0; is_otherwise_solved && i < found.size(); ++i) {
     if (!found[i] && std::holds_alternative<HealthCheck>(lab.checks[i].what))
-      problems[i] = "not judged: " + found[i].error().message;
+      problems[i] = "not judged: " + found[i].error().message();
   }
   TaskResult result = score(lab, problems, hints_taken);
   for (std::size_t i = 0; i < found.size(); ++i) {
     if (found[i] || !result.checks[i].is_constraint || !result.checks[i].holds) continue;
     result.checks[i].is_pending = true;
-    result.checks[i].detail = "not judged: " + found[i].error().message;
+    result.checks[i].detail = "not judged: " + found[i].error().message();
   }
   return result;
 }

@@ -1,5 +1,6 @@
 // Reads the folders of labs: tracks.yaml, lab.yaml, the texts with their variables, the hints and the solutions.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -179,7 +180,7 @@ Result<LabInfo> load_info(const std::string& folder, std::uint64_t seed, const T
       parse_yaml_file(path, read_lab_file(path), [&](Source& source) { parse_info(source, info, Rng(seed), tracks); });
   if (!parsed) return failure(parsed.error());
   if (auto valid = check_lab_id(info.id); !valid)
-    return failure(400, "BadRequest", info.folder + ": " + valid.error().message);
+    return failure(400, "BadRequest", info.folder + ": " + valid.error().message());
   return info;
 }
 
@@ -401,7 +402,7 @@ Result<Catalogue> load_catalogue(const std::vector<std::string>& folders, const 
       if (auto info = load_info(one, 1, &catalogue.tracks)) {
         catalogue.labs[info->id] = *info;
       } else {
-        catalogue.broken[fs::path(one).filename().string()] = info.error().message;
+        catalogue.broken[fs::path(one).filename().string()] = info.error().message();
       }
     }
   }

@@ -51,7 +51,7 @@ nlohmann::json panel_json(const Lab& lab, const Progress& progress, bool is_in_e
   if (taken < hints.size()) out["nextHintCost"] = hints[taken].cost;
   if (may_see_debrief(progress, result)) out["debrief"] = lab.debrief;
   if (!result) {
-    out["problem"] = result.error().message;
+    out["problem"] = result.error().message();
     return out;
   }
   out["points"] = result->points;
@@ -91,7 +91,7 @@ awaitable<http::Response> serve_lab_panel(Host host, std::string cluster, http::
   if (is_exam || !may_see_debrief(attempt->progress, result))
     co_return http::Response(403, "text/plain", "first solve the lab\n");
   const auto report = replay_of(attempt->lab, attempt->progress.seed);
-  if (!report) co_return http::Response(500, "text/plain", report.error().message + "\n");
+  if (!report) co_return http::Response(500, "text/plain", report.error().message() + "\n");
   co_return simulator::html_answer(simulator::to_html({*report}));
 }
 

@@ -65,7 +65,7 @@ std::vector<LintFinding> lint_lab_folder(const std::string& folder, const Tracks
   const auto solutions = lab ? load_other_solutions(*lab) : failure(lab.error());
   std::vector<LintFinding> findings;
   if (!solutions) {
-    for (const auto line : split(solutions.error().message, '\n')) findings.push_back(finding_of_line(folder, line));
+    for (const auto line : split(solutions.error().message(), '\n')) findings.push_back(finding_of_line(folder, line));
   }
   if (!lab) return findings;
   for (const auto& [file, text] : {std::pair("/setup.yaml", lab->setup), std::pair("/play.yaml", lab->play)}) {

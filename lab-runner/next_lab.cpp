@@ -2,6 +2,7 @@
 #include "lab-runner/next_lab.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -22,7 +22,7 @@ Result<void> check_end(const Lab& lab, const std::string& file, const Result<Com
   if (end && end->exit_code == 0) return {};
   std::string problem = end ? fmt::format("it exits with code {}: {}", end->exit_code,
                                           simulator::end_of_text(end->out + end->err, kQuotedOutput))
-                            : end.error().message;
+                            : end.error().message();
   std::ranges::replace(problem, '\n', ' ');
   return failure(400, "BadRequest", fmt::format("{}/nodes/{}:1: {}", lab.folder, file, problem));
 }
@@ -63,7 +63,7 @@ awaitable<Result<void>> prepare_nodes(LabCluster& cluster) {
   const auto watched = nodes_with_watched_files(lab);
   for (const std::string& node : watched) {
     const auto end = co_await run_in_console(cluster, node, script_to_record_files(), kNodeScriptTimeout);
-    if (!end) co_return failure(400, "BadRequest", lab.folder + "/checks.yaml:1: filesOn: " + end.error().message);
+    if (!end) co_return failure(400, "BadRequest", lab.folder + "/checks.yaml:1: filesOn: " + end.error().message());
   }
   co_return Result<void>();
 }

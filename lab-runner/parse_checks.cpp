@@ -1,5 +1,6 @@
 // Reads checks.yaml of a lab: the checks of scenarios, and those that only labs have.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -167,7 +168,7 @@ CompareCheck parse_comparison(Source& source, Fields& fields) {
     return kind && kind->plural == "secrets";
   });
   const auto compiled = CheckExpression::compile(text, CheckExpression::Subject::kNamedValues, has_secrets, names);
-  if (!compiled) source.fail(fields.pointer("expr"), compiled.error().message);
+  if (!compiled) source.fail(fields.pointer("expr"), compiled.error().message());
   check.expression = compiled.value_or(nullptr);
   return check;
 }

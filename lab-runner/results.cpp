@@ -278,7 +278,7 @@ std::string to_json_text(const Outcome& outcome) {
 Result<Outcome> parse_outcome(const std::string& text) {
   const std::string refusal = "not a lab or exam result file";
   const auto parsed = api::parse_json_file(text);
-  if (!parsed) return failure(400, "BadRequest", refusal + ": " + parsed.error().message);
+  if (!parsed) return failure(400, "BadRequest", refusal + ": " + parsed.error().message());
   try {
     const nlohmann::json& document = *parsed;
     if (auto known = api::check_format_mark(document, "it", kResultFormat); !known) return failure(known.error());

@@ -1,5 +1,6 @@
 // Continues an attempt after its daemons have ended, and finds out whether it has lost state. Declared in attempt.hpp.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "clusters/launcher/cluster_snapshot.hpp"
 #include "clusters/launcher/node_disks.hpp"
@@ -74,7 +75,7 @@ awaitable<Result<void>> recover_attempt(Host host, const Attempt& attempt) {
 awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt) {
   if (!attempt.has_begun()) co_return co_await begin_attempt(host, attempt);
   auto before = attempt.directory.read();
-  if (!before && before.error().reason == simulator::kDamagedRecord && attempt.directory.restore_record())
+  if (!before && before.error().reason() == simulator::kDamagedRecord && attempt.directory.restore_record())
     before = attempt.directory.read();
   if (!before) co_return failure(before.error());
   const std::string unfinished = attempt.directory.file("resuming");
@@ -93,7 +94,7 @@ awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt) {
   const auto record = co_await simulator::start_cluster(host.env, host.context, attempt.directory, options, quiet);
   std::remove(unfinished.c_str());
   // The control plane of a kubeadm cluster may be what the learner must repair.
-  if (record || (attempt.is_kubeadm() && record.error().code == 504)) co_return Result<void>();
+  if (record || (attempt.is_kubeadm() && record.error().code() == 504)) co_return Result<void>();
   // Kubelets that this call has started and stopped again have no work of the learner that they could have lost.
   if (!is_daemon_alive(*before, "kubelet-sim"))
     std::remove((disks_directory(*before) + kubelet_sim::kUnsavedMark).c_str());

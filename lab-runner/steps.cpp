@@ -26,7 +26,7 @@ awaitable<Result<void>> begin_step(LabCluster& cluster, std::vector<bool> passed
   steps.passed = std::move(passed);
   for (const auto& script : cluster.lab().steps[steps.present()].scripts) {
     const auto end = co_await run_in_console(cluster, script.node, script.text, kStepScriptTimeout);
-    if (!end) co_return failure(400, "BadRequest", script.place + ": " + end.error().message);
+    if (!end) co_return failure(400, "BadRequest", script.place + ": " + end.error().message());
     if (end->exit_code != 0) {
       std::string said = simulator::end_of_text(end->out + end->err, kQuotedStepError);
       std::ranges::replace(said, '\n', ' ');

@@ -2,6 +2,7 @@
 #include "lab-runner/trial.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <filesystem>
 
@@ -95,9 +96,9 @@ class Trial {
   awaitable<Result<void>> run_command(std::string_view file, int line, std::string command) {
     if (ends_step(command)) co_return co_await pass_step(cluster_, solution_);
     const auto end = co_await cluster_.run_as_learner("set -e; " + with_kept_variables(command), kCommandTimeout);
-    if (!end && end.error().code == 504)
+    if (!end && end.error().code() == 504)
       co_return error_at(file, line, fmt::format("the command does not finish within {} s", kCommandTimeout / 1s));
-    if (!end) co_return error_at(file, line, end.error().message);
+    if (!end) co_return error_at(file, line, end.error().message());
     if (end->exit_code == 0) co_return Result<void>();
     co_return error_at(
         file, line,
@@ -132,7 +133,7 @@ class Trial {
     co_await sleep_for(cluster_.env(), kMostLostByCrash);
     const auto revived = co_await cluster_.reboot();
     if (!revived)
-      co_return error_at("lab.yaml", 1, "the lab does not continue after a reboot: " + revived.error().message);
+      co_return error_at("lab.yaml", 1, "the lab does not continue after a reboot: " + revived.error().message());
     const auto has_changed = [when](const CheckResult& check) {
       return check.holds != (check.is_constraint || when == "after");
     };

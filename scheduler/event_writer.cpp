@@ -56,11 +56,11 @@ awaitable<void> EventWriter::send(Pending pending) {
   for (int tries = 1; tries <= kMaxTries; ++tries) {
     auto answer = co_await send_once(pending);
     if (answer) co_return;
-    const int code = answer.error().code;
+    const int code = answer.error().code();
     // A definite refusal: a retry would get the same answer.
     if (code < 500 && code != 429) {
       env_.log.warning("event {}/{} was refused: {}", pending.write.namespace_, pending.write.name,
-                       answer.error().message);
+                       answer.error().message());
       co_return;
     }
     if (tries < kMaxTries) co_await sleep_for(env_, kRetryAfter);

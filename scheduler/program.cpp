@@ -54,7 +54,7 @@ client::ParsedProgram parse_program(int argc, char** argv, const std::string& id
     const auto valid = text ? check_configuration(*text, options.release, path) : failure(text.error());
     auto read = valid ? parse_configuration(*text, path) : failure(valid.error());
     if (!read) {
-      write_daemon_error(fmt::format("scheduler: {}\n", read.error().message));
+      write_daemon_error(fmt::format("scheduler: {}\n", read.error().message()));
       return std::unexpected(1);
     }
     config = std::move(*read);

@@ -31,7 +31,7 @@ client::ListOptions live_pods() {
 
 // Whether the same request may succeed a moment later.
 bool is_retryable(const Status& status) {
-  return status.code == 500 || status.code == 503;
+  return status.code() == 500 || status.code() == 503;
 }
 
 }  // namespace
@@ -331,7 +331,7 @@ awaitable<void> Scheduler::bind(std::shared_ptr<Binding> binding) {
     auto prepared = co_await prepare_binding(binding, entry.point);
     if (prepared) continue;
     auto error = prepared.error();
-    error.message = fmt::format("running PreBind plugin \"{}\": {}", entry.plugin->name(), error.message);
+    error.message() = fmt::format("running PreBind plugin \"{}\": {}", entry.plugin->name(), error.message());
     fail_binding(*binding, error);
     co_return;
   }
@@ -339,7 +339,7 @@ awaitable<void> Scheduler::bind(std::shared_ptr<Binding> binding) {
   auto bound = co_await send_binding(binding);
   co_await env_.faults.reach("after-bind");
   bool is_bound = bound.has_value();
-  if (!is_bound && bound.error().code >= 500) is_bound = co_await is_bound_after_all(binding);
+  if (!is_bound && bound.error().code() >= 500) is_bound = co_await is_bound_after_all(binding);
   if (!is_bound) co_return fail_binding(*binding, bound.error());
   binding->reservation.commit();
   const Instant now = env_.clock.now();
@@ -367,8 +367,8 @@ awaitable<Result<void>> Scheduler::send_binding(std::shared_ptr<Binding> binding
     if (!write) continue;
     auto answer = co_await send(std::move(*write), binding->cause);
     if (answer) co_return Result<void>();
-    answer.error().message =
-        fmt::format("running Bind plugin \"{}\": {}", entry.plugin->name(), answer.error().message);
+    answer.error().message() =
+        fmt::format("running Bind plugin \"{}\": {}", entry.plugin->name(), answer.error().message());
     co_return failure(answer.error());
   }
   co_return failure(500, "InternalError", "no Bind plugin binds this pod");
@@ -382,7 +382,7 @@ awaitable<bool> Scheduler::is_bound_after_all(std::shared_ptr<Binding> binding) 
     const auto answer = co_await client_.get(api::kPods, meta.namespace_, meta.name, binding->cause);
     const auto pod = answer ? api::decode_view<api::Pod>(*answer) : std::unexpected(answer.error());
     if (pod) co_return pod->metadata.uid == meta.uid && pod->spec.nodeName == binding->node;
-    if (pod.error().code == 404) break;
+    if (pod.error().code() == 404) break;
     co_await sleep_for(env_, std::chrono::seconds(1));
   }
   co_return false;
@@ -390,7 +390,7 @@ awaitable<bool> Scheduler::is_bound_after_all(std::shared_ptr<Binding> binding) 
 
 void Scheduler::fail_binding(Binding& binding, const Status& error) {
   auto queued = binding.queued;
-  env_.log.warning("{} was not bound to {}: {}", queued->pod->key, binding.node, error.message);
+  env_.log.warning("{} was not bound to {}: {}", queued->pod->key, binding.node, error.message());
   run_unreserve(*queued->profile, binding.state, *queued->pod, binding.node);
   for (const auto& entry : queued->profile->pre_bind) {
     for (auto& write : entry.point->undo(binding.state, *queued->pod)) {
@@ -402,7 +402,7 @@ void Scheduler::fail_binding(Binding& binding, const Status& error) {
   queue_.move_all(departure_of(queued->pod, 0), env_.clock.now());
   FailureStatus failure;
   failure.reason = kReasonSchedulerError;
-  failure.message = error.message;
+  failure.message = error.message();
   failure.is_nomination_cleared = true;
   fail_attempt(queued, std::move(failure), binding.cause);
 }
@@ -454,7 +454,7 @@ awaitable<void> Scheduler::write_status(PodPtr pod, std::string patch, client::C
     if (answer) co_return;
     const bool is_final = tries == kMaxTries || !is_retryable(answer.error());
     if (is_final) {
-      env_.log.warning("status of {}/{} not written: {}", meta.namespace_, meta.name, answer.error().message);
+      env_.log.warning("status of {}/{} not written: {}", meta.namespace_, meta.name, answer.error().message());
       co_return;
     }
     co_await sleep_for(env_, delay);
@@ -468,12 +468,12 @@ awaitable<void> Scheduler::write_status(PodPtr pod, std::string patch, client::C
 // If it fails, the next attempt asks for it again.
 awaitable<void> Scheduler::send_and_forget(ApiWrite write, client::Cause cause) {
   const auto answer = co_await send(std::move(write), cause);
-  if (!answer) env_.log.warning("a plugin's write has failed: {}", answer.error().message);
+  if (!answer) env_.log.warning("a plugin's write has failed: {}", answer.error().message());
 }
 
 awaitable<void> Scheduler::post_note(std::string note, client::Cause cause) {
   auto answer = co_await client_.raw("POST", "/kubeloop/v1/flow", "application/json", std::move(note), cause);
-  if (!answer) env_.log.debug("the hub did not accept a flow log entry: {}", answer.error().message);
+  if (!answer) env_.log.debug("the hub did not accept a flow log entry: {}", answer.error().message());
 }
 
 }  // namespace kubeloop::scheduler

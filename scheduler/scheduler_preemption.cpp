@@ -66,7 +66,7 @@ awaitable<void> Scheduler::preempt(std::shared_ptr<Preemptor> preemptor) {
   const QueuedPtr queued = preemptor->queued;
   const auto done = co_await make_room(preemptor);
   if (!done) {
-    env_.log.warning("{} could not preempt: {}", queued->pod->key, done.error().message);
+    env_.log.warning("{} could not preempt: {}", queued->pod->key, done.error().message());
     queued->unschedulable_plugins.clear();  // an error: try again after the backoff
   }
   put_back(queued);

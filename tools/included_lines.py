@@ -7,9 +7,11 @@ import collections
 import functools
 import pathlib
 import re
+import shutil
 import subprocess
 
-COMPILER = ["clang++-19", "-std=c++23", "-DBOOST_ASIO_SEPARATE_COMPILATION", "-DBOOST_BEAST_SEPARATE_COMPILATION"]
+COMPILER = [shutil.which("clang++-19") or "c++", "-std=c++23",
+            "-DBOOST_ASIO_SEPARATE_COMPILATION", "-DBOOST_BEAST_SEPARATE_COMPILATION"]
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include\s*([<"])([^>"]+)[>"]', re.M)
 LINE_MARKER = re.compile(r'^# \d+ "([^"]+)"')
 

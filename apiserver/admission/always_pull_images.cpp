@@ -45,7 +45,7 @@ class AlwaysPullImages final : public OptionalPlugin {
     auto demand_always = [&](const Json& policy, const std::string& path) {
       if (policy == "Always") return;
       refusals.push_back(
-          a.forbidden(path + ": " + api::field::not_supported(path, policy, {"Always"}).message).message);
+          a.forbidden(path + ": " + api::field::not_supported(path, policy, {"Always"}).message).message());
     };
     const Json& spec = member(*a.object, "spec");
     for (const char* list : kListsWithImages) {

@@ -2,6 +2,7 @@
 #include "apiserver/admission/claim_status_access.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>
@@ -43,7 +44,7 @@ awaitable<std::string> refusal_of_verbs(Authorizer& authorizer, Access access, c
     access.verb = verb;
     const Decision decision = co_await authorizer.decide(access);
     if (decision.is_allowed) co_return "";
-    if (first.empty()) first = decision.refusal(access).message;
+    if (first.empty()) first = decision.refusal(access).message();
   }
   co_return first;
 }
@@ -70,7 +71,7 @@ awaitable<Result<void>> check_claim_status_access(Authorizer& authorizer, const 
       errors.push_back(api::field::forbidden(
           "status.allocation", fmt::format("changing status.allocation or status.reservedFor requires "
                                            R"(resource="resourceclaims/binding", verb="{}" permission: {})",
-                                           verb, decision.refusal(access).message)));
+                                           verb, decision.refusal(access).message())));
     }
   }
   std::vector<std::string> verbs;

@@ -1,6 +1,7 @@
 // Nobody may hand out rights that they do not have: whoever writes a role or a binding must hold all of its rules, or
 // the verb `escalate` or `bind`. This is no plugin, because it cannot be disabled. Source: pkg/registry/rbac.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <set>
 

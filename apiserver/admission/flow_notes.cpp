@@ -127,7 +127,7 @@ void note_change(HubState& hub, const AdmissionAttributes& attributes, std::stri
 }
 
 void note_refusal(HubState& hub, const AdmissionAttributes& attributes, std::string_view plugin, const Status& status) {
-  const Json data{{"message", cut_for_note(status.message, kMaxNoteTextBytes)}};
+  const Json data{{"message", cut_for_note(status.message(), kMaxNoteTextBytes)}};
   add_admission_note(hub, attributes, "admission/refused", plugin, attributes.refusing_rule, data);
 }
 

@@ -72,7 +72,7 @@ class ImagePolicyWebhook final : public OptionalPlugin {
   awaitable<Result<void>> validate_waiting(HubPtr hub, const AdmissionAttributes* a) const override {
     const auto answer = co_await ask_image_policy(hub, image_review_spec(*a));
     if (!answer) {
-      const auto why = "the image policy webhook failed: " + answer.error().message;
+      const auto why = "the image policy webhook failed: " + answer.error().message();
       if (!hub->options.admission->image_policy->allows_on_failure) co_return failure(a->forbidden(why));
       a->annotate(std::string(kImageAuditPrefix) + "failed-open", "true");
       note_ignored_failure(*hub, *a, name(), "", why);

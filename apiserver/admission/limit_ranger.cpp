@@ -3,6 +3,7 @@
 // k8s.io/kubernetes/plugin/pkg/admission/limitranger.
 #include <fmt/core.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <optional>

@@ -90,7 +90,7 @@ bool selects_labels_of(const api::LabelSelector& selector, const Json& object) {
 }
 
 Result<bool> selects_object(const Result<api::LabelSelector>& selector, const AdmissionAttributes& a) {
-  if (!selector) return failure(api::internal_error(selector.error().message));
+  if (!selector) return failure(api::internal_error(selector.error().message()));
   if (selector->is_everything()) return true;
   if (a.operation == Operation::kConnect) return false;  // options have no metadata
   if (a.scale) return selects_labels_of(*selector, Json());
@@ -102,7 +102,7 @@ Result<bool> selects_namespace(const Result<api::LabelSelector>& selector, const
                                const ObjectMap& objects) {
   const bool is_namespace = a.kind->group_resource() == "namespaces";
   if (a.namespace_.empty() && !is_namespace) return true;
-  if (!selector) return failure(api::internal_error(selector.error().message));
+  if (!selector) return failure(api::internal_error(selector.error().message()));
   if (selector->is_everything()) return true;
   if (is_namespace && a.subresource.empty() && a.object) return selects_labels_of(*selector, *a.object);
   const std::string& name = is_namespace ? a.name : a.namespace_;

@@ -30,7 +30,7 @@ class NamespaceLifecycle final : public AdmissionPlugin {
     cause.reason = "NamespaceTerminating";
     cause.message = "namespace " + a.namespace_ + " is being terminated";
     cause.field = "metadata.namespace";
-    status.causes.push_back(std::move(cause));
+    status.causes().push_back(std::move(cause));
     return failure(std::move(status));
   }
 

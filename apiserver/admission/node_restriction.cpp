@@ -1,6 +1,7 @@
 // The admission plugin NodeRestriction: a kubelet may write only its own node and what runs on it, and nothing that
 // would bring it more pods or their secrets. Source: plugin/pkg/admission/noderestriction.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <set>
 

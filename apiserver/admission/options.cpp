@@ -49,7 +49,7 @@ Result<std::optional<ConfigFile>> find_configuration(const ConfigFile& file, con
     const auto& path = text_at(entries[i], "path");
     if (path.empty()) break;
     auto named = read_admission_file(path_beside(file.name(), path), Pipes::kRefuse);
-    if (!named) return file.error(pointer + "/path", named.error().message);
+    if (!named) return file.error(pointer + "/path", named.error().message());
     return std::move(*named);
   }
   return std::nullopt;

@@ -1,6 +1,8 @@
 // Implements the readers of plugins' configurations.
 #include "apiserver/admission/plugin_configurations.hpp"
 
+#include <fmt/format.h>
+
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
@@ -97,7 +99,7 @@ Result<void> read_node_selectors(ConfigFile& file, AdmissionOptions& options) {
       return file.error(pointer, "expected a selector such as zone=a,disk=ssd");
     }
     const auto& text = text_at(given, entry.key());
-    if (auto parsed = parse_node_selector(text); !parsed) return file.error(pointer, parsed.error().message);
+    if (auto parsed = parse_node_selector(text); !parsed) return file.error(pointer, parsed.error().message());
     options.node_selectors[entry.key()] = text;
   }
   return {};

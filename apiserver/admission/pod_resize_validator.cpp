@@ -31,7 +31,7 @@ std::vector<std::string> resize_shortages(const Json& pod, const Json& node) {
 // Clients such as the vertical pod autoscaler read the cause.
 Status resize_refusal(const AdmissionAttributes& a, const char* cause, const std::string& message) {
   Status status = a.forbidden(message);
-  status.causes.push_back({.reason = cause});
+  status.causes().push_back({.reason = cause});
   return status;
 }
 

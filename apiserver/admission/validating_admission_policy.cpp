@@ -17,7 +17,7 @@ class PolicyDispatch {
     for (const auto& [name, bound] : *policies) {
       const auto version = bound.policy->matcher.match(attributes_, hub_->objects);
       if (!version) {
-        consequences_.add_mistake(*bound.policy, nullptr, version.error().message);
+        consequences_.add_mistake(*bound.policy, nullptr, version.error().message());
       } else if (*version != nullptr) {
         co_await apply(bound, *version);
       }
@@ -30,19 +30,19 @@ class PolicyDispatch {
     const CompiledPolicy& policy = *bound.policy;
     const auto endpoint = inputs_.param_endpoint(policy);
     if (!endpoint) {
-      consequences_.add_mistake(policy, nullptr, endpoint.error().message);
+      consequences_.add_mistake(policy, nullptr, endpoint.error().message());
       co_return;
     }
     for (const auto& binding : bound.bindings) {
       const auto params = co_await inputs_.params_of(&binding, &*endpoint);
       if (!params) {
-        consequences_.add_mistake(policy, &binding, params.error().message);
+        consequences_.add_mistake(policy, &binding, params.error().message());
         continue;
       }
       if (params->empty()) continue;
       const auto converted = co_await inputs_.use_version(version);
       if (!converted) {
-        consequences_.add_mistake(policy, &binding, "failed to convert object version: " + converted.error().message);
+        consequences_.add_mistake(policy, &binding, "failed to convert object version: " + converted.error().message());
         continue;
       }
       const ExpressionInput input = inputs_.input_for(policy);

@@ -60,7 +60,7 @@ awaitable<Result<Json>> fetch_from_remote(HubPtr hub, RemoteApiPtr api, std::str
     return failure(503, "FailedDiscoveryCheck", fmt::format("failing or missing response from {}: {}", url, why));
   };
   if (!answer) co_return failed(fmt::format("Get {}: context deadline exceeded", api::go_quoted(url)));
-  if (!*answer) co_return failed(fmt::format("Get {}: {}", api::go_quoted(url), answer->error().message));
+  if (!*answer) co_return failed(fmt::format("Get {}: {}", api::go_quoted(url), answer->error().message()));
   const http::Response& response = **answer;
   if (response.code / 100 != 2) co_return failed(fmt::format("bad status from {}: {}", url, response.code));
   const std::string text = response.text();
@@ -97,7 +97,7 @@ awaitable<Result<void>> check_remote_api(HubPtr hub, RemoteApiPtr api) {
 }
 
 Json remote_condition(const Result<void>& outcome, WallTime now) {
-  if (!outcome) return available_condition(outcome.error().reason, outcome.error().message, now);
+  if (!outcome) return available_condition(outcome.error().reason(), outcome.error().message(), now);
   Json condition = available_condition("", "", now);
   condition["reason"] = "Passed";
   condition["message"] = "all checks passed";

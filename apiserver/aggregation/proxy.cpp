@@ -77,7 +77,7 @@ RemoteApiPtr remote_api_of_request(const HubState& hub, const RequestContext& ct
 awaitable<http::Response> pass_on(HubPtr hub, RequestPtr ctx, RemoteApiPtr api) {
   if (text_at(api->available, "status") != "True") co_return text_response(503, "service unavailable\n");
   auto answer = co_await send_to_remote_api(hub, api, api->tls, &ctx->user, request_to_pass_on(*hub, *ctx));
-  if (!answer) co_return text_response(503, "error trying to reach service: " + answer.error().message + "\n");
+  if (!answer) co_return text_response(503, "error trying to reach service: " + answer.error().message() + "\n");
   if (answer->code / 100 == 3 && answer->headers.has("Location")) {
     co_return text_response(502, "the backend attempted to redirect this request, which is not permitted\n");
   }

@@ -184,10 +184,10 @@ void AuditedRequest::note_response(const RequestContext& ctx, const http::Respon
 }
 
 void AuditedRequest::note_failure(const Status& status) {
-  code_ = status.code;
+  code_ = status.code();
   failure_ = R"({"metadata":{},"status":"Failure",)";
-  put_field(failure_, R"("message":)", status.message);
-  put_field(failure_, R"("reason":)", status.reason);
+  put_field(failure_, R"("message":)", status.message());
+  put_field(failure_, R"("reason":)", status.reason());
   failure_ += fmt::format(R"("code":{}}})", code_);
 }
 

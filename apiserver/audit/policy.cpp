@@ -2,6 +2,7 @@
 #include "apiserver/audit/policy.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "apiserver/request/config_file.hpp"
 

@@ -82,10 +82,10 @@ class AuditWebhook final : public AuditBackend {
     for (int attempt = 1;; ++attempt, backoff += backoff / 2) {
       const auto posted = co_await server_->post(list);
       if (posted) co_return;
-      const bool is_temporary = posted.error().code >= 500 || posted.error().code == 429;
+      const bool is_temporary = posted.error().code() >= 500 || posted.error().code() == 429;
       if (!is_temporary || attempt == kAuditBatchAttempts || is_stopping_) {
         lost_events += static_cast<std::uint64_t>(count);
-        env_.log.error("the audit webhook did not take {} events: {}", count, posted.error().message);
+        env_.log.error("the audit webhook did not take {} events: {}", count, posted.error().message());
         co_return;
       }
       co_await pause_until(env_.clock.now() + backoff);

@@ -57,11 +57,11 @@ void Authentication::reload_files() {
   for (auto [file, certificates] : {std::pair(&options_.front_proxy.ca, &proxies_), {&options_.client_ca, &clients_}}) {
     if (!has_changed(*file)) continue;
     auto trusted = certificates->trust(file->text);
-    if (!trusted) env_.log.error("the change is ignored: {}: {}", file->path, trusted.error().message);
+    if (!trusted) env_.log.error("the change is ignored: {}: {}", file->path, trusted.error().message());
   }
   if (!has_changed(options_.configuration)) return;
   auto configuration = parse_authentication_configuration(options_.configuration, options_.service_accounts.issuers);
-  if (!configuration) return env_.log.error("the change is ignored: {}", configuration.error().message);
+  if (!configuration) return env_.log.error("the change is ignored: {}", configuration.error().message());
   options_.providers = std::move(configuration->providers);
   list_token_authenticators();
 }

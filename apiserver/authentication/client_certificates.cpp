@@ -30,7 +30,7 @@ Identification ClientCertificates::check(const http::PeerCertificate& certificat
 ClientCertificates::Checked ClientCertificates::verify(const http::PeerCertificate& certificate) const {
   constexpr Duration kRefusedFor = 10s;  // it may not be valid yet
   auto client = authorities_->verify_client(certificate.chain, clock_.wall());
-  if (!client) return {Identification::invalid(client.error().message), clock_.wall() + kRefusedFor};
+  if (!client) return {Identification::invalid(client.error().message()), clock_.wall() + kRefusedFor};
   if (client->common_name.empty()) return {{}, client->not_after};
   User user{client->common_name, client->organizations, client->uid};
   user.extra[kCredentialId] = {"X509SHA256=" + crypto::sha256_hex(certificate.chain.front())};

@@ -1,5 +1,7 @@
 // Reads an AuthenticationConfiguration (apiserver.config.k8s.io): OpenID providers, and the paths for anonymous
 // requests. Refuses unknown fields: to ignore a rule would let in whom it should keep out.
+#include <fmt/format.h>
+
 #include "apiserver/authentication/claim_expressions.hpp"
 #include "apiserver/authentication/options.hpp"
 #include "apiserver/kinds/strategies/strategy.hpp"
@@ -128,7 +130,7 @@ class AuthenticationReader {
     if (expressions) {
       provider.expressions = std::move(*expressions);
     } else if (error_.empty()) {
-      error_ = path + expressions.error().message;
+      error_ = path + expressions.error().message();
     }
   }
 

@@ -77,7 +77,8 @@ Result<void> read_ca_file(const std::string& path, std::string& pem) {
   if (path.empty()) return {};
   auto text = read_user_file(path);
   if (!text) return failure(text.error());
-  if (auto valid = crypto::Authorities::read(*text); !valid) return unusable_flag(path + ": " + valid.error().message);
+  if (auto valid = crypto::Authorities::read(*text); !valid)
+    return unusable_flag(path + ": " + valid.error().message());
   pem = std::move(*text);
   return {};
 }
@@ -199,7 +200,7 @@ Result<void> read_service_account_flags(const AuthenticationFlags& flags, Authen
     auto pem = read_user_file(path);
     if (!pem) return failure(pem.error());
     auto found = crypto::SigningKey::read_all(*pem);
-    if (!found) return unusable_flag(path + ": " + found.error().message);
+    if (!found) return unusable_flag(path + ": " + found.error().message());
     for (const auto& key : *found) {
       if (std::ranges::count(keys, key.id(), &crypto::SigningKey::id) == 0) keys.push_back(key);
     }

@@ -1,6 +1,7 @@
 // The ID tokens of one OpenID provider. The hub fetches the provider's keys when it first needs them, when a token has
 // a signature that none of them made, and when they are old. Source: k8s.io/apiserver/plugin/pkg/authenticator/token.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "apiserver/authentication/authenticator.hpp"
 #include "apiserver/authentication/claim_expressions.hpp"
@@ -139,13 +140,13 @@ class OidcTokens final : public TokenAuthenticator {
   // Returns an error message, or "".
   awaitable<std::string> fetch_keys() {
     const auto discovery = co_await fetch(&discovery_, provider_.discovery_url);
-    if (!discovery) co_return "discovery: " + discovery.error().message;
+    if (!discovery) co_return "discovery: " + discovery.error().message();
     if (text_at(*discovery, "issuer") != provider_.issuer) co_return "discovery: the document is not this issuer's";
     const auto url = text_at(*discovery, "jwks_uri");
     const bool is_printable = std::ranges::all_of(url, [](char c) { return c > ' '; });
     if (!url.starts_with("https://") || !is_printable) co_return "discovery: jwks_uri is not an https URL";
     const auto set = co_await fetch(&key_set_, url);
-    if (!set) co_return "fetching keys: " + set.error().message;
+    if (!set) co_return "fetching keys: " + set.error().message();
     if (!member(*set, "keys").is_array()) co_return "fetching keys: the answer is not a key set";
     keys_ = read_key_set(member(*set, "keys"));
     co_return "";

@@ -83,7 +83,7 @@ Identification ServiceAccountTokens::check_bound(const WebToken& token, const Au
   for (const std::string kind : {"serviceaccount", "secret", about.contains("pod") ? "pod" : "node"}) {
     if (kind != "serviceaccount" && !about.contains(kind)) continue;
     auto object = find_bound_object(about, kind);
-    if (!object) return Identification::invalid(object.error().message);
+    if (!object) return Identification::invalid(object.error().message());
     objects.push_back(*object);
   }
   auto found = Identification::of(account_user(about, text_at(token.claims, "jti")));
@@ -100,7 +100,7 @@ Identification ServiceAccountTokens::check_legacy(const WebToken& token, std::st
   Json about{{"namespace", claim("namespace")}};
   about["serviceaccount"] = Json{{"name", claim("service-account.name")}, {"uid", claim("service-account.uid")}};
   const auto account = find_bound_object(about, "serviceaccount");
-  if (!account) return Identification::invalid(account.error().message);
+  if (!account) return Identification::invalid(account.error().message());
   auto found = Identification::of(account_user(about, ""));
   if (found.user->name != text_at(token.claims, "sub")) return Identification::invalid("sub claim is invalid");
   found.still_holds = while_unchanged({secret, *account}, WallTime::max());

@@ -87,7 +87,7 @@ Result<StaticTokens> parse_token_file(std::string_view text, const std::string& 
     ++number;
     if (line.ends_with('\r')) line.remove_suffix(1);
     const auto fields = token_columns(line);
-    if (!fields) return failure(400, "BadRequest", fmt::format("{}:{}: {}", name, number, fields.error().message));
+    if (!fields) return failure(400, "BadRequest", fmt::format("{}:{}: {}", name, number, fields.error().message()));
     if (fields->front().empty() || (tokens.empty() && are_column_headings(*fields))) continue;
     User user{.name = (*fields)[1], .uid = (*fields)[2]};
     if (fields->size() > 3 && !(*fields)[3].empty()) {

@@ -56,7 +56,7 @@ class WebhookTokens final : public TokenAuthenticator {
     review["spec"] = Json{{"token", token}, {"audiences", wanted}};
     const auto answer = co_await options_.webhook->review(std::move(review));
     if (!answer) {
-      co_return answers_.put(key, Identification::invalid("webhook: " + answer.error().message),
+      co_return answers_.put(key, Identification::invalid("webhook: " + answer.error().message()),
                              clock_.now() + kFailureTtl);
     }
     auto found = read_token_status(member(*answer, "status"), wanted);

@@ -1,7 +1,7 @@
 // Puts questions and decisions into words: those of Kubernetes for clients, and our own for the story.
 #include "apiserver/authorization/decision.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "apiserver/request/request_context.hpp"
 #include "libs/api/status.hpp"
@@ -56,9 +56,9 @@ Status Decision::refusal(const Access& access) const {
   Status status(403, "Forbidden",
                 fmt::format("{} is {} resource {} in API group {} {}{}", object, cannot,
                             api::go_quoted(access.rule_resource()), api::go_quoted(access.group), scope, why));
-  status.name = access.name;
-  status.group = access.group;
-  status.kind = access.resource;
+  status.name() = access.name;
+  status.group() = access.group;
+  status.kind() = access.resource;
   return status;
 }
 

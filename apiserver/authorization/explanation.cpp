@@ -1,6 +1,7 @@
 // The text of `kubeloop why`: every chain from a user through a binding and a role to a rule that allows something. If
 // there is none: the smallest rule that is missing, what comes close, and the commands that would add it. Pure.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 #include "apiserver/authorization/policy.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <set>
 

@@ -35,7 +35,7 @@ awaitable<Decision> Authorizer::ask_webhook(const Access& access) {
   const auto answer = co_await options_.webhook->review(std::move(review));
   Decision decision{.by = "Webhook"};
   if (!answer) {
-    decision.error = "the authorization webhook failed: " + answer.error().message;
+    decision.error = "the authorization webhook failed: " + answer.error().message();
     co_return decision;
   }
   const Json& status = member(*answer, "status");

@@ -115,7 +115,7 @@ http::Response add_notes(HubState& hub, const RequestContext& ctx) {
       rest = end == std::string_view::npos ? std::string_view() : rest.substr(end + 1);
       if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
       auto note = api::parse_json(line);
-      if (!note) return status_response(ctx, api::bad_request("a note is not valid JSON: " + note.error().message));
+      if (!note) return status_response(ctx, api::bad_request("a note is not valid JSON: " + note.error().message()));
       notes.push_back(api::json_text(*note));
     }
   }

@@ -4,6 +4,7 @@
 #include "apiserver/authentication/authentication.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "apiserver/hub/filters.hpp"
 #include "apiserver/request/responses.hpp"

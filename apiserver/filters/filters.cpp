@@ -52,7 +52,7 @@ Verdict check_serving(ServingState& serving, RequestContext& ctx) {
   if (serving.is_started && !serving.is_stopping) return std::nullopt;
   Status status(503, "ServiceUnavailable",
                 serving.is_stopping ? "apiserver is shutting down" : "apiserver is starting: its data is being read");
-  status.retry_after_seconds = 1;
+  status.retry_after_seconds() = 1;
   return status_response(ctx, status);
 }
 

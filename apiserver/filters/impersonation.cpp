@@ -1,6 +1,7 @@
 // The filter that lets a user act as another one (`kubectl --as`). authorization/impersonation.hpp says which
 // permissions the sender needs. Source: the filters for impersonation in k8s.io/apiserver.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <strings.h>
 
 #include <algorithm>

@@ -56,7 +56,7 @@ class LogMessages final : public http::BodyReader {
 http::Response log_over_websocket(const http::Headers& request_headers, http::Response log) {
   static constexpr std::string_view kKnown[] = {"binary.k8s.io", "base64.binary.k8s.io", ""};
   const auto protocol = http::choose_protocol(http::offered_protocols(request_headers), kKnown);
-  if (!protocol) return http::Response(protocol.error().code, "text/plain", protocol.error().message + "\n");
+  if (!protocol) return http::Response(protocol.error().code(), "text/plain", protocol.error().message() + "\n");
   auto response = http::accepted_websocket(request_headers, *protocol);
   response.body = std::make_unique<LogMessages>(std::move(log), protocol->starts_with("base64."));
   return response;

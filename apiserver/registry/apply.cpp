@@ -3,6 +3,7 @@
 #include "libs/api/apply/managed_fields.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "apiserver/audit/auditor.hpp"
 #include "apiserver/hub/output.hpp"
@@ -58,7 +59,7 @@ Result<Json> parse_configuration(RequestContext& ctx) {
   std::vector<std::string> duplicates;
   if (auto json = api::parse_json(body, &duplicates); json && duplicates.empty()) return json;
   auto documents = api::parse_yaml(body, "yaml", api::RepeatedKeys::kUseLast);
-  if (!documents) return failure(unreadable_configuration(shown_yaml_error(documents.error().message)));
+  if (!documents) return failure(unreadable_configuration(shown_yaml_error(documents.error().message())));
   if (documents->empty()) return Json::object();
   auto& first = documents->front();
   const auto mode = ctx.url.get("fieldValidation");
@@ -117,7 +118,7 @@ Result<Json> make_applied(RequestContext& ctx, const Endpoint& endpoint, const J
                      : api::decode_document(*ctx.schema, kind, std::move(*applied), api::Wording::kStrategicMerge);
   if (!decoded) {
     return failure(api::plain_error(fmt::format("failed to convert new object ({}) to proper version: {}",
-                                                api::shown_identity(configuration), decoded.error().message)));
+                                                api::shown_identity(configuration), decoded.error().message())));
   }
   for (const auto& [map, key] : nulls) decoded->object["metadata"][map][key] = nullptr;
   api::apply_defaults(*kind.type, decoded->object);

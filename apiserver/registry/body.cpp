@@ -65,10 +65,10 @@ Result<void> check_user_extra(const api::KindInfo& kind, const Json& object) {
 Result<api::Decoded> decode_custom_json(const api::KindInfo& kind, const std::string& body) {
   std::vector<std::string> duplicates;
   auto document = api::parse_json(body, &duplicates);
-  if (!document && document.error().code != 400) return failure(document.error());
+  if (!document && document.error().code() != 400) return failure(document.error());
   if (!document) {
     return failure(
-        api::unrecognized(kind, "couldn't get version/kind; json parse error: " + document.error().message, body));
+        api::unrecognized(kind, "couldn't get version/kind; json parse error: " + document.error().message(), body));
   }
   auto decoded = decode_custom_body(custom_kind(kind), std::move(*document), body);
   if (decoded) decoded->warnings.insert(decoded->warnings.begin(), duplicates.begin(), duplicates.end());
@@ -87,7 +87,7 @@ Result<api::Decoded> decode(const RequestContext& ctx, BodyType type, const api:
       return api::decode_protobuf(schema, kind, body);
     case BodyType::kYaml: {
       auto documents = api::parse_yaml(body, "body", api::RepeatedKeys::kUseLast);
-      if (!documents) return failure(api::unrecognized(kind, yaml_error(documents.error().message, body), body));
+      if (!documents) return failure(api::unrecognized(kind, yaml_error(documents.error().message(), body), body));
       if (documents->empty()) return failure(api::bad_request("the body has no YAML document"));
       auto& first = documents->front();  // as in Kubernetes, further ones are ignored
       auto decoded = kind.custom ? decode_custom_body(custom_kind(kind), std::move(first.value), body)
@@ -238,7 +238,7 @@ namespace {
 
 // A DELETE decodes its options in another way than other requests their bodies, so the errors have other texts.
 Status unreadable_options(Status error) {
-  auto& message = error.message;
+  auto& message = error.message();
   constexpr std::string_view kUnrecognized = "the object provided is unrecognized (must be of type DeleteOptions): ";
   constexpr std::string_view kOtherKind = " cannot be handled as a DeleteOptions: converting ";
   if (message.starts_with(kUnrecognized)) {

@@ -220,7 +220,7 @@ awaitable<Result<void>> charge_one(HubPtr hub, RequestPtr ctx, Endpoint quotas, 
   call->make_wanted = [charge](const Json* current) { return charged(*current, *charge); };
   auto written = co_await update_status_as_part(hub, ctx, call);
   // 404: the quota has been deleted in the meantime.
-  if (written || written.error().code == 404) co_return Result<void>();
+  if (written || written.error().code() == 404) co_return Result<void>();
   co_return std::unexpected(written.error());
 }
 

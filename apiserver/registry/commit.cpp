@@ -100,7 +100,7 @@ StoredObjectPtr dry_run_result(const Write& write, const StoredObjectPtr& curren
 }
 
 bool is_conflict(const Status& status) {
-  return status.code == 409;
+  return status.code() == 409;
 }
 
 }  // namespace kubeloop::apiserver

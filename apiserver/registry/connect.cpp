@@ -284,7 +284,7 @@ awaitable<http::Response> connect(HubPtr hub, RequestPtr ctx, Endpoint endpoint)
       co_return status_response(*ctx, log_refusal(answer->code, answer->text()));
     }
     if (answer && !is_silent) co_return std::move(*answer);
-    if (!answer && !answer.error().message.empty()) why = answer.error().message;
+    if (!answer && !answer.error().message().empty()) why = answer.error().message();
   }
   co_return status_response(*ctx, unreachable(*ctx, location, why));
 }

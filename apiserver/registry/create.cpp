@@ -219,7 +219,7 @@ awaitable<http::Response> create(HubPtr hub, RequestPtr ctx, Endpoint endpoint) 
     auto created = co_await create_decoded(hub, ctx, endpoint, std::move(*object));
     if (created) co_return object_response(*ctx, endpoint, *output, 201, (*created)->object, hub->env.clock.wall());
     // Another creation that was under way has drawn the same name.
-    const bool draws_again = is_name_generated && created.error().reason == "AlreadyExists";
+    const bool draws_again = is_name_generated && created.error().reason() == "AlreadyExists";
     const bool decides_again = is_outdated(created.error()) && attempt < kMaxUpdateAttempts;
     if (!decides_again && (!draws_again || attempt >= kMaxNameAttempts))
       co_return status_response(*ctx, created.error());

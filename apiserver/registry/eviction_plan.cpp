@@ -32,7 +32,7 @@ Status violation(int retry_after_seconds, std::string detail) {
   StatusCause cause;
   cause.reason = "DisruptionBudget";
   cause.message = std::move(detail);
-  status.causes.push_back(std::move(cause));
+  status.causes().push_back(std::move(cause));
   return status;
 }
 

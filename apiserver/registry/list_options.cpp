@@ -189,7 +189,7 @@ Result<ListOptions> read_list_options(const RequestContext& ctx, const Endpoint&
   auto revision = parse_revision(out.resource_version);
   if (!revision) {
     if (is_watch) return std::unexpected(revision.error());
-    return failure(api::bad_request("invalid resource version: " + revision.error().message));
+    return failure(api::bad_request("invalid resource version: " + revision.error().message()));
   }
   out.revision = *revision;
   return out;

@@ -197,7 +197,7 @@ Result<Patch> decode_patch(const RequestContext& ctx) {
   Patch out;
   out.kind = *kind;
   auto body = api::parse_json(ctx.request.body, &out.duplicates);
-  if (!body) return failure(unreadable_patch(out.kind, body.error().message));
+  if (!body) return failure(unreadable_patch(out.kind, body.error().message()));
   if (out.kind == PatchKind::kJson) replace_null_operations(*body);
   const auto why = shape_error(out.kind, *body, ctx.url.get("fieldValidation") != "Ignore");
   if (!why.empty()) return failure(unreadable_patch(out.kind, why));
@@ -221,7 +221,7 @@ Result<Json> apply_patch(RequestContext& ctx, const api::Schema& schema, const a
       patch.kind == PatchKind::kStrategicMerge ? api::Wording::kStrategicMerge : api::Wording::kPatchedDocument;
   auto decoded = kind.custom ? decode_custom_object(custom_kind(kind), std::move(*patched))
                              : api::decode_document(schema, kind, std::move(*patched), wording);
-  if (!decoded) return invalid(decoded.error().message);
+  if (!decoded) return invalid(decoded.error().message());
   auto warnings = patch.duplicates;
   warnings.insert(warnings.end(), decoded->warnings.begin(), decoded->warnings.end());
   if (auto ok = apply_field_validation(ctx, kind, warnings); !ok) {

@@ -60,7 +60,7 @@ awaitable<Result<Snapshot>> continue_list(HubPtr hub, Endpoint endpoint, std::st
   out.revision = static_cast<Revision>(token->revision);
   auto objects = hub->objects.list_at(out.prefix, start, out.revision);
   if (!objects) {
-    if (objects.error().code != 410) co_return std::unexpected(objects.error());
+    if (objects.error().code() != 410) co_return std::unexpected(objects.error());
     co_return failure(api::expired(kContinueExpired, continue_at_latest(*token)));
   }
   out.objects = std::move(*objects);
@@ -92,7 +92,7 @@ awaitable<Result<Snapshot>> take_snapshot(HubPtr hub, Endpoint endpoint, std::st
   out.revision = wanted;
   auto objects = hub->objects.list_at(out.prefix, out.prefix, wanted);
   if (!objects) {
-    co_return failure(objects.error().code == 410 ? api::list_expired() : objects.error());
+    co_return failure(objects.error().code() == 410 ? api::list_expired() : objects.error());
   }
   out.objects = std::move(*objects);
   co_return out;
@@ -104,7 +104,7 @@ namespace {
 awaitable<Result<StoredObjectPtr>> load_content(HubPtr hub, StoredObjectPtr object) {
   if (object->object && object->header) co_return object;
   auto change = co_await hub->store.change_at(object->revision, object->key);
-  if (!change) co_return failure(change.error().code == 410 ? api::list_expired() : change.error());
+  if (!change) co_return failure(change.error().code() == 410 ? api::list_expired() : change.error());
   auto out = std::make_shared<StoredObject>(*object);
   out->header = change->header;
   out->object = change->object;

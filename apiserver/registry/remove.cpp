@@ -59,9 +59,9 @@ awaitable<std::optional<Result<Removed>>> execute_deletion(HubPtr hub, RequestPt
   auto removed = co_await commit_write(hub, ctx, std::move(write));
   if (!removed && is_conflict(removed.error())) co_return std::nullopt;
   // A 503 would say that nothing has been written.
-  if (!removed && is_marked && removed.error().code == 503) {
+  if (!removed && is_marked && removed.error().code() == 503) {
     co_return failure(
-        api::timeout("the object is marked for deletion, but not removed yet: " + removed.error().message));
+        api::timeout("the object is marked for deletion, but not removed yet: " + removed.error().message()));
   }
   if (!removed) co_return std::unexpected(removed.error());
   out.object = *removed;
@@ -198,7 +198,7 @@ awaitable<http::Response> remove_collection(HubPtr hub, RequestPtr ctx, Endpoint
     auto name = object->header->name;
     auto removed = co_await remove_one(hub, ctx, endpoint, namespace_, name, *options);
     // 404: another client has deleted it in the meantime.
-    if (!removed && removed.error().code != 404 && !first_error) first_error = removed.error();
+    if (!removed && removed.error().code() != 404 && !first_error) first_error = removed.error();
   }
   if (first_error) co_return status_response(*ctx, *first_error);
   co_return co_await page_response(hub, ctx, endpoint, *output, shared);

@@ -201,7 +201,7 @@ Result<Json> applied_scale(const RequestContext& ctx, bool is_custom, const Json
   if (is_custom && is_changed) return failure(unconverted_custom_scale(step));
   auto decoded = api::decode_document(*ctx.schema, scale_kind(), std::move(*scale), api::Wording::kStrategicMerge);
   if (decoded) return std::move(decoded->object);
-  return failure(api::plain_error(fmt::format("failed to {} to proper version: {}", step, decoded.error().message)));
+  return failure(api::plain_error(fmt::format("failed to {} to proper version: {}", step, decoded.error().message())));
 }
 
 Result<MakeScale> read_applied_scale(const RequestPtr& ctx, bool is_custom, const api::FieldManager& manager) {

@@ -108,12 +108,12 @@ awaitable<Result<Revision>> commit_shared(HubPtr hub, Write write, const Contain
 
 Status outdated(std::string message) {
   Status status(409, "Conflict", std::move(message));
-  status.causes.push_back({kOutdatedCause, status.message, ""});
+  status.causes().push_back({kOutdatedCause, status.message(), ""});
   return status;
 }
 
 bool is_outdated(const Status& status) {
-  return status.code == 409 && !status.causes.empty() && status.causes.front().reason == kOutdatedCause;
+  return status.code() == 409 && !status.causes().empty() && status.causes().front().reason == kOutdatedCause;
 }
 
 }  // namespace kubeloop::apiserver

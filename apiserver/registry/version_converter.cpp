@@ -29,7 +29,7 @@ Result<api::VersionedObject> convert_built_in(const Endpoint& known, Json object
   if (!from || !to) return api::VersionedObject();
   auto decoded =
       api::decode_document(release_schema(known), *from->kind, std::move(object), api::Wording::kStrategicMerge);
-  if (!decoded) return failure(api::plain_error(decoded.error().message));
+  if (!decoded) return failure(api::plain_error(decoded.error().message()));
   Json& converted = decoded->object;
   api::add_zero_values(*from->kind->type, converted);
   from->to_stored(converted);

@@ -1,7 +1,7 @@
 // Reads a configuration file of the API server, such as an audit policy, and reports mistakes with their position.
 // Unknown fields are errors: a misspelt one would silently change what is recorded or encrypted. Pure.
 #pragma once
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <string>

@@ -1,7 +1,7 @@
 // Implements the events of the flow log: which kind has which fields, their form as lines of JSON, and their digest.
 #include "apiserver/request/flow_event.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

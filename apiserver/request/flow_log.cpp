@@ -1,7 +1,7 @@
 // Implements the flow log: its ring buffer, waiting for new events, and the digest over all events.
 #include "apiserver/request/flow_log.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <ranges>

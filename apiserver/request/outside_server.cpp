@@ -33,7 +33,7 @@ class IdentifiedTransport final : public http::Transport {
     if (!token.empty()) request.headers.set("Authorization", "Bearer " + token);
     const auto call = fmt::format("{} \"{}{}\": ", request.method == "GET" ? "Get" : "Post", origin_, request.target);
     auto answer = co_await inner_->send(std::move(request));
-    if (!answer) answer.error().message.insert(0, call);
+    if (!answer) answer.error().message().insert(0, call);
     co_return answer;
   }
 
@@ -72,7 +72,7 @@ Result<std::shared_ptr<OutsideServer>> OutsideServer::open(Env env, const std::s
                     file->ignored_key);
   }
   auto server = open_outside_server(std::move(env), std::move(*file));
-  if (!server) return failure(400, "BadRequest", kubeconfig_path + ": " + server.error().message);
+  if (!server) return failure(400, "BadRequest", kubeconfig_path + ": " + server.error().message());
   (*server)->target_ = cleaned_webhook_target((*server)->target_);
   return server;
 }
@@ -118,7 +118,7 @@ awaitable<Result<nlohmann::json>> OutsideServer::review(nlohmann::json question,
   // Names and tokens come from headers, which need not be UTF-8.
   const auto text = question.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   auto answer = co_await post(text);
-  for (int tries = 1; tries < kTries && !answer && (answer.error().code >= 500 || answer.error().code == 429);
+  for (int tries = 1; tries < kTries && !answer && (answer.error().code() >= 500 || answer.error().code() == 429);
        ++tries) {
     co_await sleep_for(env_, pause);
     pause += pause / 2;

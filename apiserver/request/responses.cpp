@@ -68,10 +68,10 @@ http::Response status_response(const RequestContext& ctx, const Status& status) 
   auto text = api::status_json(status);
   // Kubernetes indents the JSON that a client gets although it asked for something else.
   const bool is_fallback = !negotiate(ctx.request.headers.get("Accept"), false);
-  auto response = is_fallback ? http::Response(status.code, "application/json", indent_json(text) + "\n")
-                              : json_response(ctx, status.code, std::move(text));
-  if (status.retry_after_seconds > 0) {
-    response.headers.set("Retry-After", std::to_string(status.retry_after_seconds));
+  auto response = is_fallback ? http::Response(status.code(), "application/json", indent_json(text) + "\n")
+                              : json_response(ctx, status.code(), std::move(text));
+  if (status.retry_after_seconds() > 0) {
+    response.headers.set("Retry-After", std::to_string(status.retry_after_seconds()));
   }
   return response;
 }

@@ -92,7 +92,7 @@ Result<WebhookKubeconfig> load_webhook_kubeconfig(const std::string& path) {
   const nlohmann::json cluster = kubeconfig_entry(document, "cluster", out.config.cluster_name);
   out.proxy_url = api::text_at(cluster, "proxy-url");
   const auto read = read_webhook_user(kubeconfig_entry(document, "user", out.config.user_name), folder, out);
-  if (!read) return failure(400, "BadRequest", path + ": " + read.error().message);
+  if (!read) return failure(400, "BadRequest", path + ": " + read.error().message());
   return out;
 }
 

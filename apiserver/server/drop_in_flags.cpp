@@ -18,7 +18,7 @@ bool is_loopback_or_any(const std::string& address) {
 
 std::string check_runtime_config(const std::string& text) {
   const auto schema = schema_with_flags({.runtime_config = text});
-  return schema ? "" : schema.error().message;
+  return schema ? "" : schema.error().message();
 }
 
 }  // namespace

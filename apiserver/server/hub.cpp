@@ -21,9 +21,9 @@ awaitable<Result<void>> ensure_part(HubPtr hub, const SystemPart* part) {
   for (bool is_first_attempt = true;; is_first_attempt = false) {
     auto made = co_await part->ensure(hub);
     if (made || !hub->store.shared() || hub->serving.is_stopping) co_return made;
-    const bool is_passing = made.error().code == 503 || made.error().code == 504;
+    const bool is_passing = made.error().code() == 503 || made.error().code() == 504;
     if (is_first_attempt || !is_passing)
-      hub->env.log.error("a system object cannot be written: {}", made.error().message);
+      hub->env.log.error("a system object cannot be written: {}", made.error().message());
     if (!is_passing) co_return Result<void>();
     co_await sleep_for(hub->env, kPauseWhileStarting);
   }

@@ -35,9 +35,9 @@ Result<void> check_custom_request(RequestContext& ctx, const api::KindInfo& kind
   const bool is_of_object = info.verb == "get" || info.verb == "update" || info.verb == "patch";
   if (is_of_subresource && !is_of_object) {
     Status status = api::not_found(kind.full_name, "");  // for its details
-    status.code = 405;
-    status.reason = "MethodNotAllowed";
-    status.message = info.verb + " is not supported on resources of kind " + api::go_quoted(kind.full_name);
+    status.code() = 405;
+    status.reason() = "MethodNotAllowed";
+    status.message() = info.verb + " is not supported on resources of kind " + api::go_quoted(kind.full_name);
     return failure(std::move(status));
   }
   if (is_of_object && info.name.empty()) return failure(api::bad_request("name must be provided"));

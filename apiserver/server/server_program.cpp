@@ -37,7 +37,7 @@ namespace {
 
 std::string check_pod_ports(const std::string& text) {
   const auto ports = parse_handed_ports(text);
-  return ports ? "" : ports.error().message;
+  return ports ? "" : ports.error().message();
 }
 
 // Adds a flag that `parse` reads into `ranges`. `parse` returns an error message, or "".
@@ -230,7 +230,7 @@ awaitable<void> start(Program* program, const ServerProgramOptions* options) {
   if (started && !program->is_stopping) started = co_await program->hub.start();
   if (program->is_stopping) co_return;
   if (!started) {
-    program->env.log.error("the store cannot be read: {}", started.error().message);
+    program->env.log.error("the store cannot be read: {}", started.error().message());
     program->exit_code = kFailed;
     program->end.notify();
     co_return;
@@ -273,9 +273,9 @@ awaitable<void> stop_at_end(Program* program, asio::io_context* context) {
 }
 
 int fail(const ServerProgramOptions& options, const Log& log, const Status& status) {
-  log.error("{}", status.message);
-  if (!options.log_file.empty()) fmt::print(stderr, "apiserver: {}\n", status.message);
-  return status.reason == "AddressInUse" ? kInUse : kFailed;
+  log.error("{}", status.message());
+  if (!options.log_file.empty()) fmt::print(stderr, "apiserver: {}\n", status.message());
+  return status.reason() == "AddressInUse" ? kInUse : kFailed;
 }
 
 // Raises this process's limit for open files, which is often only 1024, and keeps the connections below it.

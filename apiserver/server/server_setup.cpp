@@ -67,7 +67,7 @@ awaitable<Result<void>> check_store_fits_release(const Env& env, Store& store, c
   const auto objects = co_await read_objects(env, store);
   if (!objects) co_return Result<void>();  // the hub says why
   auto fits = check_objects_fit(*objects, options.release, options.feature_gates);
-  if (!fits) fits.error().message += "; no data was changed. Go back to the newer image, and remove them first";
+  if (!fits) fits.error().message() += "; no data was changed. Go back to the newer image, and remove them first";
   co_return fits;
 }
 

@@ -109,13 +109,13 @@ awaitable<Result<void>> load(HubPtr hub) {
 awaitable<void> follow_changes(HubPtr hub) {
   for (;;) {
     auto changes = co_await hub->store.changes_after(hub->objects.revision(), kChangesPerRead);
-    if (!changes && changes.error().code == 410 && hub->store.shared()) {
+    if (!changes && changes.error().code() == 410 && hub->store.shared()) {
       const auto base = co_await hub->store.base();
       if (base) begin_again(*hub, *base);
       continue;
     }
     if (!changes) {
-      hub->env.log.error("the store's changes cannot be read: {}", changes.error().message);
+      hub->env.log.error("the store's changes cannot be read: {}", changes.error().message());
       co_await sleep_for(hub->env, kPauseAfterFailedRead);
       continue;
     }

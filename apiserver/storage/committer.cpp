@@ -38,7 +38,7 @@ Committer::WriteId Committer::submit(Write write) {
   bool is_full = waiting_rows_ >= limits_.waiting_rows || waiting_bytes_ + bytes > limits_.waiting_bytes;
   if (is_full && waiting_rows_ > 0) {
     Status status(429, "TooManyRequests", "too many writes are waiting for the disk");
-    status.retry_after_seconds = 1;
+    status.retry_after_seconds() = 1;
     answer(id, failure(std::move(status)));
     return id;
   }
@@ -137,7 +137,7 @@ void Committer::finish_group() {
 
 void Committer::abort(const Status& reason) {
   if (!error_.empty()) return;
-  error_ = reason.message.empty() ? "disk error" : reason.message;
+  error_ = reason.message().empty() ? "disk error" : reason.message();
   std::vector<WriteId> ids = std::move(group_ids_);
   for (const Waiting& waiting : queue_) ids.push_back(waiting.id);
   for (const auto& [key, deque] : blocked_) {

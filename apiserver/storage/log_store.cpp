@@ -208,7 +208,7 @@ void LogStore::State::finish_compaction_step(Revision target, const Result<bool>
 void LogStore::State::fail(const Status& reason) {
   committer.abort(reason);
   deliver();
-  for (auto& compaction : compactions) compaction.answer->give(failure(500, "InternalError", reason.message));
+  for (auto& compaction : compactions) compaction.answer->give(failure(500, "InternalError", reason.message()));
   compactions.clear();
 }
 

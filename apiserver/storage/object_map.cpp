@@ -52,8 +52,8 @@ std::string_view prefix_of_kind(std::string_view key) {
 
 Status too_large(Revision wanted, Revision current) {
   Status status(504, "Timeout", fmt::format("Timeout: Too large resource version: {}, current: {}", wanted, current));
-  status.causes.push_back(StatusCause{"ResourceVersionTooLarge", "Too large resource version", ""});
-  status.retry_after_seconds = 1;
+  status.causes().push_back(StatusCause{"ResourceVersionTooLarge", "Too large resource version", ""});
+  status.retry_after_seconds() = 1;
   return status;
 }
 

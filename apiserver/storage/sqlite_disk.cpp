@@ -60,7 +60,7 @@ Result<void> SqliteDisk::prepare() {
   };
   for (const Text& text : texts) {
     auto statement = file_->prepare(text.sql);
-    if (!statement) return failure(corrupt_file(*file_, statement.error().message));
+    if (!statement) return failure(corrupt_file(*file_, statement.error().message()));
     *text.statement = std::move(*statement);
   }
   return {};
@@ -71,7 +71,7 @@ Result<void> SqliteDisk::prepare() {
 Result<void> SqliteDisk::load(Revision head, DiskContents& contents) {
   auto damaged = [this](const Status& status) {
     bool is_corrupt = file_->is_corrupt(file_->last_code());
-    return failure(is_corrupt ? corrupt_file(*file_, status.message) : status);
+    return failure(is_corrupt ? corrupt_file(*file_, status.message()) : status);
   };
   Revision expected_keys = 0;
   struct Number {
@@ -126,7 +126,7 @@ Result<void> SqliteDisk::load(Revision head, DiskContents& contents) {
 // still possible.
 std::unexpected<Status> SqliteDisk::fail(Status status) {
   if (error_.empty()) {
-    error_ = status.message;
+    error_ = status.message();
     file_->rollback();
     auto ignored = overwrite_failed_commit();
   }
@@ -188,7 +188,7 @@ Result<void> SqliteDisk::checkpoint() {
 
 Result<Change> SqliteDisk::row(const SqliteStatement& statement) const {
   auto change = read_row(statement);
-  if (!change) return failure(corrupt_file(*file_, change.error().message));
+  if (!change) return failure(corrupt_file(*file_, change.error().message()));
   return change;
 }
 

@@ -181,9 +181,9 @@ Status corrupt_file(const SqliteFile& file, const std::string& detail) {
 
 Result<void> prepare_format(SqliteFile& file, const SqliteExpectations& expected) {
   auto prepared = prepare_database(file, expected);
-  bool has_message = !prepared && prepared.error().message.starts_with("database ");
+  bool has_message = !prepared && prepared.error().message().starts_with("database ");
   if (prepared || has_message || !file.is_corrupt(file.last_code())) return prepared;
-  return failure(corrupt_file(file, prepared.error().message));
+  return failure(corrupt_file(file, prepared.error().message()));
 }
 
 }  // namespace kubeloop::apiserver

@@ -185,7 +185,7 @@ Result<RepairReport> repair_database(const std::string& directory) {
     report.objects = *sound;
     return report;
   }
-  if (sound.error().reason != kDamaged) return failure(sound.error());
+  if (sound.error().reason() != kDamaged) return failure(sound.error());
   try {
     return rebuild(directory);
   } catch (const fs::filesystem_error& error) {

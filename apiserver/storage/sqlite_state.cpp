@@ -75,7 +75,7 @@ Result<SqliteState> read_sqlite_state(const std::string& directory) {
   // One folder for all readers, so that those who are killed do not fill the disk.
   const std::string work = directory + "/copy";
   auto lock = DirectoryLock::take(work);
-  for (int attempt = 1; !lock && lock.error().code == 409 && attempt < kCopyLockAttempts; ++attempt) {
+  for (int attempt = 1; !lock && lock.error().code() == 409 && attempt < kCopyLockAttempts; ++attempt) {
     std::this_thread::sleep_for(kCopyPause);
     lock = DirectoryLock::take(work);
   }
@@ -120,7 +120,7 @@ Result<void> copy_open_database(const std::string& directory, const std::string&
   for (int attempt = 1;; ++attempt) {
     remove_copied_database(work);
     auto copied = copy_database(directory, work);
-    if (copied || copied.error().code != 409 || attempt == kCopyAttempts) return copied;
+    if (copied || copied.error().code() != 409 || attempt == kCopyAttempts) return copied;
     std::this_thread::sleep_for(kCopyPause);
   }
 }

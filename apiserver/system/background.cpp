@@ -58,7 +58,7 @@ awaitable<void> compact_store(HubPtr hub) {
     }
     auto done = co_await hub->store.compact(target);
     if (!done) {
-      hub->env.log.warning("compaction to revision {} failed: {}", target, done.error().message);
+      hub->env.log.warning("compaction to revision {} failed: {}", target, done.error().message());
       continue;
     }
     // If it was another server's turn, follow_changes() learns how far that one has compacted.
@@ -75,7 +75,7 @@ awaitable<void> limit_history(HubPtr hub) {
     if (target <= hub->objects.compacted()) continue;
     const auto done = co_await hub->store.compact(target);
     if (done) forget_revisions_before(*hub, target);
-    if (!done) hub->env.log.warning("compaction to revision {} failed: {}", target, done.error().message);
+    if (!done) hub->env.log.warning("compaction to revision {} failed: {}", target, done.error().message());
   }
 }
 

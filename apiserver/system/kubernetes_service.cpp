@@ -138,7 +138,7 @@ awaitable<Result<void>> repair_or_create(HubPtr hub, const char* group, const ch
     return object;
   };
   auto updated = co_await run_update(hub, ctx, call);
-  bool is_settled = updated || is_conflict(updated.error()) || updated.error().code == 404;
+  bool is_settled = updated || is_conflict(updated.error()) || updated.error().code() == 404;
   if (!is_settled) co_return std::unexpected(updated.error());
   co_return Result<void>();
 }
@@ -182,7 +182,7 @@ awaitable<void> maintain_kubernetes_service(HubPtr hub) {
     if (done && round % kRoundsPerMinute == 0)
       done = co_await restore_flow_control_objects(hub, &flow_control_revisions);
     const bool is_reported = hub->store.shared() && !hub->store.write_error().empty();  // by recover_store()
-    if (!done && !is_reported) hub->env.log.warning("a system object cannot be repaired: {}", done.error().message);
+    if (!done && !is_reported) hub->env.log.warning("a system object cannot be repaired: {}", done.error().message());
   }
 }
 

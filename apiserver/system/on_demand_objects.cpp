@@ -86,7 +86,7 @@ bool needs_on_demand_objects(const HubState& hub, const RequestContext& ctx) {
 awaitable<void> prepare_on_demand_objects(HubPtr hub, RequestPtr ctx) {
   auto work = ctx->info.resource == "ipaddresses" ? write_address_objects(hub) : prepare_metrics_api_service(hub, ctx);
   const auto done = co_await std::move(work);
-  if (!done) hub->env.log.warning("the {} cannot be written: {}", ctx->info.resource, done.error().message);
+  if (!done) hub->env.log.warning("the {} cannot be written: {}", ctx->info.resource, done.error().message());
 }
 
 awaitable<Result<void>> refresh_address_objects(HubPtr hub) {

@@ -111,7 +111,7 @@ Result<Write> read_record(Unpacker& reader, const EncryptionConfiguration& keys)
   write.expires_at_ms = static_cast<std::int64_t>(reader.number());
   const auto opened = keys.unseal(resource, reader.text(), write.key);
   if (!opened) {
-    return failure(400, "BadRequest", fmt::format("{}: {}", printable_line(write.key), opened.error().message));
+    return failure(400, "BadRequest", fmt::format("{}: {}", printable_line(write.key), opened.error().message()));
   }
   Unpacker parts(opened->plain);
   auto header = decode_header(parts.text());
@@ -139,7 +139,8 @@ awaitable<void> restore_some(Store* store, std::shared_ptr<Restore> restore) {
     const auto written = co_await store->commit(std::move(write));
     if (written) continue;
     const auto& error = written.error();
-    restore->outcome = failure(error.code, error.reason, fmt::format("{}: {}", printable_line(key), error.message));
+    restore->outcome =
+        failure(error.code(), error.reason(), fmt::format("{}: {}", printable_line(key), error.message()));
   }
 }
 
@@ -178,7 +179,7 @@ Result<void> write_snapshot(const std::string& path, std::string_view objects, c
     return failure(500, "InternalError", path + ": cannot be written: it is not a regular file");
   fs::permissions(path, fs::perms::owner_read | fs::perms::owner_write, absent);  // the new file inherits them
   auto written = write_file(path, bytes);
-  if (!written) written.error().message.insert(path.size(), ": cannot be written");
+  if (!written) written.error().message().insert(path.size(), ": cannot be written");
   return written ? sync_path(fs::path(path).parent_path()) : written;
 }
 
@@ -203,13 +204,13 @@ Result<SnapshotContents> read_snapshot(const std::string& path, const Encryption
     const std::string name(reader.text());
     const auto opened = keys.unseal("secrets", reader.text(), name);
     if (!reader.is_good()) return refuse("its files are malformed");
-    if (!opened) return refuse(fmt::format("{}: {}", printable_line(name), opened.error().message));
+    if (!opened) return refuse(fmt::format("{}: {}", printable_line(name), opened.error().message()));
     files[name] = Unpacker(opened->plain).text();
   }
   if (format == 2) snapshot.files = std::move(files);
   while (!reader.rest().empty()) {
     auto write = read_record(reader, keys);
-    if (!write) return refuse(write.error().message);
+    if (!write) return refuse(write.error().message());
     snapshot.objects.push_back(std::move(*write));
   }
   return snapshot;

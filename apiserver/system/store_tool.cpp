@@ -184,7 +184,7 @@ int run_store_tool(int argc, char** argv) {
   const char* store = std::getenv(kNodeStoreVariable);
   if (text) text = use_store_tool(store ? store : "", arguments, *text);
   if (text && std::fwrite(text->data(), 1, text->size(), stdout) == text->size() && std::fflush(stdout) == 0) return 0;
-  fmt::print(stderr, "{}\n", text ? "the output cannot be written" : printable_line(text.error().message));
+  fmt::print(stderr, "{}\n", text ? "the output cannot be written" : printable_line(text.error().message()));
   return 1;
 }
 

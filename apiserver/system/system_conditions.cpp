@@ -62,7 +62,7 @@ awaitable<void> write_condition(HubPtr hub, const char* group, const char* plura
   };
   // If it fails, the next change of the object repeats it.
   auto updated = co_await run_update(hub, ctx, call);
-  if (!updated) hub->env.log.debug("the condition of {} cannot be set: {}", name, updated.error().message);
+  if (!updated) hub->env.log.debug("the condition of {} cannot be set: {}", name, updated.error().message());
 }
 
 Json dangling_condition(const std::string& priority_level, bool exists, WallTime now) {

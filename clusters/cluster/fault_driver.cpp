@@ -30,7 +30,7 @@ awaitable<Result<void>> FaultDriver::begin(Fault fault) {
   attempt.at = env_.clock.now();
   attempt.fault = fault;
   auto id = co_await cluster_.begin_fault(fault);
-  if (!id) attempt.error = id.error().message;
+  if (!id) attempt.error = id.error().message();
   attempts_.push_back(std::move(attempt));
   if (!id) co_return failure(id.error());
   if (is_momentary(fault)) {

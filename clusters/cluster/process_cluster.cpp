@@ -113,7 +113,7 @@ awaitable<Result<void>> ProcessCluster::start_component(std::string name) {
   // So that the next step can write. While another member is dead or frozen, it does not wait for that one.
   if (is_etcd_name(name)) {
     const auto ready = co_await wait_for_etcd(env_, directory_, record_);
-    if (!ready && ready.error().code == 504) co_return ready;
+    if (!ready && ready.error().code() == 504) co_return ready;
   }
   co_return Result<void>();
 }
@@ -156,10 +156,10 @@ awaitable<void> ProcessCluster::stop() {
   co_await stop_daemons(env_, record_);
   if (record_.plane.has_etcd && record_.plane.etcd_members == 0) {
     const auto erased = co_await erase_etcd_keys(env_, record_.etcd);
-    if (!erased) env_.log.warning("etcd keeps the keys below {}: {}", record_.etcd.prefix, erased.error().message);
+    if (!erased) env_.log.warning("etcd keeps the keys below {}: {}", record_.etcd.prefix, erased.error().message());
   }
   auto removed = directory_.remove(record_);
-  if (!removed) env_.log.warning("{}", removed.error().message);
+  if (!removed) env_.log.warning("{}", removed.error().message());
 }
 
 }  // namespace kubeloop::simulator

@@ -30,7 +30,7 @@ awaitable<void> ProcessCluster::restart_later(std::string name, Duration pause, 
   const auto is_alive = [this](const std::string& process) { return is_daemon_alive(record_, process); };
   if (std::ranges::all_of(processes_of(record_.plane, name), is_alive)) co_return;
   auto started = co_await start_component(name);
-  if (!started) env_.log.warning("{}", started.error().message);
+  if (!started) env_.log.warning("{}", started.error().message());
 }
 
 awaitable<void> ProcessCluster::flap(std::string node, Duration every, std::uint64_t id) {
@@ -82,7 +82,7 @@ awaitable<void> ProcessCluster::end_fault(std::uint64_t id) {
   Result<void> ended;
   if (info_of(fault.kind).area == FaultArea::kNode) ended = co_await start_node(fault.target);
   if (fault.kind == FaultKind::kFreeze) ended = co_await signal_daemon(fault.target, SIGCONT);
-  if (!ended) env_.log.warning("{}", ended.error().message);
+  if (!ended) env_.log.warning("{}", ended.error().message());
 }
 
 awaitable<void> ProcessCluster::heal() {

@@ -121,7 +121,7 @@ awaitable<Result<http::Response>> KubeletLink::send(http::Request request) {
   if (!kubelets || !is_for_kubelet) co_return failure(503, "ServiceUnavailable", "");
   request.target.erase(0, path);
   auto response = co_await kubelets->send(std::move(request));
-  if (!response) response.error().message.clear();  // the hub says it better: it knows the address
+  if (!response) response.error().message().clear();  // the hub says it better: it knows the address
   co_return response;
 }
 

@@ -91,7 +91,7 @@ awaitable<void> VirtualCluster::State::restart_if_dead(std::string name) {
   auto started = co_await start_process(name);
   // A hub that was killed while starting is restarted by its killer.
   bool was_killed = !is_alive(name) || starts[name] != number;
-  if (!started && !was_killed) record_defect(name + " could not start: " + started.error().message);
+  if (!started && !was_killed) record_defect(name + " could not start: " + started.error().message());
 }
 
 void VirtualCluster::State::set_frozen(const std::string& component, bool is_frozen) {
@@ -142,7 +142,7 @@ void VirtualCluster::State::restart_node(const std::string& name) {
   auto instance = instances.find("kubelet-sim");
   if (stopped_by_scenario.contains(name) || instance == instances.end()) return;
   auto started = instance->second->kubelet_sim->start_node(name);
-  if (!started) env.log.warning("{}", started.error().message);
+  if (!started) env.log.warning("{}", started.error().message());
 }
 
 awaitable<void> VirtualCluster::State::flap(std::string node, Duration every, std::uint64_t id) {

@@ -53,7 +53,7 @@ Result<EtcdAddresses> client_addresses(const api::GivenFlags& flags) {
   EtcdAddresses addresses;
   for (const auto text : split(urls, ',')) {
     const auto url = http::parse_absolute_url(text);
-    if (!url) return failure(400, "BadRequest", "--listen-client-urls: " + url.error().message);
+    if (!url) return failure(400, "BadRequest", "--listen-client-urls: " + url.error().message());
     if (url->is_tls) return failure(400, "BadRequest", "--listen-client-urls: https is not simulated");
     addresses.emplace(local_host(url->host), url->port);
   }
@@ -110,7 +110,7 @@ awaitable<Result<std::optional<EtcdFolder>>> ask_etcd_stand_in(const Env& env, b
       folder.skips_fsync = response->headers.get(kFsyncHeader) == "off";
       co_return folder;
     }
-    if (env.clock.now() >= deadline) co_return failure(503, "", "--etcd-servers: " + response.error().message);
+    if (env.clock.now() >= deadline) co_return failure(503, "", "--etcd-servers: " + response.error().message());
     co_await sleep_for(env, kEtcdPoll);
   }
 }

@@ -2,6 +2,7 @@
 #include "clusters/envtest/missing_features.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "apiserver/hub/feature_gates.hpp"
 #include "libs/api/flags/feature_gates.hpp"
@@ -37,7 +38,7 @@ FeatureSetting split_feature_setting(std::string_view text) {
 std::string missing_gate(std::string_view text, KubernetesRelease release) {
   if (!api::parse_go_bool(split_feature_setting(text).value)) return "";
   const auto gates = api::FeatureGates::parse(text, release);
-  return gates ? "" : gates.error().message + "; the setting is ignored";
+  return gates ? "" : gates.error().message() + "; the setting is ignored";
 }
 
 std::string missing_apis(std::string_view text, KubernetesRelease release) {

@@ -2,6 +2,7 @@
 #include "clusters/envtest/plan.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

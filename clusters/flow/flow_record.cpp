@@ -17,7 +17,7 @@ bool take_flow_line(const Env& env, FlowRecord& record, std::string_view line) {
   if (auto event = parse_flow_event(line)) {
     record.take(*event);
   } else {
-    env.log.warning("flow log: {}", event.error().message);
+    env.log.warning("flow log: {}", event.error().message());
   }
   return !record.is_full();
 }
@@ -85,8 +85,8 @@ awaitable<void> follow_flow(const Env& env, http::Transport& hub, FlowRecord& re
   const TakeFlowLine take = [&](std::string_view line) { return take_flow_line(env, record, line); };
   while (!record.is_full()) {
     const auto read = co_await read_flow_lines(hub, "follow=true&from=" + std::to_string(record.next()), take);
-    if (!read && read.error().reason == kFlowRefused && read.error().code != 503) {  // 503: it is starting
-      env.log.warning("flow log: code {}: {}", read.error().code, read.error().message);
+    if (!read && read.error().reason() == kFlowRefused && read.error().code() != 503) {  // 503: it is starting
+      env.log.warning("flow log: code {}: {}", read.error().code(), read.error().message());
     }
     co_await sleep_for(env, kFlowRetry);
   }

@@ -58,7 +58,7 @@ awaitable<std::vector<std::string>> read_merged_flow(const Env& env, std::vector
       return true;
     };
     const auto read = co_await read_flow_lines(*hubs[i].transport, "from=1", push);
-    if (!read) problems.push_back(hubs[i].name + ": " + read.error().message);
+    if (!read) problems.push_back(hubs[i].name + ": " + read.error().message());
   }
   while (const auto event = merge.pop(Instant::max())) {
     if (!take(*event)) break;

@@ -19,7 +19,7 @@ constexpr std::size_t kMaxDumpFiles = 200'000;
 
 Result<std::string> unpack_gzip(const std::string& packed, const std::string& path) {
   auto text = inflate_bytes(packed, Framing::kGzip, kMaxDumpBytes);
-  if (!text) text.error().message.insert(0, path + ": ");
+  if (!text) text.error().message().insert(0, path + ": ");
   return text;
 }
 

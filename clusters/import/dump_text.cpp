@@ -59,7 +59,7 @@ Result<void> take_header_member(const std::string& name, const nlohmann::json& v
     header.format = value.get<int>();
   } else if (name == "kubernetesVersion" && header.format > 0) {
     const auto release = parse_release(value.is_string() ? value.get<std::string>() : value.dump());
-    if (!release) return failure(400, "BadRequest", "the imported state: " + release.error().message);
+    if (!release) return failure(400, "BadRequest", "the imported state: " + release.error().message());
     header.release = std::max(header.release, *release);
   } else if (name == "redacted") {
     header.is_redacted = value == true;

@@ -58,7 +58,7 @@ bool is_named_custom_object(const json& object) {
 // Only the lists that `kubeloop import` writes have these members.
 void read_header_member(const std::string& name, const json& value, StateHeader& header) {
   const auto known = take_header_member(name, value, header);
-  if (!known) throw BrokenDump{known.error().message};
+  if (!known) throw BrokenDump{known.error().message()};
 }
 
 class DumpReader {
@@ -205,7 +205,7 @@ class DumpReader {
     const std::string text = std::string(first.indent, ' ') + std::string(at_, last.text.data() + last.text.size());
     auto documents = api::parse_yaml(text, "");
     if (documents) return documents->empty() ? json() : std::move(documents->front().value);
-    const std::string& message = documents.error().message;  // ":LINE:COLUMN: MESSAGE"
+    const std::string& message = documents.error().message();  // ":LINE:COLUMN: MESSAGE"
     BrokenDump error = broken("invalid YAML" + message.substr(message.find(": ")));
     error.line += std::max(std::atoi(message.c_str() + 1) - 1, 0);
     throw error;
@@ -238,7 +238,7 @@ class DumpReader {
     if (has_rollouts(kind) && dump_.header.format == 0) note_applied_version(object, *wanted);
     wanted->prune(object);
     auto decoded = api::decode_document(api::Schema::newest(), *info, std::move(object));
-    if (!decoded) throw broken(fmt::format("{} {}: {}", kind, json(name).dump(), decoded.error().message));
+    if (!decoded) throw broken(fmt::format("{} {}: {}", kind, json(name).dump(), decoded.error().message()));
     json& metadata = decoded->object["metadata"];
     info->is_namespaced ? void(metadata.emplace("namespace", "default")) : void(metadata.erase("namespace"));
     dump_.objects.push_back(std::move(decoded->object));
@@ -267,7 +267,7 @@ class DumpReader {
     json plain = {{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", std::move(object["metadata"])}};
     kept_.find("Namespace")->prune(plain);
     auto decoded = api::decode_document(api::Schema::builtin(), *find_served_kind("Namespace"), std::move(plain));
-    if (!decoded) throw broken(fmt::format("{} {}: {}", kind, json(name).dump(), decoded.error().message));
+    if (!decoded) throw broken(fmt::format("{} {}: {}", kind, json(name).dump(), decoded.error().message()));
     object["metadata"] = std::move(decoded->object["metadata"]);
     dump_.objects.push_back(std::move(object));
   }

@@ -23,7 +23,7 @@ Result<RefusalsByPosition> find_refusals(const Dump& dump) {
     if (dump.goes_on && !dump.goes_on(i, dump.objects.size())) return failure(500, "InternalError", "interrupted");
     const auto added = maker.add(dump.objects[i]);
     if (added) continue;
-    if (added.error().code == kInvalidObject) refusals.emplace(i, added.error());
+    if (added.error().code() == kInvalidObject) refusals.emplace(i, added.error());
     // Otherwise it may follow from a refusal, and the next round tells.
     if (refusals.empty()) return failure(added.error());
   }
@@ -32,14 +32,14 @@ Result<RefusalsByPosition> find_refusals(const Dump& dump) {
 
 // The field ends before the first bracket, which may hold a name that redaction would replace.
 std::string gap_of_refusal(const std::string& kind, const Status& refusal) {
-  const std::string field = refusal.causes.empty() ? "content" : refusal.causes.front().field;
+  const std::string field = refusal.causes().empty() ? "content" : refusal.causes().front().field;
   return fmt::format("{} objects that are left out because kubeloop rejects their {}", kind,
                      field.substr(0, field.find('[')));
 }
 
 std::string line_of_refusal(const json& object, const Status& refusal) {
   const std::string& namespace_ = api::text_at(object["metadata"], "namespace");
-  return namespace_.empty() ? refusal.message : fmt::format("in the namespace {}, {}", namespace_, refusal.message);
+  return namespace_.empty() ? refusal.message() : fmt::format("in the namespace {}, {}", namespace_, refusal.message());
 }
 
 }  // namespace

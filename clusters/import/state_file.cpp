@@ -136,7 +136,7 @@ Result<StartState> load_start_state(const StateFile& file, const StateOptions& o
   auto settled = options.release < dump->header.release ? lower_without_loss(*dump, options.release) : Result<void>();
   if (settled) settled = settle_dump(*dump);
   auto state = settled ? make_start_state(std::move(*dump), options) : failure(settled.error());
-  if (!state) state.error().message.insert(0, file.path + ": ");
+  if (!state) state.error().message().insert(0, file.path + ": ");
   return state;
 }
 

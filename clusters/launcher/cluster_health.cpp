@@ -124,7 +124,7 @@ awaitable<std::string> ask_server(const Env& env, http::Transport& server) {
   auto response = co_await with_deadline(env, kAskLimit, std::move(sending));
   bool is_late = !response || (!*response && env.clock.now() >= deadline);  // a cancelled request may return an error
   if (is_late) co_return fmt::format("it does not respond within {} s", kAskLimit / std::chrono::seconds(1));
-  if (!*response) co_return response->error().message;
+  if (!*response) co_return response->error().message();
   co_return (*response)->code == 200 ? "" : failed_check((*response)->text());
 }
 
@@ -133,7 +133,7 @@ awaitable<std::string> ask_daemon(const Env& env, boost::asio::io_context& conte
   const bool serves_api = is_apiserver_name(name) || name == kBalancer;
   auto server = serves_api ? connect_to_apiserver(env, context, directory, apiserver_url(record, name))
                            : connect_to_daemon(env, context, record.daemons[name].port);
-  if (!server) co_return server.error().message;
+  if (!server) co_return server.error().message();
   co_return co_await ask_server(env, **server);
 }
 
@@ -182,7 +182,7 @@ awaitable<std::string> find_obstacle(const Env& env, boost::asio::io_context& co
   if (goal != NodeGoal::kReady && !record.off.contains("kubelet-sim")) {
     const http::Request request("GET", "nodes");
     const auto kubelets = co_await ask_kubelets(env, context, directory, record.daemons["kubelet-sim"].port, request);
-    std::string obstacle = kubelets ? missing_kubelets(*kubelets, record.name, goal) : kubelets.error().message;
+    std::string obstacle = kubelets ? missing_kubelets(*kubelets, record.name, goal) : kubelets.error().message();
     if (!obstacle.empty() || goal == NodeGoal::kReported) co_return obstacle;
   }
   if (!gets_ready_nodes(record)) co_return "";

@@ -108,7 +108,7 @@ Result<void> check_snapshot_release(const ClusterRecord& record, const apiserver
   auto fits =
       apiserver::check_objects_fit(objects, release_of(record), daemon_flag(record, "apiserver", "feature-gates"));
   if (!fits) {
-    fits.error().message +=
+    fits.error().message() +=
         fmt::format("; first run `kubeloop up --name {} --kubernetes-version {}`", record.name, saved_with.text());
   }
   return fits;
@@ -170,8 +170,8 @@ class Restorer {
     job_.progress("Restoring the objects");
     if (has_foreign_etcd(record_)) {
       auto is_empty = co_await check_store_is_empty(job_.env, record_);
-      if (!is_empty && is_empty.error().code == 409)
-        is_empty.error().message += "; after `kubeloop stop`, `etcdctl del --prefix` removes them";
+      if (!is_empty && is_empty.error().code() == 409)
+        is_empty.error().message() += "; after `kubeloop stop`, `etcdctl del --prefix` removes them";
       if (!is_empty) co_return failure(is_empty.error());
     }
     store_entries_ =
@@ -188,7 +188,7 @@ class Restorer {
     const bool is_open = journal_.is_open();
     const auto undone = co_await undo_unfinished_restore(job_.env, job_.directory, nullptr);
     if (is_open)
-      done.error().message += "; " + (undone ? "the cluster keeps its previous data" : undone.error().message);
+      done.error().message() += "; " + (undone ? "the cluster keeps its previous data" : undone.error().message());
     co_return failure(done.error());
   }
 
@@ -216,8 +216,8 @@ class Restorer {
     auto done = co_await start_for_snapshot(job_, true);
     if (done) done = co_await erase_etcd_keys(job_.env, record_.etcd);
     if (done) done = co_await probe_etcd_writes(job_.env, record_.etcd);
-    if (done || done.error().reason == "AddressInUse" || done.error().reason == kEnded) co_return done;
-    if (to_lower(done.error().message).contains("no space left")) co_return done;
+    if (done || done.error().reason() == "AddressInUse" || done.error().reason() == kEnded) co_return done;
+    if (to_lower(done.error().message()).contains("no space left")) co_return done;
     job_.progress("etcd does not work with its old data, so resource versions start over: restart your clients");
     co_await stop_for_snapshot(job_);
     done = remove_store();
@@ -297,8 +297,8 @@ awaitable<Result<void>> undo_unfinished_restore(const Env& env, ClusterDirectory
   co_await stop_daemons(env, *record);
   if (has_foreign_etcd(*record)) {
     auto is_empty = co_await check_store_is_empty(env, *record);
-    if (!is_empty && is_empty.error().code == 409) {
-      is_empty.error().message =
+    if (!is_empty && is_empty.error().code() == 409) {
+      is_empty.error().message() =
           "an unfinished `snapshot restore` has left objects in etcd; remove them with `etcdctl del --prefix`";
     }
     if (!is_empty) co_return is_empty;
@@ -324,7 +324,7 @@ awaitable<Result<std::size_t>> save_cluster(SnapshotJob job) {
   // After the objects, so that the volume of a Job that has completed has its output.
   job.progress("Saving the files of nodes and volumes");
   auto done = co_await save_disks(job.env, job.context, job.directory, *record);
-  if (!done && done.error().code == 404) {
+  if (!done && done.error().code() == 404) {
     if (!record->is_kubeadm) job.progress("Leaving them out: the kubelets run an older release, which keeps none");
     done = {};
   }
@@ -348,7 +348,7 @@ awaitable<Result<std::size_t>> restore_cluster(SnapshotJob job) {
   if (auto fits = restorer.check(); !fits) co_return failure(fits.error());
   // If the restore fails, the cluster goes on with these files.
   const auto saved = co_await save_disks_before_stop(job.env, job.context, job.directory, *record);
-  if (!saved && saved.error().code != 404) co_return failure(saved.error());
+  if (!saved && saved.error().code() != 404) co_return failure(saved.error());
 
   co_await asio::this_coro::reset_cancellation_state(asio::disable_cancellation());
   const bool has_run = !living_daemons(*record).empty();
@@ -360,7 +360,7 @@ awaitable<Result<std::size_t>> restore_cluster(SnapshotJob job) {
   if (started && count && record->is_kubeadm) started = kubelet_sim::set_release_of_data(record->data_dir, saved_with);
   if (started && has_run) started = co_await start_for_snapshot(job, false);
   if (started || !count) co_return count;
-  started.error().message.insert(0, "the snapshot is restored, but the cluster is not ready: ");
+  started.error().message().insert(0, "the snapshot is restored, but the cluster is not ready: ");
   co_return failure(started.error());
 }
 

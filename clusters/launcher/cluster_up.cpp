@@ -67,7 +67,7 @@ class ClusterStarter {
     for (int round = 1;; ++round) {
       auto up = co_await start_missing();
       if (up) up = co_await wait_until_serving();
-      if (up || up.error().reason != kEnded || round == kRounds) co_return up;
+      if (up || up.error().reason() != kEnded || round == kRounds) co_return up;
     }
   }
 
@@ -207,8 +207,8 @@ class ClusterStarter {
       co_await stop(first_hub());
       flags = before;
       const auto restored = co_await start_first_hub();
-      restarted.error().message += restored ? "\nThe API server runs with its previous flags."
-                                            : "\nThe API server is down. Correct this, and repeat the command.";
+      restarted.error().message() += restored ? "\nThe API server runs with its previous flags."
+                                              : "\nThe API server is down. Correct this, and repeat the command.";
     }
     started.clear();  // an error must not stop them
     co_return restarted;
@@ -286,9 +286,9 @@ class ClusterStarter {
     const int port = record.daemons[name].port > 0 ? record.daemons[name].port : find_free_port();
     auto up = co_await start(name, apiserver_argv(directory_, record, options_, port), port);
     if (up) up = co_await connect_and_wait(name, kStartLimit);
-    if (!up && up.error().reason == "AddressInUse") {
+    if (!up && up.error().reason() == "AddressInUse") {
       record.daemons[name].port = 0;
-      up.error().reason = kEnded;
+      up.error().reason() = kEnded;
     }
     co_return up;
   }
@@ -334,7 +334,7 @@ class ClusterStarter {
     co_await wait_until_gone(env_, predecessor, kKillLimit);
     // Nothing listens on the port of a kubeadm cluster while its API server is down, but that port is reserved.
     const auto reservation = reserve_port(port);
-    if (!reservation && reservation.error().reason == "AddressInUse") co_return failure(reservation.error());
+    if (!reservation && reservation.error().reason() == "AddressInUse") co_return failure(reservation.error());
     record.port = port;
     auto written = write_component_configs(directory_, server_url(record), record.is_insecure);
     if (!written) co_return written;
@@ -356,8 +356,8 @@ class ClusterStarter {
       }
       if (ready) co_return ready;
       last = ready.error();
-      if (last.reason != "AddressInUse" || last.message.find("Address already in use") == std::string::npos) break;
-      last.message += "; `kubeloop up --port PORT` takes another port";
+      if (last.reason() != "AddressInUse" || last.message().find("Address already in use") == std::string::npos) break;
+      last.message() += "; `kubeloop up --port PORT` takes another port";
     }
     if (record.port != known_port && !is_new_) {
       // The kubeconfigs still have the old port.
@@ -487,7 +487,7 @@ awaitable<Result<ClusterRecord>> start_cluster(const Env& env, boost::asio::io_c
   if (starter.is_disposable()) {
     // A cluster that never started leaves nothing behind, not even its logs.
     auto removed = directory.remove(starter.record);
-    if (!removed) env.log.warning("{}", removed.error().message);
+    if (!removed) env.log.warning("{}", removed.error().message());
   }
   if (interruption) std::rethrow_exception(interruption);
   co_return failure(up.error());

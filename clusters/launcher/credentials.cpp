@@ -225,7 +225,7 @@ awaitable<Result<std::string>> ask_kubelets(const Env& env, boost::asio::io_cont
   auto sending = (*transport)->send(std::move(request));
   const auto response = co_await with_deadline(env, kSavingLimit, std::move(sending));
   if (!response || env.clock.now() >= deadline) co_return failure(504, "Timeout", "kubelet-sim is not responding");
-  if (!*response) co_return failure(503, kNotListening, response->error().message);
+  if (!*response) co_return failure(503, kNotListening, response->error().message());
   if ((*response)->code == 200) co_return (*response)->text();
   const auto body = nlohmann::json::parse((*response)->text(), nullptr, false);
   co_return failure((*response)->code, "", body.is_object() ? body.value("message", "") : (*response)->text());

@@ -25,7 +25,7 @@ class KubeadmStarter {
     if (is_daemon_alive(record_, kKubelets)) co_return co_await wait_until_ready();
     co_await stop_daemons(start_.env, record_);
     const auto up = co_await start_at(preferred_port());
-    if (up || up.error().reason != "AddressInUse" || start_.options.port > 0) co_return up;
+    if (up || up.error().reason() != "AddressInUse" || start_.options.port > 0) co_return up;
     co_return co_await start_at(find_free_port());
   }
 
@@ -42,8 +42,9 @@ class KubeadmStarter {
   awaitable<Result<void>> start_at(int port) {
     auto up = start_kubelets(port);
     if (up) up = co_await wait_until_ready();
-    const bool is_taken = !up && up.error().reason == kEnded && up.error().message.contains("Address already in use");
-    if (is_taken) co_return failure(409, "AddressInUse", up.error().message);
+    const bool is_taken =
+        !up && up.error().reason() == kEnded && up.error().message().contains("Address already in use");
+    if (is_taken) co_return failure(409, "AddressInUse", up.error().message());
     co_return up;
   }
 
@@ -94,7 +95,7 @@ class KubeadmStarter {
     const client::ApiClient client(hub, client::ClientIdentity{"kubeadm"});
     if (is_first_start_ && !has_objects_) {
       const auto added = co_await add_objects(client);
-      if (!added) co_return added.error().message;
+      if (!added) co_return added.error().message();
       has_objects_ = true;
       start_.progress(fmt::format("Waiting for {} nodes and their add-ons to be Ready", all_nodes(record_)));
     }

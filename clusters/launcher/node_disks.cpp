@@ -23,7 +23,7 @@ std::string find_disk_problem(const ClusterRecord& record) {
   const std::string disks = disks_directory(record);
   if (!is_daemon_alive(record, "kubelet-sim") && path_exists(disks + kubelet_sim::kUnsavedMark)) return kUnsavedLoss;
   const auto records = kubelet_sim::read_records(disks);
-  return records ? kubelet_sim::damage_message(disks, records->damaged) : records.error().message;
+  return records ? kubelet_sim::damage_message(disks, records->damaged) : records.error().message();
 }
 
 bool are_disks_closed(const ClusterRecord& record) {
@@ -38,7 +38,7 @@ awaitable<Result<void>> save_disks(const Env& env, boost::asio::io_context& cont
   const http::Request request("POST", find_disk_problem(record).empty() ? "save" : "save?all=1");
   const auto saved = co_await ask_kubelets(env, context, directory, daemon.port, request);
   // One that does not listen is starting or ending, and has nothing new to save.
-  if (!saved && saved.error().reason != kNotListening) co_return failure(saved.error());
+  if (!saved && saved.error().reason() != kNotListening) co_return failure(saved.error());
   co_return Result<void>();
 }
 

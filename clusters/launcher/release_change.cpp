@@ -15,8 +15,8 @@ namespace kubeloop::simulator {
 namespace {
 
 Result<void> with_downgrade_advice(Result<void> fits, KubernetesRelease newer) {
-  if (fits || fits.error().reason != apiserver::kWouldLoseData) return fits;
-  fits.error().message += fmt::format("; remove them first, or keep --kubernetes-version {}", newer.text());
+  if (fits || fits.error().reason() != apiserver::kWouldLoseData) return fits;
+  fits.error().message() += fmt::format("; remove them first, or keep --kubernetes-version {}", newer.text());
   return fits;
 }
 
@@ -48,7 +48,7 @@ Result<void> check_flags_fit(const ClusterRecord& target) {
 
 awaitable<Result<void>> stop_for_release(const ClusterStart& change, ClusterRecord record) {
   const auto saved = co_await save_disks_before_stop(change.env, change.context, change.directory, record);
-  if (!saved && saved.error().code != 404) co_return saved;
+  if (!saved && saved.error().code() != 404) co_return saved;
   std::erase_if(record.daemons, [](const auto& daemon) { return is_etcd_name(daemon.first); });
   co_await stop_daemons(change.env, record);
   co_return Result<void>();
@@ -73,7 +73,7 @@ awaitable<Result<void>> change_release(const ClusterStart& change, ClusterRecord
   if (!done) co_return done;
   if (to == from) {
     done = co_await check_stored_objects(change, target);
-    const bool would_lose = !done && done.error().reason == apiserver::kWouldLoseData;
+    const bool would_lose = !done && done.error().reason() == apiserver::kWouldLoseData;
     co_return would_lose ? with_downgrade_advice(done, kNewestRelease) : Result<void>();  // the server reports others
   }
   const bool runs = is_daemon_alive(record, apiserver_names(record.plane).front());
@@ -94,7 +94,7 @@ awaitable<Result<void>> change_release(const ClusterStart& change, ClusterRecord
   if (may_lose && runs) done = co_await check_stored_objects(change, target);
   if (done) done = kubelet_sim::set_release_of_data(record.data_dir, to);
   if (!done) {
-    done.error().message += fmt::format("\nThe cluster is stopped; `kubeloop up --name {}` resumes it.", record.name);
+    done.error().message() += fmt::format("\nThe cluster is stopped; `kubeloop up --name {}` resumes it.", record.name);
     co_return done;
   }
   record.version = target.version;

@@ -24,7 +24,7 @@ class WithinRights final : public Checker {
     if (answer.code != 403 || are_roles_changed_) return;
     const auto program = answer.actor.substr(0, answer.actor.find('/'));
     if (program != "scheduler" && program != "controller-manager" && program != "kubelet-sim") return;
-    const auto message = api::parse_status(answer.code, answer.text()).message;
+    const auto message = api::parse_status(answer.code, answer.text()).message();
     // Admission refuses with other words. A kubelet may ask for the token of a pod that has just been deleted.
     if (!message.contains("forbidden: User \"") || message.contains("no relationship found")) return;
     report_violation(fmt::format("{} was refused: {}", answer.actor, message), 0, at);

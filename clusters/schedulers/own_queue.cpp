@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "apiserver/storage/object_header.hpp"
 #include "clusters/schedulers/mirror.hpp"

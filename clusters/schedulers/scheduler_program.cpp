@@ -28,11 +28,11 @@ std::string node_in(const Change& pod) {
 scheduler::Verdict SchedulerProgram::decide(const scheduler::Attempt& attempt, bool leads) {
   const std::string& name = attempt.pod.pod->spec.schedulerName;
   if (!launch_.names.contains(name)) return refusing_verdict("the scheduler has no profile \"" + name + "\"");
-  if (error_) return refusing_verdict(error_->message);
+  if (error_) return refusing_verdict(error_->message());
   const auto answer = ask(attempt, leads);
   if (answer) return verdict_of_answer(*answer, attempt, plugin_names_);
   error_ = answer.error();
-  return refusing_verdict(answer.error().message);
+  return refusing_verdict(answer.error().message());
 }
 
 void SchedulerProgram::note_outcome(const scheduler::PodInfo& pod, const scheduler::Verdict& verdict) {

@@ -24,7 +24,7 @@ awaitable<Result<void>> create_kubeadm_objects(client::ApiClient client, kubelet
   for (const auto& object : objects) {
     const std::string namespace_ = object.at("metadata").value("namespace", "");
     const auto made = co_await client.create(kubeadm_resource_of(object), namespace_, object.dump(), client::Cause());
-    if (made || made.error().code == 409) continue;
+    if (made || made.error().code() == 409) continue;
     // After an interrupted start, the DNS Service is refused for its address, before its name is looked at.
     const std::string name = object.at("metadata").value("name", "");
     const auto found = co_await client.get(kubeadm_resource_of(object), namespace_, name, client::Cause());
@@ -39,7 +39,7 @@ awaitable<Result<void>> renew_cluster_info(client::ApiClient client, kubelet_sim
     if (object.value("kind", "") != "ConfigMap" || object.at("metadata").value("name", "") != "cluster-info") continue;
     const auto patched = co_await client.patch(kubeadm_resource_of(object), "kube-public", "cluster-info",
                                                client::PatchType::kMerge, object.dump(), client::Cause());
-    if (!patched && patched.error().code != 404) co_return failure(patched.error());
+    if (!patched && patched.error().code() != 404) co_return failure(patched.error());
   }
   co_return Result<void>();
 }
@@ -50,7 +50,7 @@ awaitable<std::string> find_missing_addon(client::ApiClient client) {
   for (const auto& kind : kinds) {
     const std::string path = "/apis/apps/v1/namespaces/kube-system/" + kind;
     const auto text = co_await client.raw("GET", path, "", "", client::Cause());
-    if (!text) co_return text.error().message;
+    if (!text) co_return text.error().message();
     const auto list = nlohmann::json::parse(*text, nullptr, false);
     if (!list.is_object()) co_return "the list of " + kind + " cannot be read";
     const bool is_set = kind == "daemonsets";

@@ -76,7 +76,7 @@ Result<void> take_configuration(ProgramLaunch& launch) {
   if (document.is_null() && text->contains("KubeSchedulerConfiguration")) {
     const auto parsed = api::parse_yaml(*text, file);
     return failure(400, "BadRequest",
-                   parsed ? file + ": expected one KubeSchedulerConfiguration" : parsed.error().message);
+                   parsed ? file + ": expected one KubeSchedulerConfiguration" : parsed.error().message());
   }
   if (document.is_null()) {
     launch.takes_flags = false;  // it is the file of another sort of program

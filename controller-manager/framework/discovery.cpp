@@ -91,8 +91,8 @@ const ServedKind* ServedKinds::find_preferred(std::string_view group, std::strin
 }
 
 bool is_unserved(const Status& answer) {
-  return answer.code == 404 &&
-         (answer.message.contains("404 page not found") || answer.message.starts_with(api::unknown_path().message));
+  return answer.code() == 404 && (answer.message().contains("404 page not found") ||
+                                  answer.message().starts_with(api::unknown_path().message()));
 }
 
 Result<void> read_discovery(std::string_view text, ServedKinds& kinds) {

@@ -43,7 +43,7 @@ awaitable<bool> KindFollower::refresh(client::Cause cause) {
   const std::uint64_t changes = changes_;
   auto found = co_await discover(context_.client, cause);
   if (!found) {
-    context_.env.log.warning("discovery failed: {}", found.error().message);
+    context_.env.log.warning("discovery failed: {}", found.error().message());
     co_return false;
   }
   if (number < last_read_) co_return true;  // a later reading was faster

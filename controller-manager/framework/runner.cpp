@@ -18,7 +18,7 @@ constexpr int kMostUpdateTries = 5;
 
 // Source: NamespaceTerminatingCause in Kubernetes' core API, set by the admission plugin NamespaceLifecycle.
 bool is_namespace_terminating(const Status& refusal) {
-  return std::ranges::count(refusal.causes, "NamespaceTerminating", &StatusCause::reason) > 0;
+  return std::ranges::count(refusal.causes(), "NamespaceTerminating", &StatusCause::reason) > 0;
 }
 
 bool creates_objects(const Sequence& sequence) {
@@ -180,7 +180,7 @@ void Runner::sign_reasons(Effects& effects, const std::string& key) const {
 
 awaitable<Result<void>> Runner::confirm(const Effects::ObjectAt& object, bool is_alive, client::Cause cause) {
   const auto text = co_await client_.raw("GET", object.path, "", "", cause);
-  if (!text && text.error().code != 404) co_return failure(text.error());
+  if (!text && text.error().code() != 404) co_return failure(text.error());
   const auto live = api::decode_view<api::AnyObject>(text.value_or("{}"));
   if (!live) co_return failure(live.error());
   const bool exists = text && (object.uid.empty() || object.uid == live->metadata.uid);
@@ -264,7 +264,8 @@ awaitable<Result<std::string>> Runner::send_update(const Write& write, client::C
     const auto object = updated_object(*std::exchange(original, nullptr), write);
     if (!object) co_return failure(object.error());
     auto answer = co_await writer.raw("PUT", target_of(write), "application/json", api::json_text(*object), cause);
-    if (answer || answer.error().code != 409 || !write.revision.empty() || tries == kMostUpdateTries) co_return answer;
+    if (answer || answer.error().code() != 409 || !write.revision.empty() || tries == kMostUpdateTries)
+      co_return answer;
   }
 }
 
@@ -282,19 +283,19 @@ int Runner::note_success(const Write& write, std::string answer, Turn& turn) {
 
 int Runner::note_failure(const Write& write, const Status& error, Turn& turn) {
   const bool is_deletion = write.verb == Write::Verb::kDelete;
-  if (error.code == 404 || (is_deletion && write.revision.empty() && client::is_gone(error))) {
+  if (error.code() == 404 || (is_deletion && write.revision.empty() && client::is_gone(error))) {
     expect(write, nullptr, turn);
     return is_deletion ? 200 : 404;
   }
   // The owner is deleted together with its namespace.
-  if (is_namespace_terminating(error)) return error.code;
+  if (is_namespace_terminating(error)) return error.code();
   if (!turn.outcome.error) turn.outcome.error = error;
-  if (error.code == 409) return error.code;
+  if (error.code() == 409) return error.code();
   for (Event event : write.on_failure) {
-    event.message += error.message;
+    event.message += error.message();
     record(turn.complete(std::move(event)), turn.cause);
   }
-  return error.code;
+  return error.code();
 }
 
 // `answer` is null if the object is gone. The event may have been faster than the answer.

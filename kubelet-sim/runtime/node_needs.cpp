@@ -44,7 +44,7 @@ std::string seccomp_error(const std::string& profile, const NodeFiles& files) {
     return fmt::format("{0}cannot load seccomp profile \"{1}\": open {1}: no such file or directory", kFailed, path);
   const auto parsed = api::parse_json(file->text());
   return parsed ? ""
-                : fmt::format("{}decoding seccomp profile failed \"{}\": {}", kFailed, path, parsed.error().message);
+                : fmt::format("{}decoding seccomp profile failed \"{}\": {}", kFailed, path, parsed.error().message());
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ std::expected<SeccompProfile, std::string> seccomp_rules(const api::SecurityProf
   const auto file = named.type == "Localhost" ? files(absolute_path(kSeccompFolder, named.localhostProfile)) : nullptr;
   if (!file) return SeccompProfile();
   const auto document = api::parse_json(file->text());
-  if (!document) return std::unexpected(document.error().message);
+  if (!document) return std::unexpected(document.error().message());
   auto profile = read_seccomp_profile(*document);
   if (profile) profile->text = file->text();
   return profile;

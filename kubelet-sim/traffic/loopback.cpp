@@ -77,8 +77,8 @@ class LoopbackPorts {
     options.relay_to = [this, port] { return connect(port); };
     auto& context = env_.executor.target<asio::io_context::executor_type>()->context();
     auto server = http::HttpServer::listen(context, env_.child("serve"), nullptr, std::move(options));
-    if (!server && port == ingress_port_) throw std::runtime_error(server.error().message);
-    if (!server) return env_.log.warning("a node port is not served: {}", server.error().message);
+    if (!server && port == ingress_port_) throw std::runtime_error(server.error().message());
+    if (!server) return env_.log.warning("a node port is not served: {}", server.error().message());
     servers_[port] = std::move(*server);
   }
 

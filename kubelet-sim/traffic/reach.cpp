@@ -190,7 +190,7 @@ http::Response serve_reach(const Cluster& cluster, const http::Request& request)
   const auto* from = name == "-" ? &anybody : cluster.pods.find(space + "/" + name);
   if (!from) return http::status_response(404, "NotFound", fmt::format("no node has a pod {}/{}", space, name));
   const auto answer = reach(cluster, *from, url.get("to"));
-  if (!answer) return http::status_response(answer.error().code, answer.error().reason, answer.error().message);
+  if (!answer) return http::status_response(answer.error().code(), answer.error().reason(), answer.error().message());
   const nlohmann::json body{{"reached", answer->is_reached}, {"reason", answer->reason}, {"steps", answer->steps}};
   return http::Response(200, "application/json",
                         body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");

@@ -23,7 +23,7 @@ awaitable<int> balance(const Env& quiet, boost::asio::io_context& context, simul
   try {
     const auto served = co_await simulator::run_balancer(env, context, std::move(options));
     if (!served) {
-      log.error("{}", served.error().message);
+      log.error("{}", served.error().message());
       co_return exit_code(served.error());
     }
   } catch (const boost::system::system_error& error) {

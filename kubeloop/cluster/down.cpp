@@ -44,7 +44,7 @@ awaitable<Result<void>> remove_context(const Env& env, DownCommand command, Clus
   const std::string next = first_defined_context(searched, record.previous_contexts);
   for (int attempt = 1;; ++attempt) {
     auto removed = remove_from_kubeconfig(files, context_of(command.name), next);
-    if (removed || removed.error().code != 409 || attempt == kAttempts) co_return removed;
+    if (removed || removed.error().code() != 409 || attempt == kAttempts) co_return removed;
     co_await sleep_for(env, std::chrono::milliseconds(50));
   }
 }
@@ -61,7 +61,7 @@ awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
     if (lock && directory->has_leftovers() && directory->remove(ClusterRecord())) co_return 0;
   }
   const auto cluster = lock_cluster(command.name);
-  if (!cluster && cluster.error().code == 404) {
+  if (!cluster && cluster.error().code() == 404) {
     const auto others = cluster_names();
     std::string text = "there is no cluster \"" + command.name + "\" to delete";
     if (!others.empty()) text += fmt::format("; --name selects another: {}", fmt::join(others, ", "));
@@ -124,9 +124,9 @@ awaitable<int> stop_cluster(const Env& env, boost::asio::io_context& context, St
   const ClusterRecord& record = cluster->record;
   const bool has_kubelets = is_daemon_alive(record, "kubelet-sim");
   auto saved = co_await save_disks_before_stop(env, context, cluster->directory, record);
-  const bool is_older = !saved && saved.error().code == 404;
+  const bool is_older = !saved && saved.error().code() == 404;
   if (!saved && !is_older && !command.is_forced) {
-    saved.error().message += "\nThe cluster keeps running, so nothing is lost. Remove the cause, or add --force.";
+    saved.error().message() += "\nThe cluster keeps running, so nothing is lost. Remove the cause, or add --force.";
     co_return terminal.fail(saved.error());
   }
   co_await stop_daemons(env, record);

@@ -55,7 +55,7 @@ awaitable<Result<simulator::ClusterRecord>> change_release_with_kubeadm(const si
     const lab::CommandCall call{{"bash", "-c", script}, "", kNodeUpgradeLimit};
     const auto end = co_await lab::run_on_daemon_node(host, change.directory, node, call);
     if (end && end->exit_code == 0) continue;
-    const std::string problem = end ? simulator::end_of_text(end->err, kQuotedUpgradeOutput) : end.error().message;
+    const std::string problem = end ? simulator::end_of_text(end->err, kQuotedUpgradeOutput) : end.error().message();
     co_return failure(
         500, "InternalError",
         fmt::format("{0}: {1}\nContinue manually in `kubeloop ssh --name {2} {0}`.", node, problem, record.name));

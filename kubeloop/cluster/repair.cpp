@@ -26,7 +26,8 @@ struct Repairs {
 Result<void> repair_store(const std::string& store, Repairs& repairs, Terminal& terminal) {
   terminal.begin("Reading " + store);
   auto report = apiserver::repair_database(store);
-  if (!report && report.error().code == 409) report.error().message += "; stop the cluster first with `kubeloop stop`";
+  if (!report && report.error().code() == 409)
+    report.error().message() += "; stop the cluster first with `kubeloop stop`";
   if (!report) return failure(report.error());
   repairs.database = std::move(*report);
   repairs.has_read_database = true;
@@ -36,7 +37,7 @@ Result<void> repair_store(const std::string& store, Repairs& repairs, Terminal& 
 awaitable<Result<void>> repair_cluster(const Env& env, boost::asio::io_context& context, std::string name,
                                        Repairs& repairs, Terminal& terminal) {
   auto record = read_cluster(name);
-  if (!record && record.error().reason != kDamagedRecord) co_return failure(record.error());
+  if (!record && record.error().reason() != kDamagedRecord) co_return failure(record.error());
   const ClusterDirectory directory = *ClusterDirectory::of(name);
   const auto lock = DirectoryLock::acquire(directory);
   if (!lock) co_return failure(lock.error());
@@ -52,7 +53,7 @@ awaitable<Result<void>> repair_cluster(const Env& env, boost::asio::io_context& 
     repairs.lost_files = std::move(*losses);
   } else if (!find_disk_problem(*record).empty()) {
     done = co_await save_disks(env, context, directory, *record);
-    const std::string problem = done ? find_disk_problem(*record) : done.error().message;
+    const std::string problem = done ? find_disk_problem(*record) : done.error().message();
     if (!problem.empty()) co_return failure(500, "InternalError", "stop the cluster first: " + problem);
     repairs.mended.emplace_back("the running kubelets have saved the damaged files of nodes and volumes again");
   }

@@ -107,7 +107,7 @@ awaitable<std::vector<etcd::MemberStatus>> ask_etcd_members(const Env& env, Etcd
   if (client) {
     members = co_await (*client)->member_statuses(env.clock.now() + kLimit);
   } else {
-    for (const auto& server : access.servers) members.push_back({server, client.error().message});
+    for (const auto& server : access.servers) members.push_back({server, client.error().message()});
   }
   for (auto& member : members) {
     if (member.problem.empty() && member.leader_id == 0) member.problem = "it has no leader";

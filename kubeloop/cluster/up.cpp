@@ -116,7 +116,7 @@ awaitable<Result<std::vector<std::string>>> add_with_retries(const Env& env, std
   constexpr int kAttempts = 40;
   for (int attempt = 1;; ++attempt) {
     auto added = add_to_kubeconfig(files, config, switches_context);
-    if (added || added.error().code != 409 || attempt == kAttempts) co_return added;
+    if (added || added.error().code() != 409 || attempt == kAttempts) co_return added;
     co_await sleep_for(env, std::chrono::milliseconds(50));
   }
 }
@@ -215,7 +215,7 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   if (!record) co_return terminal.fail(record.error());
   auto published = co_await publish_context(env, command, *directory, *record, *files, *current_context);
   if (!published) {
-    terminal.error("the cluster runs, but the kubeconfig was not changed: " + published.error().message);
+    terminal.error("the cluster runs, but the kubeconfig was not changed: " + published.error().message());
     co_return exit_code(published.error());
   }
   double seconds = static_cast<double>((env.clock.now() - began).count()) / 1e9;

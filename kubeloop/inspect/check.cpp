@@ -74,7 +74,7 @@ awaitable<Result<void>> judge(const Env& env, CheckRunner& runner, FlowRecord& f
 awaitable<int> check(const Env& env, boost::asio::io_context& context, Session& session, Terminal& terminal) {
   auto hub = connect_to_cluster(env, context, session.command.name);
   if (!hub) {
-    terminal.error(hub.error().message);
+    terminal.error(hub.error().message());
     co_return 1;
   }
   auto hubs = connect_to_apiservers(env, context, session.command.name);
@@ -98,7 +98,7 @@ awaitable<int> check(const Env& env, boost::asio::io_context& context, Session& 
   co_await tasks.stop_and_join();
   if (error) std::rethrow_exception(error);
   if (judged) co_return session.code;
-  terminal.error(judged.error().message);
+  terminal.error(judged.error().message());
   co_return 1;
 }
 
@@ -108,7 +108,7 @@ int run_check(const CheckCommand& command) {
   Terminal terminal;
   auto file = load_check_file(command.file);
   if (!file) {
-    terminal.error(file.error().message);
+    terminal.error(file.error().message());
     return 1;
   }
   Session session(command, *file);

@@ -125,23 +125,23 @@ awaitable<std::string> exported_writes(http::Transport& hub) {
     return true;
   };
   const auto read = co_await simulator::read_flow_lines(hub, "from=1", take);
-  co_return read ? text : text + "not available: " + read.error().message + "\n";
+  co_return read ? text : text + "not available: " + read.error().message() + "\n";
 }
 
 // Returns the reason if the API server does not answer at all, otherwise "".
 awaitable<std::string> collect_from_api(const Env& env, asio::io_context& context, std::string cluster,
                                         ExportedFiles& files) {
   const auto hub = simulator::connect_to_cluster(env, context, cluster);
-  if (!hub) co_return hub.error().message;
+  if (!hub) co_return hub.error().message();
   client::ApiClient client(**hub, {.actor = "kubeloop"});
   const auto version = co_await client.raw("GET", "/version", "", "", client::Cause());
-  if (!version) co_return version.error().message;
+  if (!version) co_return version.error().message();
   for (const auto& table : kExportedTables) {
     const std::string target = fmt::format("{}?limit={}", table.path, kMostExportedRows);
     const auto answer =
         co_await client.raw("GET", target, "", "", client::Cause(), "application/json;as=Table;v=v1;g=meta.k8s.io");
-    files[table.file] =
-        answer ? exported_table_text(api::parse_document(*answer)) : "not available: " + answer.error().message + "\n";
+    files[table.file] = answer ? exported_table_text(api::parse_document(*answer))
+                               : "not available: " + answer.error().message() + "\n";
   }
   files["writes.txt"] = co_await exported_writes(**hub);
   co_return "";

@@ -54,7 +54,7 @@ awaitable<int> flow_of_one(http::Transport& hub, FlowOutput& output, Terminal& t
   };
   const std::string query = command.is_following ? "from=1&follow=true" : "from=1";
   const auto read = co_await read_flow_lines(hub, query, print);
-  if (!read) terminal.error(read.error().message);
+  if (!read) terminal.error(read.error().message());
   co_return read ? 0 : 1;
 }
 

@@ -127,7 +127,7 @@ awaitable<Result<int>> run_on_node(const Env& env, boost::asio::io_context& cont
 
 awaitable<int> ssh(const Env& env, boost::asio::io_context& context, const SshCommand& command) {
   const auto code = co_await run_on_node(env, context, command);
-  if (!code && std::ferror(stdout) == 0) Terminal().error(code.error().message);  // silent after `| head`
+  if (!code && std::ferror(stdout) == 0) Terminal().error(code.error().message());  // silent after `| head`
   co_return code.value_or(kSshFailed);
 }
 

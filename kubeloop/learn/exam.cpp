@@ -102,8 +102,8 @@ Result<lab::Attempt> attempt_of_task(const Exam& exam, int number) {
 }
 
 bool is_passing_error(const Status& error) {
-  return error.reason == "AddressInUse" || simulator::is_disk_full(error.message) ||
-         error.message.contains("I/O error");
+  return error.reason() == "AddressInUse" || simulator::is_disk_full(error.message()) ||
+         error.message().contains("I/O error");
 }
 
 // A task that cannot be graded gets no points and says why, so that the exam can still end. A full disk or another
@@ -134,8 +134,8 @@ awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& ex
     result.is_api_down = graded->is_api_down;
   } else {
     if (is_passing_error(graded.error())) co_return failure(graded.error());
-    if (!revived || graded.error().reason == lab::kStateLost) result.max_points = 0;  // not the learner's fault
-    result.checks.push_back({.sentence = "The task could not be graded.", .detail = graded.error().message});
+    if (!revived || graded.error().reason() == lab::kStateLost) result.max_points = 0;  // not the learner's fault
+    result.checks.push_back({.sentence = "The task could not be graded.", .detail = graded.error().message()});
   }
   co_return result;
 }

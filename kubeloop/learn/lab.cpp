@@ -1,5 +1,6 @@
 // `kubeloop lab` for learners: list, start, task, hint, answer, play, check, reset, solution and stop.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -245,7 +246,7 @@ Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started)
     const auto path = report_path(report.substr(5));
     std::fflush(stdout);
     const auto written = write_report(path, report.starts_with("json") ? to_json_text(outcome) : to_html(outcome));
-    if (!written) return failure(500, "InternalError", "cannot write " + written.error().message);
+    if (!written) return failure(500, "InternalError", "cannot write " + written.error().message());
     call.terminal.line("The result is in " + path.string());
   }
   remember_grades(call, outcome);

@@ -1,6 +1,7 @@
 // `kubeloop lab pack`, and the unpacking of the archives that other commands get in place of folders. An archive is
 // unpacked into the state folder under its digest, so that a lab goes on unchanged when the file is moved or replaced.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <utime.h>
 
 #include <filesystem>
@@ -23,7 +24,7 @@ constexpr std::string_view kArchivePrefix = "archive.";  // with a dot, so that 
 constexpr std::size_t kArchiveDigestLength = 16;
 
 std::unexpected<Status> error_in_archive(const std::string& path, const Status& error) {
-  return failure(error.code, error.reason, path + ": " + error.message);
+  return failure(error.code(), error.reason(), path + ": " + error.message());
 }
 
 bool may_be_archive(const std::string& path) {

@@ -195,7 +195,7 @@ awaitable<Result<int>> lab_lint(LabCall& call) {
   auto labs = nlohmann::ordered_json::array();
   for (const auto& folder : folders) {
     const auto linted = co_await lint_one_lab(call, folder);
-    const std::string problem = linted ? linted->problem : linted.error().message;
+    const std::string problem = linted ? linted->problem : linted.error().message();
     if (!problem.empty()) code = 1;
     labs.push_back({{"folder", folder}, {"ok", problem.empty()}});
     if (!problem.empty()) labs.back()["problem"] = problem;

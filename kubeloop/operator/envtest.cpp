@@ -115,7 +115,7 @@ void define_envtest(CommandLine& line, EnvtestCommand& command) {
       "kubeloop envtest --with controllers,scheduler,kubelets");
   const auto check = [](const std::string& text) {
     const auto parts = simulator::parse_envtest_parts(text);
-    return parts ? "" : parts.error().message;
+    return parts ? "" : parts.error().message();
   };
   envtest.add("--with", command.with, "also run controllers, scheduler, kubelets, or single controllers by name")
       .checked(check, "PART,...");

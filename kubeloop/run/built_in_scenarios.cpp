@@ -154,7 +154,7 @@ int list_scenarios(const std::string& selector, bool is_json) {
   Terminal terminal;
   const auto selection = api::parse_label_selector(selector);
   if (!selection) {
-    terminal.error("--selector: " + selection.error().message);
+    terminal.error("--selector: " + selection.error().message());
     return static_cast<int>(simulator::Verdict::kUsage);
   }
   auto all = nlohmann::ordered_json::array();

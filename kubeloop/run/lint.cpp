@@ -113,7 +113,7 @@ int run_lint(const LintCommand& command) {
   if (!named) return terminal.fail(named.error());
   const auto targets = find_lint_targets(*named, terminal);
   if (!targets) {
-    terminal.error(targets.error().message);
+    terminal.error(targets.error().message());
     return kLintUsage;
   }
   const auto found = lint_targets(*targets);

@@ -83,7 +83,7 @@ Result<void> write_report_file(const std::string& format, const std::string& pat
     return cannot_write(format, path, "the write failed");
   }
   const auto written = write_file(path, text, 0644);
-  return written ? written : cannot_write(format, path, written.error().message);
+  return written ? written : cannot_write(format, path, written.error().message());
 }
 
 }  // namespace

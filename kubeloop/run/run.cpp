@@ -200,11 +200,11 @@ int run_run(const RunCommand& command) {
   }
   auto wanted = ReportFiles::parse(command.reports, command.output == "json");
   if (!wanted) {
-    terminal.error(wanted.error().message);
+    terminal.error(wanted.error().message());
     return static_cast<int>(Verdict::kUsage);
   }
   if (auto checked = wanted->check(); !checked) {
-    terminal.error(checked.error().message);
+    terminal.error(checked.error().message());
     return 1;
   }
   auto runs = select_runs(command, terminal);
@@ -222,10 +222,10 @@ int run_run(const RunCommand& command) {
   if (is_complete && !command.shrink_to.empty() && failed != reports.end()) {
     const SelectedRun& run = (*runs)[static_cast<std::size_t>(failed - reports.begin())];
     auto shrunk = shrink_failure(command, run, virtual_options(command, run.scenario), *failed, terminal);
-    if (!shrunk) terminal.error(shrunk.error().message);
+    if (!shrunk) terminal.error(shrunk.error().message());
   }
   auto written = wanted->write(reports);
-  if (!written) terminal.error(written.error().message);
+  if (!written) terminal.error(written.error().message());
   if (!is_complete) return kInterrupted;
   if (const int code = command.shows_page ? serve_recording(to_html(reports), command.page) : 0; code != 0) return code;
   return static_cast<int>(worse(verdict, written ? Verdict::kPassed : Verdict::kError));

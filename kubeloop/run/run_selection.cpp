@@ -117,7 +117,7 @@ std::expected<std::vector<SelectedRun>, int> read_all(const std::vector<Scenario
   for (const auto& file : files) {
     auto scenarios = load_scenarios(file.path, settings);
     if (!scenarios) {
-      terminal.error(scenarios.error().message);
+      terminal.error(scenarios.error().message());
       return std::unexpected(kError);
     }
     for (auto& scenario : *scenarios) {
@@ -151,7 +151,7 @@ int adapt_clusters(const RunCommand& command, std::vector<SelectedRun>& runs, Te
     if (command.release) run.scenario.release = command.release;
   }
   if (auto replaced = replace_control_planes(command, runs); !replaced) {
-    terminal.error(replaced.error().message);
+    terminal.error(replaced.error().message());
     return kUsage;
   }
   return 0;
@@ -190,7 +190,7 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
   }
   auto selector = api::parse_label_selector(command.selector);
   if (!selector) {
-    terminal.error("--selector: " + selector.error().message);
+    terminal.error("--selector: " + selector.error().message());
     return std::unexpected(kUsage);
   }
   auto settings = read_settings(command.settings, terminal);
@@ -201,7 +201,7 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
     return select_manifests(command, *paths, terminal);
   auto files = find_scenario_files(*paths, [&](const std::string& note) { terminal.line("note: " + note); });
   if (!files) {
-    terminal.error(files.error().message);
+    terminal.error(files.error().message());
     return std::unexpected(kUsage);
   }
   if (!lint_before_run(paths_of(*files))) return std::unexpected(kError);

@@ -191,7 +191,7 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
     print_sweep(command, runs, *result);
   }
   const auto written = reports.write_junit(sweep_junit(command, runs, *result));
-  if (!written) terminal.error(written.error().message);
+  if (!written) terminal.error(written.error().message());
   if (Interruption::is_requested()) {
     terminal.line(fmt::format("interrupted after {} of {} runs", result->runs, options.seeds * scenarios.size()));
     return kInterrupted;
@@ -202,7 +202,7 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
     VirtualRunOptions one = options_of(options, first.seed);
     auto failed = run_and_compare(run.scenario, one, options.is_twice);
     auto shrunk = shrink_failure(command, run, one, failed, terminal);
-    if (!shrunk) terminal.error(shrunk.error().message);
+    if (!shrunk) terminal.error(shrunk.error().message());
   }
   return static_cast<int>(written ? result->verdict() : worse(result->verdict(), Verdict::kError));
 }

@@ -197,8 +197,8 @@ Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& 
   auto recording = simulator::load_recording(folder + "/own.json");
   std::filesystem::remove_all(folder, error);
   if (recording) return recording;
-  if (!end && end.error().reason == kInterruptedReason) return failure(end.error());
-  const std::string why = end ? fmt::format("exit code {} {}", end->exit_code, end->err) : end.error().message;
+  if (!end && end.error().reason() == kInterruptedReason) return failure(end.error());
+  const std::string why = end ? fmt::format("exit code {} {}", end->exit_code, end->err) : end.error().message();
   return failure(500, "InternalError",
                  "--build " + side.build + " has recorded nothing: " + why.substr(0, why.find_last_not_of(" \n") + 1));
 }

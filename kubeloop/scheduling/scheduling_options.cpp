@@ -19,7 +19,7 @@ constexpr const char* kDumpArgument =
 
 template <class T>
 std::string problem_in(const Result<T>& parsed) {
-  return parsed ? "" : parsed.error().message;
+  return parsed ? "" : parsed.error().message();
 }
 
 void define_import(CommandLine& line, ImportCommand& import) {

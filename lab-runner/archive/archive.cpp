@@ -2,6 +2,7 @@
 #include "lab-runner/archive/archive.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <zlib.h>
 
 #include <algorithm>
@@ -26,7 +27,7 @@ Result<std::vector<ArchiveEntry>> entries_of(std::string_view bytes) {
   if (bytes.starts_with("PK")) return read_zip_entries(bytes);
   if (bytes.starts_with("\x1f\x8b")) {
     const auto tar = simulator::inflate_bytes(bytes, simulator::Framing::kGzip, kMaxTreeBytes);
-    if (!tar && tar.error().code == 413) return too_many_bytes();
+    if (!tar && tar.error().code() == 413) return too_many_bytes();
     if (!tar) return failure(tar.error());
     if (is_tar(*tar)) return read_tar_entries(*tar);
   }

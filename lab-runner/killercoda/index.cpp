@@ -46,9 +46,9 @@ class IndexReader {
 
   Result<Index> read() {
     const auto text = simulator::read_referenced_file(index_.path);
-    if (!text) return failure(400, "BadRequest", text.error().message);
+    if (!text) return failure(400, "BadRequest", text.error().message());
     const auto root = api::parse_json_file(*text);
-    if (!root) return failure(400, "BadRequest", index_.path + ": " + root.error().message);
+    if (!root) return failure(400, "BadRequest", index_.path + ": " + root.error().message());
     if (!root->is_object()) return failure(400, "BadRequest", index_.path + ": it must be a JSON object");
     index_.title = text_of(*root, "title");
     index_.difficulty = root->value("difficulty", json()).is_string() ? text_of(*root, "difficulty") : "";
@@ -93,7 +93,7 @@ class IndexReader {
   }
 
   std::string counted(Result<std::string> content) {
-    if (!content && error_.empty()) error_ = content.error().message;
+    if (!content && error_.empty()) error_ = content.error().message();
     read_bytes_ += content ? content->size() : 0;
     if (read_bytes_ > kMaxReadBytes) fail(fmt::format("its files have more than {} MiB", kMaxReadBytes >> 20));
     return content.value_or("");
@@ -133,7 +133,7 @@ class IndexReader {
     const json& assets = member(details, "assets", json::value_t::object);
     if (assets.empty()) return;
     const auto names = file_names_below(directory_ + "/assets");
-    if (!names) return fail(names.error().message);
+    if (!names) return fail(names.error().message());
     warn_of_other_keys(assets, {"host01", "host02"});
     for (const auto& rule : member(assets, "host01", json::value_t::array)) read_assets(rule, kFirstNode, *names);
     for (const auto& rule : member(assets, "host02", json::value_t::array)) read_assets(rule, kSecondNode, *names);

@@ -99,7 +99,7 @@ class ScenarioTrial {
         end = co_await run_in_console(cluster_, command.node, script, kTypedCommandTimeout);
       }
       if (end && end->exit_code == 0) continue;
-      std::string said = end ? simulator::end_of_text(end->err, kQuotedCommandError) : end.error().message;
+      std::string said = end ? simulator::end_of_text(end->err, kQuotedCommandError) : end.error().message();
       std::ranges::replace(said, '\n', ' ');
       reporter_.note(fmt::format("{}: this command fails: {}", command.place, said));
     }

@@ -35,7 +35,7 @@ std::string damage_command(const simulator::ClusterView& start, const std::vecto
 Result<std::map<std::string, int>> read_mutant_records(const std::string& path) {
   std::map<std::string, int> lines;
   const auto text = simulator::read_referenced_file(path);
-  if (!text && text.error().code == 404) return lines;
+  if (!text && text.error().code() == 404) return lines;
   if (!text) return failure(text.error());
   const auto document = simulator::read_scenario_document(path, *text);
   if (!document) return failure(400, "BadRequest", simulator::to_line(document.error()));

@@ -215,7 +215,7 @@ Flags flags_of_command(const VirtualLab& lab, const ProgramCommand& command, con
 // Like ssh, it joins the words and gives them to a shell.
 int run_ssh_command(VirtualLab& lab, Shell& shell, const Flags& flags) {
   const auto node = lab.find_node(flags.operands[0]);
-  if (!node) return shell.fail("error: " + node.error().message, kSshFailedCode);
+  if (!node) return shell.fail("error: " + node.error().message(), kSshFailedCode);
   Words words(flags.operands.begin() + 1, flags.operands.end());
   words.insert(words.end(), flags.command.begin(), flags.command.end());
   const Words line = words.empty() ? Words{"bash"} : Words{"bash", "-c", fmt::format("{}", fmt::join(words, " "))};
@@ -244,7 +244,7 @@ int run_program_command(VirtualLab& lab, Shell& shell, const Words& line) {
   while (!run->output) shell.process().wait(run->ended);
   const Result<std::string>& output = *run->output;
   if (!run->notes.empty()) shell.write(2, run->notes);
-  if (!output) return shell.fail("error: " + output.error().message);
+  if (!output) return shell.fail("error: " + output.error().message());
   shell.print(*output);
   return run->exit_code;
 }

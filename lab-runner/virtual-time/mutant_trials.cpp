@@ -22,13 +22,13 @@ Result<CarelessRun> run_script_once(const LabStart& start, const std::string& sc
   const auto ran =
       run_virtual_lab(start, [&](VirtualLab& lab) { return record_careless_run(lab, script, patience, run); });
   if (!ran) return failure(ran.error());
-  if (!run.grade && run.grade.error().code == 400) return failure(run.grade.error());  // a mistake of the lab
+  if (!run.grade && run.grade.error().code() == 400) return failure(run.grade.error());  // a mistake of the lab
   return run;
 }
 
 // "" if it has all points.
 std::string why_points_are_lost(const Result<TaskResult>& grade) {
-  if (!grade) return grade.error().message;
+  if (!grade) return grade.error().message();
   for (const auto& check : grade->checks) {
     if (!check.holds) return sentence_of(check);
   }
@@ -96,7 +96,8 @@ Result<MutantResults> try_mutants(const LabStart& start, const std::string& only
   for (const Mutant& mutant : *chosen) {
     if (!only.empty()) note(fmt::format("the script of {}:\n{}", mutant.id, mutant.script));
     const auto run = run_script_once(start, mutant.script, patience->at(mutant.file));
-    if (!run) return failure(run.error().code, run.error().reason, describe_mutant(lab, mutant, run.error().message));
+    if (!run)
+      return failure(run.error().code(), run.error().reason(), describe_mutant(lab, mutant, run.error().message()));
     count_mutant(lab, *mutants, mutant, why_points_are_lost(run->grade), note, results);
   }
   return results;
@@ -122,8 +123,8 @@ awaitable<Result<MutantResults>> try_mutants_on_daemons(Host host, const Lab& la
   if (!tried) co_return failure(tried.error());
   for (std::size_t i = 0; i < grades.size(); ++i) {
     const Mutant& mutant = (*chosen)[i];
-    if (!grades[i] && grades[i].error().code == 400)  // a mistake of the lab
-      co_return failure(400, "BadRequest", describe_mutant(lab, mutant, grades[i].error().message));
+    if (!grades[i] && grades[i].error().code() == 400)  // a mistake of the lab
+      co_return failure(400, "BadRequest", describe_mutant(lab, mutant, grades[i].error().message()));
     count_mutant(lab, *mutants, mutant, why_points_are_lost(grades[i]), plan.note, results);
   }
   co_return results;

@@ -38,7 +38,7 @@ Result<void> try_lab_in_virtual_time(const LabStart& start, const TrialPlan& pla
   std::vector<std::string> problems;
   for (const Solution& solution : plan.solutions) {
     const auto tried = run_virtual_lab(start, [&](VirtualLab& lab) { return try_solution(lab, solution, plan, pace); });
-    problems.push_back(tried ? "" : tried.error().message);
+    problems.push_back(tried ? "" : tried.error().message());
     pace.has_failed = !tried && solution.file == kOwnSolution;
     if (pace.has_failed) break;
   }

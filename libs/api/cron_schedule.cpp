@@ -2,6 +2,7 @@
 #include "libs/api/cron_schedule.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // Reads and writes kubeconfig files, and connects to the API server that the current context names.
 #include "libs/api/kubeconfig.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -102,7 +102,7 @@ class KubeConfigReader {
     if (path.empty()) return "";
     if (!path.starts_with('/')) path = folder_ + "/" + path;
     auto content = read_user_file(path);
-    if (!content) fail(pointer + "/" + key, node_mode() ? content.error().message : "cannot read " + path);
+    if (!content) fail(pointer + "/" + key, node_mode() ? content.error().message() : "cannot read " + path);
     return content.value_or("");
   }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include "libs/api/codec/json_member.hpp"
@@ -33,18 +34,18 @@ ordered_json envelope(std::string_view outcome) {
 
 // Whether a Status has details even when there is nothing to say in them. Those of routing, "406: Not Acceptable", do.
 bool has_details(const Status& status) {
-  const int code = status.code;
-  if (status.message.starts_with("admission webhook \"")) return false;  // it has only what the webhook has sent
+  const int code = status.code();
+  if (status.message().starts_with("admission webhook \"")) return false;  // it has only what the webhook has sent
   return code == 403 || code == 404 || code == 405 || code == 422 ||
-         status.message.starts_with(std::to_string(code) + ": ");
+         status.message().starts_with(std::to_string(code) + ": ");
 }
 
 // "leases.coordination.k8s.io" into details.kind and details.group.
 void set_target(Status& status, std::string_view qualified, std::string_view name) {
   auto dot = qualified.find('.');
-  status.kind = qualified.substr(0, dot);
-  if (dot != std::string_view::npos) status.group = qualified.substr(dot + 1);
-  status.name = name;
+  status.kind() = qualified.substr(0, dot);
+  if (dot != std::string_view::npos) status.group() = qualified.substr(dot + 1);
+  status.name() = name;
 }
 
 int clamped_number_at(const json& object, const char* key) {
@@ -72,24 +73,24 @@ Status foreign_status(int code, std::string_view body) {
 
 std::string status_json(const Status& status) {
   ordered_json out = envelope("Failure");
-  if (!status.continue_token.empty()) out["metadata"]["continue"] = status.continue_token;
-  out["message"] = status.message;
-  if (!status.reason.empty()) out["reason"] = status.reason;
+  if (!status.continue_token().empty()) out["metadata"]["continue"] = status.continue_token();
+  out["message"] = status.message();
+  if (!status.reason().empty()) out["reason"] = status.reason();
   ordered_json details = ordered_json::object();
-  if (!status.name.empty()) details["name"] = status.name;
-  if (!status.group.empty()) details["group"] = status.group;
-  if (!status.kind.empty()) details["kind"] = status.kind;
-  if (!status.uid.empty()) details["uid"] = status.uid;
-  for (const auto& cause : status.causes) {
+  if (!status.name().empty()) details["name"] = status.name();
+  if (!status.group().empty()) details["group"] = status.group();
+  if (!status.kind().empty()) details["kind"] = status.kind();
+  if (!status.uid().empty()) details["uid"] = status.uid();
+  for (const auto& cause : status.causes()) {
     ordered_json entry = ordered_json::object();
     if (!cause.reason.empty()) entry["reason"] = cause.reason;
     if (!cause.message.empty()) entry["message"] = cause.message;
     if (!cause.field.empty()) entry["field"] = cause.field;
     details["causes"].push_back(std::move(entry));
   }
-  if (status.retry_after_seconds > 0) details["retryAfterSeconds"] = status.retry_after_seconds;
+  if (status.retry_after_seconds() > 0) details["retryAfterSeconds"] = status.retry_after_seconds();
   if (!details.empty() || has_details(status)) out["details"] = std::move(details);
-  out["code"] = status.code;
+  out["code"] = status.code();
   return dumped(out);
 }
 
@@ -98,9 +99,9 @@ std::string success_json(std::string_view resource, std::string_view name, std::
   set_target(target, resource, name);
   ordered_json out = envelope("Success");
   ordered_json details = ordered_json::object();
-  if (!target.name.empty()) details["name"] = target.name;
-  if (!target.group.empty()) details["group"] = target.group;
-  if (!target.kind.empty()) details["kind"] = target.kind;
+  if (!target.name().empty()) details["name"] = target.name();
+  if (!target.group().empty()) details["group"] = target.group();
+  if (!target.kind().empty()) details["kind"] = target.kind();
   if (!uid.empty()) details["uid"] = uid;
   if (!details.empty()) out["details"] = std::move(details);
   if (code != 200) out["code"] = code;
@@ -112,22 +113,22 @@ Status parse_status(int code, std::string_view body) {
   json read = json::parse(body, nullptr, false);
   if (!read.is_object() || text_at(read, "kind") != "Status") return foreign_status(code, body);
   Status status(clamped_number_at(read, "code"), text_at(read, "reason"), text_at(read, "message"));
-  if (status.code == 0) status.code = code;
+  if (status.code() == 0) status.code() = code;
   if (auto metadata = read.find("metadata"); metadata != read.end() && metadata->is_object()) {
-    status.continue_token = text_at(*metadata, "continue");
+    status.continue_token() = text_at(*metadata, "continue");
   }
   auto details = read.find("details");
   if (details == read.end() || !details->is_object()) return status;
-  status.name = text_at(*details, "name");
-  status.group = text_at(*details, "group");
-  status.kind = text_at(*details, "kind");
-  status.uid = text_at(*details, "uid");
-  status.retry_after_seconds = clamped_number_at(*details, "retryAfterSeconds");
+  status.name() = text_at(*details, "name");
+  status.group() = text_at(*details, "group");
+  status.kind() = text_at(*details, "kind");
+  status.uid() = text_at(*details, "uid");
+  status.retry_after_seconds() = clamped_number_at(*details, "retryAfterSeconds");
   auto causes = details->find("causes");
   if (causes == details->end() || !causes->is_array()) return status;
   for (const auto& cause : *causes) {
     if (!cause.is_object()) continue;
-    status.causes.push_back({text_at(cause, "reason"), text_at(cause, "message"), text_at(cause, "field")});
+    status.causes().push_back({text_at(cause, "reason"), text_at(cause, "message"), text_at(cause, "field")});
   }
   return status;
 }
@@ -225,7 +226,7 @@ Status generated_name_exists(std::string_view resource, std::string_view name) {
                 fmt::format("{} {} already exists, the server was not able to generate a unique name for the object",
                             resource, go_quoted(name)));
   set_target(status, resource, name);
-  status.retry_after_seconds = 1;
+  status.retry_after_seconds() = 1;
   return status;
 }
 
@@ -243,7 +244,7 @@ Status object_modified(std::string_view resource, std::string_view name) {
 
 Status expired(std::string message, std::string continue_token) {
   Status status(410, "Expired", std::move(message));
-  status.continue_token = std::move(continue_token);
+  status.continue_token() = std::move(continue_token);
   return status;
 }
 
@@ -279,7 +280,7 @@ Status invalid(std::string_view group_kind, std::string_view name, std::vector<S
   if (texts.size() > 1) message += fmt::format(": [{}]", fmt::join(texts, ", "));
   Status status(422, "Invalid", std::move(message));
   set_target(status, group_kind, name);
-  status.causes = std::move(causes);
+  status.causes() = std::move(causes);
   return status;
 }
 
@@ -289,13 +290,13 @@ Status unprocessable() {
 
 Status too_many_requests(std::string message, int retry_after_seconds) {
   Status status(429, "TooManyRequests", std::move(message));
-  status.retry_after_seconds = retry_after_seconds;
+  status.retry_after_seconds() = retry_after_seconds;
   return status;
 }
 
 Status internal_error(std::string_view message) {
   Status status(500, "InternalError", fmt::format("Internal error occurred: {}", message));
-  status.causes.push_back({"", std::string(message), ""});
+  status.causes().push_back({"", std::string(message), ""});
   return status;
 }
 
@@ -305,20 +306,20 @@ Status plain_error(std::string message) {
 
 Status service_unavailable(std::string message, int retry_after_seconds) {
   Status status(503, "ServiceUnavailable", std::move(message));
-  status.retry_after_seconds = retry_after_seconds;
+  status.retry_after_seconds() = retry_after_seconds;
   return status;
 }
 
 Status timeout(std::string_view message, int retry_after_seconds) {
   Status status(504, "Timeout", fmt::format("Timeout: {}", message));
-  status.retry_after_seconds = retry_after_seconds;
+  status.retry_after_seconds() = retry_after_seconds;
   return status;
 }
 
 Status too_large_resource_version(std::uint64_t wanted, std::uint64_t current, int retry_after_seconds) {
   Status status =
       timeout(fmt::format("Too large resource version: {}, current: {}", wanted, current), retry_after_seconds);
-  status.causes.push_back({"ResourceVersionTooLarge", "Too large resource version", ""});
+  status.causes().push_back({"ResourceVersionTooLarge", "Too large resource version", ""});
   return status;
 }
 

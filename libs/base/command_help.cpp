@@ -2,6 +2,7 @@
 #include "libs/base/command_help.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>

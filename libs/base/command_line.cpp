@@ -2,8 +2,10 @@
 #include "libs/base/command_line.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <CLI/CLI.hpp>
 
+#include <algorithm>
 #include <span>
 #include <sstream>
 

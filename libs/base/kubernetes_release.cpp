@@ -68,7 +68,7 @@ KubernetesRelease nearest_release(std::string_view version) {
 
 std::string release_problem(const std::string& text) {
   const auto release = parse_release(text);
-  return release ? "" : release.error().message;
+  return release ? "" : release.error().message();
 }
 
 void add_release_flag(CommandLine& line, KubernetesRelease& release) {

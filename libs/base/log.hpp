@@ -1,7 +1,7 @@
 // The log of a component: lines with a level and the component's name, sent to the sink that the program chose (spdlog
 // in programs, nothing or a buffer in virtual time). Cheap to copy.
 #pragma once
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <functional>
 #include <memory>

@@ -2,6 +2,7 @@
 #include "libs/base/node_mode.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,6 +1,7 @@
 // Implements TaskGroup: starts coroutines, cancels them, waits for their end and collects their errors.
 #include "libs/base/task_group.hpp"
 
+#include <fmt/format.h>
 #include <boost/asio/this_coro.hpp>
 
 #include <optional>

@@ -79,8 +79,8 @@ awaitable<Result<std::string>> finish(http::Response response) {
   auto body = co_await read_all(std::move(response));
   if (!body || (code >= 200 && code < 300)) co_return body;
   Status status = api::parse_status(code, *body);
-  if (status.retry_after_seconds == 0) {
-    status.retry_after_seconds = leading_number(retry_after, status.retry_after_seconds);
+  if (status.retry_after_seconds() == 0) {
+    status.retry_after_seconds() = leading_number(retry_after, status.retry_after_seconds());
   }
   co_return failure(std::move(status));
 }
@@ -220,7 +220,7 @@ std::string DeleteOptions::json() const {
 }
 
 bool is_gone(const Status& answer) {
-  return answer.code == 404 || answer.code == 409;
+  return answer.code() == 404 || answer.code() == 409;
 }
 
 }  // namespace kubeloop::client

@@ -233,9 +233,9 @@ Result<void> serve_health(asio::io_context& context, Program& program, const Hea
 }
 
 int fail(const ComponentOptions& options, const Log& log, const Status& status) {
-  log.error("{}", status.message);
-  if (!options.log_file.empty()) fmt::print(stderr, "{}: {}\n", options.program, status.message);
-  return status.reason == "AddressInUse" ? kAddressInUse : kFailed;
+  log.error("{}", status.message());
+  if (!options.log_file.empty()) fmt::print(stderr, "{}: {}\n", options.program, status.message());
+  return status.reason() == "AddressInUse" ? kAddressInUse : kFailed;
 }
 
 // One life of the component, which shares nothing with the next one. Returns nothing if there is to be a next one.

@@ -89,7 +89,7 @@ struct EventRecorder::State {
       auto patched = co_await client.patch(api::kEvents, namespace_, verdict.name, PatchType::kStrategicMerge,
                                            api::json_text(change), pending.cause);
       // The original event has expired: create it again, with its count.
-      if (patched || patched.error().code != 404) co_return patched;
+      if (patched || patched.error().code() != 404) co_return patched;
     }
     co_return co_await client.create(api::kEvents, namespace_, new_event(pending, verdict, namespace_), pending.cause);
   }
@@ -99,9 +99,9 @@ struct EventRecorder::State {
       auto written = co_await state->write(pending, verdict);
       if (written) break;
       const Status& status = written.error();
-      if (status.code != 503 || tries == kMaxTries) {
+      if (status.code() != 503 || tries == kMaxTries) {
         state->env.log.warning("event {} about {} dropped: {}", pending.facts.reason, pending.facts.about.name,
-                               status.message);
+                               status.message());
         break;
       }
       // The first delay is random, so that not all components retry at the same moment.

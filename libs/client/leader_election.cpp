@@ -123,13 +123,13 @@ struct LeaderElector::State {
       view = after_read(std::move(view), record_of(lease), env.clock.now());
       co_return true;
     }
-    if (answer && answer->error().code == 404) {
+    if (answer && answer->error().code() == 404) {
       document.clear();
       lease = api::Lease();
       view = after_read(std::move(view), std::nullopt, env.clock.now());
       co_return true;
     }
-    env.log.warning("the lease {} cannot be read: {}", lease_path(), answer ? answer->error().message : "timed out");
+    env.log.warning("the lease {} cannot be read: {}", lease_path(), answer ? answer->error().message() : "timed out");
     co_return false;
   }
 
@@ -145,7 +145,7 @@ struct LeaderElector::State {
     env.log.info("the lease {} was not written: {}", lease_path(),
                  !answer   ? "timed out"
                  : *answer ? "the response is not a Lease"
-                           : answer->error().message);
+                           : answer->error().message());
     co_return false;
   }
 

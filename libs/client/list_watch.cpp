@@ -38,7 +38,7 @@ struct MetaOnly {
 BOOST_DESCRIBE_STRUCT(MetaOnly, (), (metadata))
 
 bool is_expired(const Status& status) {
-  return status.code == 410;
+  return status.code() == 410;
 }
 
 }  // namespace
@@ -64,7 +64,7 @@ awaitable<void> ListWatch::run(std::shared_ptr<ListWatch> self) {
     if (result) continue;
     const Status& status = result.error();
     if (is_expired(status)) self->is_listed_ = false;
-    self->env_.log.info("{} of {} failed: {}", was_listed ? "watch" : "list", self->resource_.plural, status.message);
+    self->env_.log.info("{} of {} failed: {}", was_listed ? "watch" : "list", self->resource_.plural, status.message());
     // An expired revision is normal: list again immediately, but not twice in a row. It also follows a broken
     // connection, if the next API server has started later than the watch's last event.
     const bool is_repeated = std::exchange(was_expired, is_expired(status)) && self->failures_ > 0;

@@ -36,7 +36,7 @@ awaitable<Result<nlohmann::json>> post_review(http::Transport& hub, std::string 
   std::string target = fmt::format("/apis/{}/{}s", version, to_lower(kind));
   std::string body = review.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   const auto text = co_await client.raw("POST", std::move(target), "application/json", std::move(body), Cause());
-  if (!text) co_return failure(500, "InternalError", kind + ": " + text.error().message);
+  if (!text) co_return failure(500, "InternalError", kind + ": " + text.error().message());
   auto answer = api::parse_json(*text);
   const bool has_status = answer && answer->is_object() && (*answer)["status"].is_object();
   if (!has_status) co_return failure(500, "InternalError", kind + ": the answer has no status");
@@ -131,7 +131,8 @@ awaitable<std::optional<http::Response>> DelegatedAccess::refuse(const http::Req
   // Our own paths want the component's key.
   if (is_open_path(flags_.open_paths, path) || path.starts_with("/kubeloop/")) co_return std::nullopt;
   const auto sender = co_await identify(request);
-  if (!sender) co_return http::status_response(sender.error().code, sender.error().reason, sender.error().message);
+  if (!sender)
+    co_return http::status_response(sender.error().code(), sender.error().reason(), sender.error().message());
   const std::string verb = to_lower(request.method);
   nlohmann::json spec;
   spec["user"] = sender->name;
@@ -139,7 +140,7 @@ awaitable<std::optional<http::Response>> DelegatedAccess::refuse(const http::Req
   spec["nonResourceAttributes"]["path"] = path;
   spec["nonResourceAttributes"]["verb"] = verb;
   auto status = co_await post_review(*authorizer_, "authorization.k8s.io/v1", "SubjectAccessReview", std::move(spec));
-  if (!status) co_return http::status_response(500, "InternalError", status.error().message);
+  if (!status) co_return http::status_response(500, "InternalError", status.error().message());
   if ((*status)["allowed"] == true) co_return std::nullopt;
   const auto message = fmt::format(R"(forbidden: User "{}" cannot {} path "{}")", sender->name, verb, path);
   co_return http::status_response(403, "Forbidden", message);

@@ -129,10 +129,10 @@ awaitable<void> run_reconciler(const Env& env, WorkQueue& queue, Reconciler& rec
     auto result = co_await reconciler.reconcile(item.name, item.cause);
     if (!result) {
       // A conflict is normal: another client has changed the object first.
-      if (result.error().code == 409) {
-        env.log.info("{}: {}; trying again", item.name, result.error().message);
+      if (result.error().code() == 409) {
+        env.log.info("{}: {}; trying again", item.name, result.error().message());
       } else {
-        env.log.warning("{}: {}; trying again", item.name, result.error().message);
+        env.log.warning("{}: {}; trying again", item.name, result.error().message());
       }
       queue.add_rate_limited(item.name, item.cause);
     } else {

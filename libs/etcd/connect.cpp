@@ -19,7 +19,7 @@ std::unexpected<Status> wrong_option(const std::string& message) {
 Result<void> read_pem_file(const std::string& path, std::string& pem) {
   if (path.empty()) return {};
   auto text = read_user_file(path);
-  if (!text) return wrong_option(text.error().message);
+  if (!text) return wrong_option(text.error().message());
   if (text->empty()) return wrong_option(path + ": is empty");
   pem = std::move(*text);
   return {};
@@ -35,7 +35,7 @@ Result<http::TlsContext> tls_context_of(const ConnectOptions& options) {
   if (read) read = read_pem_file(options.key_file, tls.key_pem);
   if (!read) return failure(read.error());
   auto context = http::make_client_context(tls);
-  if (!context) return wrong_option(context.error().message);
+  if (!context) return wrong_option(context.error().message());
   http::offer_only_http2(*context);
   return context;
 }

@@ -232,7 +232,7 @@ awaitable<Result<Response>> HttpClient::send(Request request) {
     co_return response;
   }
   auto body = co_await (*connection)->read_body(state->options.response_timeout);
-  if (!body) co_return failure(state->unreachable(body.error().message));
+  if (!body) co_return failure(state->unreachable(body.error().message()));
   response.body = std::move(*body);
   state->keep(std::move(*connection));
   co_return response;

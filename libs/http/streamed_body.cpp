@@ -49,7 +49,7 @@ awaitable<void> StreamedBody::produce(std::unique_ptr<BodyReader> reader) {
       co_await sleep_until(host_.env, next_read);
       auto chunk = co_await reader->next();
       if (!chunk) {
-        host_.env.log.debug("a streamed body ended with an error: {}", chunk.error().message);
+        host_.env.log.debug("a streamed body ended with an error: {}", chunk.error().message());
         is_broken_ = true;
       } else if (chunk->empty()) {
         break;

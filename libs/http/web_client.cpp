@@ -71,7 +71,7 @@ class WebClient final : public Transport {
       auto response = co_await send_once(url, request);
       if (!response || !is_redirect(*response)) co_return response;
       auto next = resolve_reference(url, response->headers.get("Location"));
-      if (!next) co_return failure(503, "ServiceUnavailable", "cannot follow the redirect: " + next.error().message);
+      if (!next) co_return failure(503, "ServiceUnavailable", "cannot follow the redirect: " + next.error().message());
       url = std::move(*next);
       if (response->code < 307) turn_into_get(request);
       if (!may_get_identity(url)) drop_identity(request.headers);
@@ -108,7 +108,7 @@ class WebClient final : public Transport {
 
   awaitable<Result<Response>> send_once(const AbsoluteUrl& url, Request request) {
     const auto origin = origin_of(url);
-    if (!origin) co_return failure(503, "ServiceUnavailable", origin.error().message);
+    if (!origin) co_return failure(503, "ServiceUnavailable", origin.error().message());
     request.target = url.target;
     request.headers.set("Host", url.authority());
     // As in Go, the URL's user goes before other credentials.

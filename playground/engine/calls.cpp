@@ -118,7 +118,7 @@ std::string answer_call(std::string_view call) {
   json answer;
   try {
     auto value = dispatch(engine, json::parse(call));
-    answer[value ? "value" : "problem"] = value ? std::move(*value) : json(value.error().message);
+    answer[value ? "value" : "problem"] = value ? std::move(*value) : json(value.error().message());
   } catch (const std::bad_alloc&) {
     answer["problem"] = "the cluster needs more memory than the browser gives it";
   } catch (const std::exception& error) {

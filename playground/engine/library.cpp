@@ -41,7 +41,7 @@ std::string obstacle_of_lab(const lab::Lab& lab) {
 
 Result<void> Library::add_archive(const std::string& name, std::string_view bytes) {
   const auto files = lab::read_archive(bytes);
-  if (!files) return failure(files.error().code, files.error().reason, name + ": " + files.error().message);
+  if (!files) return failure(files.error().code(), files.error().reason(), name + ": " + files.error().message());
   const fs::path root = fmt::format("{}archive-{}", kLibraryRoot, folders_.size());
   const fs::path top = lab::top_of_archive(root, fs::path(name).filename(), *files);
   if (auto written = lab::write_tree(top, *files); !written) return written;

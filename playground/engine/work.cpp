@@ -88,7 +88,7 @@ awaitable<void> Work::answer(int id, std::string target) {
   auto serving = serve(http::parse_url(target));
   const auto served = co_await with_deadline(env_, kRouteTimeout, std::move(serving));
   const auto text = served.value_or(failure(504, "Timeout", "the cluster is not responding"));
-  answers_.push_back({{"id", id}, {text ? "text" : "problem", text ? *text : text.error().message}});
+  answers_.push_back({{"id", id}, {text ? "text" : "problem", text ? *text : text.error().message()}});
 }
 
 awaitable<Result<std::string>> Work::serve(http::Url url) {

@@ -51,7 +51,7 @@ awaitable<Result<std::string>> ask_in_one_scope(const HubAccess& hub, const Acce
       const auto answer =
           co_await hub.client.raw("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", "application/json",
                                   access_review(check, verb, resource), client::Cause());
-      if (!answer) co_return failure(api::service_unavailable(answer.error().message));
+      if (!answer) co_return failure(api::service_unavailable(answer.error().message()));
       const json review = json::parse(*answer, nullptr, false);
       const json* allowed = at(review, {"status", "allowed"});
       if ((allowed && *allowed == true) == check.is_allowed) continue;
@@ -68,7 +68,7 @@ awaitable<Result<std::string>> ask_in_one_scope(const HubAccess& hub, const Acce
 
 awaitable<Result<json>> items_for_review(const HubAccess& hub, api::Resource resource) {
   const auto text = co_await hub.client.list(resource, client::ListOptions());
-  if (!text) co_return failure(api::service_unavailable(text.error().message));
+  if (!text) co_return failure(api::service_unavailable(text.error().message()));
   json list = json::parse(*text, nullptr, false);
   if (!at(list, {"items"})) co_return failure(api::service_unavailable("the API server's response is not a list"));
   co_return std::move(list["items"]);

@@ -3,6 +3,7 @@
 #include "scenario-runner/checks/ask_containers.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -24,7 +25,7 @@ auto not_met(std::string sentence) {
 }
 
 auto failure_about(const std::string& subject, Status status) {
-  status.message = subject + ": " + status.message;
+  status.message() = subject + ": " + status.message();
   return failure(std::move(status));
 }
 
@@ -113,7 +114,7 @@ awaitable<Result<void>> ask_about(const HubAccess& hub, const ContainerCheck& ch
   std::size_t missing = 0;
   for (const auto& pod : *pods) {
     auto text = co_await read_log(hub, pod, check.container, logs);
-    if (!text && (text.error().code >= 500 || ++missing == pods->size())) co_return failure(text.error());
+    if (!text && (text.error().code() >= 500 || ++missing == pods->size())) co_return failure(text.error());
     if (text) all += *text;
     if (all.size() > kMaxContainerOutput) co_return not_met(name + " is too long to check: use \"tail\"");
   }
@@ -174,7 +175,7 @@ awaitable<Result<void>> try_from_any_node(const HubAccess& hub, const ContainerC
   for (const auto& node : *nodes) {
     if (!has_condition(node, "Ready")) continue;
     tried = co_await try_connection(hub, key_of(node), from, chosen_text(check), reaches);
-    if (tried || tried.error().code < 500) break;
+    if (tried || tried.error().code() < 500) break;
   }
   co_return tried;
 }
@@ -206,8 +207,8 @@ awaitable<Result<std::string>> ask_containers(const HubAccess& hub, const Contai
         api::service_unavailable("no answer for " + chosen_text(check) + " within " + format_duration(limit)));
   }
   if (*answer) co_return std::string();
-  if (answer->error().code < 500) co_return answer->error().message;
-  co_return failure(api::service_unavailable(answer->error().message));
+  if (answer->error().code() < 500) co_return answer->error().message();
+  co_return failure(api::service_unavailable(answer->error().message()));
 }
 
 }  // namespace kubeloop::simulator

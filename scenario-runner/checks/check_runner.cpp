@@ -161,8 +161,8 @@ awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duratio
     auto found = co_await check_with(read, check);
     if (found && found->problem.empty()) found->problem = found->stale;
     if (found && found->problem.empty()) co_return Result<void>();
-    if (!found && found.error().code == 400) co_return failure(found.error());
-    std::string message = found ? found->problem : found.error().message;
+    if (!found && found.error().code() == 400) co_return failure(found.error());
+    std::string message = found ? found->problem : found.error().message();
     Instant now = env_.clock.now();
     if (now >= deadline) {
       co_return failure(504, "Timeout", "not within " + format_duration(within) + ": " + message);
@@ -180,7 +180,7 @@ awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duratio
 
 awaitable<Result<void>> CheckRunner::assert_in_time(const Check& check, Duration within, Instant deadline) {
   const auto waited = co_await wait_until_true(check, within, deadline);
-  if (waited || waited.error().code != 504 || !needs_current_status(check)) co_return waited;
+  if (waited || waited.error().code() != 504 || !needs_current_status(check)) co_return waited;
   const auto found = co_await check_now(check);
   co_return found && !found->stale.empty() && found->problem.empty() ? Result<void>() : waited;
 }
@@ -267,7 +267,7 @@ awaitable<CheckOutcome> CheckRunner::judge(const NamedCheck& named, Duration at_
   outcome.started = env_.clock.wall();
   auto judged = co_await judge_in_time(named, at_least);
   outcome.ended = env_.clock.wall();
-  if (!judged) outcome.problem = judged.error().message;
+  if (!judged) outcome.problem = judged.error().message();
   co_return outcome;
 }
 

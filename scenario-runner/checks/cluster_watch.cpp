@@ -185,7 +185,7 @@ awaitable<bool> ClusterWatch::list_unserved(Stream* stream) {
   const auto any_list = co_await get("/api/v1/namespaces?limit=1");
   if (!any_list) co_return false;
   const auto text = co_await get(kCustomResourceDefinitions.path("", stream->name));
-  if (!text && text.error().code != 404) co_return false;
+  if (!text && text.error().code() != 404) co_return false;
   if (text && established_kind(json::parse(*text, nullptr, false), stream->name)) co_return false;
   MergedEvent event;
   event.plural = stream->name;
@@ -199,7 +199,7 @@ awaitable<bool> ClusterWatch::list_unserved(Stream* stream) {
 
 awaitable<bool> ClusterWatch::list(Stream* stream) {
   auto text = co_await get(stream->resource().path("", ""));
-  stream->is_unserved = !text && text.error().code == 404 && api::is_custom_group(stream->group);
+  stream->is_unserved = !text && text.error().code() == 404 && api::is_custom_group(stream->group);
   if (stream->is_unserved) co_return co_await list_unserved(stream);
   if (!text) co_return false;
   auto document = json::parse(*text, nullptr, false);
@@ -254,7 +254,7 @@ awaitable<void> ClusterWatch::watch(Stream* stream) {
   for (;;) {
     auto event = co_await events.next();
     if (!event) {
-      if (event.error().code == 410) stream->is_listed = replays_history_ = false;
+      if (event.error().code() == 410) stream->is_listed = replays_history_ = false;
       co_return;
     }
     if (!*event || !accept_event(*stream, **event)) co_return;

@@ -151,7 +151,7 @@ awaitable<Result<void>> ReadView::read_list(client::ApiClient& client, const Che
   do {
     const auto page = co_await client.list(resource, options);
     // A kind whose definition does not exist has no objects.
-    if (!page && page.error().code == 404 && api::is_custom_group(resource.group)) break;
+    if (!page && page.error().code() == 404 && api::is_custom_group(resource.group)) break;
     if (!page) co_return failure(page.error());
     std::string_view items, token;
     auto find_parts = [&](std::string_view key, std::string_view value) {
@@ -188,7 +188,7 @@ awaitable<Result<void>> ReadView::read_all(client::ApiClient& client, const Chec
     }
     client::Cause cause;
     const auto text = co_await client.get(read.resource, read.options.namespace_, read.name, cause);
-    if (!text && text.error().code == 404) continue;
+    if (!text && text.error().code() == 404) continue;
     if (!text) co_return failure(text.error());
     if (!add(check, read.resource, *text, before)) co_return failure(unreadable_answer());
   }

@@ -45,7 +45,7 @@ void SpanCheck::evaluate_now(const ClusterView& view, const std::string& when) {
 
 void SpanCheck::add_sample(const Result<std::string>& answer) {
   if (has_ended() || (!answer && mode_ != Mode::kFollow)) return;
-  record(answer ? *answer : answer.error().message, "at " + api::format_micro_time(clock_.wall()));
+  record(answer ? *answer : answer.error().message(), "at " + api::format_micro_time(clock_.wall()));
 }
 
 void SpanCheck::record(std::string problem, const std::string& when) {

@@ -120,7 +120,7 @@ ObjectDiagnosis examine(Evidence& evidence, const Patient& patient) {
   const bool is_misspelled =
       namesake != nullptr && (version.contains(".k8s.") || version.contains(".kubernetes.io/") ||
                               !did_you_mean(version, std::vector{namesake->api_version()}).empty());
-  if (is_custom && !is_misspelled && (!patient.refusal || patient.refusal->message.contains("no matches for kind"))) {
+  if (is_custom && !is_misspelled && (!patient.refusal || patient.refusal->message().contains("no matches for kind"))) {
     out.state = "is not checked";
     out.causes = {as_warning({patient.refusal ? "the cluster has no CRD for it in " + version
                                               : "kubeloop stores custom resources, but does not check their readiness",

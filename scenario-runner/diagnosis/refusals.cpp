@@ -102,10 +102,11 @@ RootCause pod_refusal_cause(const PodCase& at, const std::string& message) {
 }
 
 RootCause refusal_cause(Evidence& evidence, const Part& manifest, const Status& refusal) {
-  const std::string& message = refusal.message;
-  if (refusal.code == 403 && manifest.kind() == "Pod") return pod_refusal_cause({evidence, manifest["spec"]}, message);
+  const std::string& message = refusal.message();
+  if (refusal.code() == 403 && manifest.kind() == "Pod")
+    return pod_refusal_cause({evidence, manifest["spec"]}, message);
   if (message.contains("exceeded quota: ")) return quota_cause({evidence, manifest["spec"]}, message);
-  if (refusal.code == 404 && refusal.kind == "namespaces") {
+  if (refusal.code() == 404 && refusal.kind() == "namespaces") {
     if (auto missing = missing_object(evidence, "namespaces", manifest["metadata"]["namespace"])) return *missing;
   }
   RootCause cause{message, "fix the error in the message"};
@@ -119,7 +120,7 @@ RootCause refusal_cause(Evidence& evidence, const Part& manifest, const Status& 
     }
     if (!cause.fields.empty()) return cause;
   }
-  for (const auto& one : refusal.causes) {
+  for (const auto& one : refusal.causes()) {
     if (!one.field.empty()) cause.fields.push_back(manifest.below(pointer_of_field(one.field)));
   }
   // For an unknown kind or field and for a wrong type, the linter knows more than the message tells.

@@ -2,6 +2,7 @@
 #include "scenario-runner/language/expression.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>

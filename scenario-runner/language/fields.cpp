@@ -2,6 +2,7 @@
 #include "scenario-runner/language/fields.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cmath>
 

@@ -82,18 +82,18 @@ Result<std::string> read_referenced_file(const std::string& path) {
 }
 
 LintFinding unreadable_finding(const std::string& path, const Status& error) {
-  std::string_view rest = error.message;
+  std::string_view rest = error.message();
   if (rest.starts_with(path + ":")) rest.remove_prefix(path.size() + 1);
   const int line = take_number(rest);
   if (rest.starts_with(' ')) rest.remove_prefix(1);
-  const char* code = error.code == 413 ? "KL004" : "KL401";
-  if (error.reason == kNotText) code = "KL005";
+  const char* code = error.code() == 413 ? "KL004" : "KL401";
+  if (error.reason() == kNotText) code = "KL005";
   return make_finding(path, code, line, line > 0 ? 1 : 0, std::string(rest), "");
 }
 
 std::expected<api::YamlDocument, LintFinding> read_scenario_document(const std::string& path, std::string_view text) {
   auto documents = api::parse_yaml(text, path);
-  if (!documents) return std::unexpected(refusal(path, text, documents.error().message));
+  if (!documents) return std::unexpected(refusal(path, text, documents.error().message()));
   if (documents->empty() || (*documents)[0].value.is_null()) {
     return std::unexpected(make_finding(path, "KL002", 1, 1, "the file is empty", ""));
   }

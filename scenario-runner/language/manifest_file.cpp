@@ -125,7 +125,7 @@ Result<Manifests> read_manifests(const std::string& path, Pipes pipes) {
       return failure(413, "", fmt::format("{}: more than {} MiB of manifests", path, kMaxManifestBytes >> 20));
     const std::string name = file == "-" ? "stdin" : file;
     auto documents = parse_manifests(*text, name);
-    if (!documents) return failure(400, "Invalid", documents.error().message);
+    if (!documents) return failure(400, "Invalid", documents.error().message());
     for (auto& document : *documents) {
       if (!document.value.is_null()) manifests.push_back(std::make_shared<Manifest>(name, std::move(document)));
     }

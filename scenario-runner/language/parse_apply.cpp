@@ -32,7 +32,8 @@ void add_manifest_files(Source& source, const json& value, const std::string& po
     const std::string path = path_beside(source.path, name);
     const auto manifests = read_manifests(path, Pipes::kRefuse);
     if (!manifests)
-      return source.fail(manifests.error().reason == "Invalid" ? "KL402" : "KL401", pointer, manifests.error().message);
+      return source.fail(manifests.error().reason() == "Invalid" ? "KL402" : "KL401", pointer,
+                         manifests.error().message());
     if (manifests->empty()) source.fail("KL403", pointer, path + ": contains no objects");
     for (const auto& manifest : *manifests) add_manifest(source, manifest, step);
   }

@@ -76,12 +76,12 @@ void parse_overrides(Source& source, Fields& fields, ObjectTemplate& what) {
     auto path = parse_field_path(name);
     if (!path) {
       std::string message = "\"" + name + "\" is not a path of a field, like spec.containers[0].image: ";
-      source.fail_key(at, message + path.error().message);
+      source.fail_key(at, message + path.error().message());
       continue;
     }
     json tried = what.manifest;
     auto done = set_field(tried, *path, value);
-    if (!done && !what.manifest.is_null()) source.fail_key(at, "\"" + name + "\": " + done.error().message);
+    if (!done && !what.manifest.is_null()) source.fail_key(at, "\"" + name + "\": " + done.error().message());
     what.overrides.push_back({std::move(*path), value});
   }
 }

@@ -3,6 +3,7 @@
 #include "scenario-runner/language/parse_check.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>
@@ -47,7 +48,7 @@ void parse_unchanged(Source& source, Fields& fields, Expectation& expected) {
   for (const auto& item : *list) {
     std::string field = item.is_string() ? item.get<std::string>() : "";
     auto path = parse_field_path(field);
-    if (!path) return source.fail("KL100", at, "\"" + field + "\" is not a field: " + path.error().message);
+    if (!path) return source.fail("KL100", at, "\"" + field + "\" is not a field: " + path.error().message());
     expected.unchanged.push_back(std::move(field));
   }
 }
@@ -74,7 +75,7 @@ void parse_expression(Source& source, Fields& fields, Expectation& expected) {
   const auto subject = expected.count && !fields.has("count") ? kAllObjects : kOneObject;
   const bool is_secret = find_served_kind(expected.object) == find_served_kind("secret");
   auto compiled = CheckExpression::compile(text, subject, is_secret);
-  if (!compiled) return source.fail("KL112", fields.pointer("expr"), compiled.error().message);
+  if (!compiled) return source.fail("KL112", fields.pointer("expr"), compiled.error().message());
   expected.expression = std::move(*compiled);
   if (subject == kAllObjects && (!expected.condition.empty() || expected.matches || expected.shows)) {
     source.fail_key("KL107", fields.pointer("expr"),
@@ -143,7 +144,7 @@ Result<CheckFile> checks_of_scenario(const std::string& path, std::string_view t
 std::string parse_selector(Source& source, Fields& fields, const std::string& key) {
   std::string text = fields.text(key);
   auto selector = api::parse_label_selector(text);
-  if (!selector) source.fail("KL111", fields.pointer(key), selector.error().message);
+  if (!selector) source.fail("KL111", fields.pointer(key), selector.error().message());
   return text;
 }
 

@@ -56,7 +56,7 @@ NodeChoice parse_nodes(Source& source, const json& value, const std::string& poi
     source.fail(pointer, "nodes are a name, a list of names, labels like {zone: a}, or a label selector");
   }
   auto selector = api::parse_label_selector(choice.selector);
-  if (!selector) source.fail("KL111", pointer, selector.error().message);
+  if (!selector) source.fail("KL111", pointer, selector.error().message());
   for (const auto& name : choice.names) choice.text += (choice.text.empty() ? "" : " or ") + name;
   if (choice.names.empty()) choice.text = "nodes with " + choice.selector;
   return choice;
@@ -210,7 +210,7 @@ WritesCheck parse_writes(Source& source, const json& value, const std::string& p
     const auto resource = find_resource(objects);
     check.resource = resource ? view_name_of(*resource) : kind;
     if (!resource && !source.may_name_kind(kind))
-      source.fail("KL202", fields.pointer("resource"), resource.error().message,
+      source.fail("KL202", fields.pointer("resource"), resource.error().message(),
                   suggest_kind(kind, source.definitions));
   }
   fields.require("count");

@@ -83,7 +83,7 @@ std::string parse_scheduler_config(Source& source, const json& value, const std:
   } else if (auto parsed = scheduler::parse_configuration(*text); !parsed) {
     text = failure(parsed.error());
   }
-  if (!text) source.fail(pointer, text.error().message);
+  if (!text) source.fail(pointer, text.error().message());
   return text.value_or("");
 }
 
@@ -99,7 +99,7 @@ void parse_scheduler_command(Source& source, Fields& fields, SchedulerCommand& p
   } else if (names) {
     source.fail("KL103", fields.pointer("names"), "\"names\" is a list of schedulers", "[my-scheduler]");
   }
-  if (auto words = split_command(program.line); !words) source.fail(fields.pointer("command"), words.error().message);
+  if (auto words = split_command(program.line); !words) source.fail(fields.pointer("command"), words.error().message());
   scenario.runs_in_real_time = false;
 }
 
@@ -147,7 +147,7 @@ void parse_components(Source& source, const json& value, const std::string& poin
 std::string parse_webhook_behaviour(Source& source, const json& value, const std::string& pointer) {
   std::string text = value.is_string() ? value.get<std::string>() : api::json_text(value);
   const auto rules = kubelet_sim::parse_webhook_rules(text);
-  if (!rules) source.fail(pointer, "\"webhook\": " + rules.error().message);
+  if (!rules) source.fail(pointer, "\"webhook\": " + rules.error().message());
   return text;
 }
 

@@ -70,7 +70,7 @@ TextCheck parse_text_check(Source& source, Fields& fields) {
   }
   if (const auto pattern = Pattern::parse(*check.matches); !pattern) {
     source.fail(fields.pointer("matches"),
-                "\"" + *check.matches + "\" is not a valid regular expression: " + pattern.error().message);
+                "\"" + *check.matches + "\" is not a valid regular expression: " + pattern.error().message());
   }
   return check;
 }

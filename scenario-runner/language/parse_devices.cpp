@@ -87,7 +87,7 @@ std::string refusal_of_spec(api::Resource resource, json spec, KubernetesRelease
   if (!endpoint) return "";
   json object = {{"metadata", {{"name", "devices"}}}, {"spec", std::move(spec)}};
   const auto decoded = api::decode_document(schema, *endpoint->kind, std::move(object));
-  if (!decoded) return decoded.error().message;
+  if (!decoded) return decoded.error().message();
   if (!decoded->warnings.empty()) return decoded->warnings.front();
   const auto errors =
       apiserver::validate_write({*endpoint->kind, *endpoint->kind, *endpoint->strategy, decoded->object}).errors;

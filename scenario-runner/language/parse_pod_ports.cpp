@@ -22,7 +22,7 @@ std::string parse_pod_port(Source& source, const nlohmann::json& value, const st
   const bool is_tls = !fields.has("tls") || fields.boolean("tls");
   fields.finish();
   std::string text = fmt::format("{}:{}:{}:{}{}", namespace_, selector, port, local_port, is_tls ? "" : ":http");
-  if (const auto read = apiserver::parse_handed_ports(text); !read) source.fail(pointer, read.error().message);
+  if (const auto read = apiserver::parse_handed_ports(text); !read) source.fail(pointer, read.error().message());
   return text;
 }
 

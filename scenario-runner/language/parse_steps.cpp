@@ -3,6 +3,7 @@
 #include "scenario-runner/language/parse.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/selectors/label_selector.hpp"
@@ -98,7 +99,7 @@ Step parse_delete(Source& source, const json& value, const std::string& pointer)
     remove.object.namespace_ = fields.has("namespace") ? fields.text("namespace") : "default";
     remove.selector = fields.text("selector");
     auto selector = api::parse_label_selector(remove.selector);
-    if (!selector) source.fail("KL111", fields.pointer("selector"), selector.error().message);
+    if (!selector) source.fail("KL111", fields.pointer("selector"), selector.error().message());
   } else if (auto object = fields.object("object")) {
     remove.object = *object;
   }

@@ -61,7 +61,7 @@ struct OperationParser {
     const auto text = name.empty() ? Result<std::string>(otherwise) : read_referenced_file(loaded.path);
     loaded.text = text.value_or("");
     const auto first = text ? render_template(loaded, 0, 1) : failure(text.error());
-    if (!first) source.fail(pointer, first.error().message);
+    if (!first) source.fail(pointer, first.error().message());
     if (first && !loaded.text.contains("{{")) loaded.constant = *first;
     return loaded;
   }
@@ -227,7 +227,7 @@ Scenario perf_scenario(Source& source, Fields& test) {
       {"disable-admission-plugins", "ServiceAccount,TaintNodesByCondition,Priority"}};
   if (const std::string name = test.text("schedulerConfigPath"); !name.empty()) {
     const auto config = load_scheduler_config(path_beside(source.path, name));
-    if (!config) source.fail(test.pointer("schedulerConfigPath"), config.error().message);
+    if (!config) source.fail(test.pointer("schedulerConfigPath"), config.error().message());
     scenario.components["scheduler"].config = config.value_or("");
   }
   return scenario;

@@ -11,7 +11,7 @@ std::optional<KubernetesRelease> parse_release_key(Source& source, Fields& field
   if (value == nullptr) return std::nullopt;
   const auto release = parse_release(value->is_string() ? value->get<std::string>() : short_json(*value));
   if (release) return *release;
-  source.fail("KL103", fields.pointer(kKey), release.error().message);
+  source.fail("KL103", fields.pointer(kKey), release.error().message());
   return std::nullopt;
 }
 

@@ -100,7 +100,7 @@ class ScenarioSearch {
     if (!why_not.empty()) {
       if (role == FileRole::kScenario) leave_out(path, why_not);
     } else if (!text) {
-      notes.push_back(text.error().message + "; it is left out");
+      notes.push_back(text.error().message() + "; it is left out");
     } else if (role == FileRole::kScenario) {
       scenarios.push_back(path);
     } else if (role != FileRole::kOther) {

@@ -47,7 +47,7 @@ awaitable<Result<CustomKindPtr>> ask_for_kind(client::ApiClient client, ObjectPa
     if (name.empty()) co_return CustomKindPtr();
   }
   const auto text = co_await client.get(kCustomResourceDefinitions, "", name, cause);
-  if (!text && text.error().code == 404) co_return CustomKindPtr();
+  if (!text && text.error().code() == 404) co_return CustomKindPtr();
   if (!text) co_return failure(text.error());
   co_return established_kind(api::parse_document(*text), object.kind);
 }
@@ -108,7 +108,7 @@ awaitable<Result<CustomKindPtr>> await_kind_of(const Env& env, client::ApiClient
   const Instant deadline = env.clock.now() + kTimeToEstablish;
   for (Duration pause = kFirstKindPoll;; pause *= 2) {
     const auto list = co_await client.raw("GET", "/apis/" + api_version, "", "", client::Cause());
-    if (!list && list.error().code != 404) co_return failure(list.error());
+    if (!list && list.error().code() != 404) co_return failure(list.error());
     CustomKindPtr kind;
     if (list) kind = kind_in_resource_list(api::parse_document(*list), api_version, kind_name);
     if (kind || env.clock.now() >= deadline) co_return kind;

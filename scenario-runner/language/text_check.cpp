@@ -2,6 +2,7 @@
 #include "scenario-runner/language/text_check.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

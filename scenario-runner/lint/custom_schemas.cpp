@@ -34,7 +34,7 @@ std::vector<StatusCause> CustomSchemas::find_refusals(const CustomKindPtr& kind,
   }
   std::vector<std::string> unknown;
   if (const auto pruned = schema.prune(object, &unknown); !pruned) {
-    errors.push_back({"FieldValueInvalid", pruned.error().message, ""});
+    errors.push_back({"FieldValueInvalid", pruned.error().message(), ""});
     return errors;
   }
   for (const auto& path : unknown)

@@ -3,6 +3,7 @@
 #include "scenario-runner/lint/lint_passes.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

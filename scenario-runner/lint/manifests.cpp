@@ -81,7 +81,7 @@ std::vector<FieldRefusal> find_refusals(const api::KindInfo& kind, const json& m
   std::vector<FieldRefusal> refusals;
   auto decoded = api::decode_document(*api::Schema::of(kind.gates.release()), kind, manifest);
   if (!decoded) {
-    refusals.push_back({"", "", decoded.error().message});
+    refusals.push_back({"", "", decoded.error().message()});
     return refusals;
   }
   json object = std::move(decoded->object);

@@ -1,4 +1,6 @@
 // Lint pass that applies each manifest to its predecessor in both modes, and compares the results.
+#include <span>
+
 #include <fmt/format.h>
 
 #include "libs/api/patch/apply_patch.hpp"

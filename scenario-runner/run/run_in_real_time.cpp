@@ -26,8 +26,8 @@ namespace {
 constexpr Duration kRealSettle = std::chrono::milliseconds(300);
 
 Verdict verdict_of(const Status& status) {
-  if (status.reason == "AddressInUse") return Verdict::kInUse;
-  return status.code == 504 ? Verdict::kTimeout : Verdict::kError;
+  if (status.reason() == "AddressInUse") return Verdict::kInUse;
+  return status.code() == 504 ? Verdict::kTimeout : Verdict::kError;
 }
 
 void report_step(const RealRunOptions& options, const std::string& text) {
@@ -101,7 +101,7 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
                        : failure(started.error());
   if (!admin) {
     report.verdict = verdict_of(admin.error());
-    report.message = admin.error().message;
+    report.message = admin.error().message();
     co_return result;
   }
   report.release = release_of(started->record);
@@ -117,7 +117,7 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
   std::exception_ptr error;
   try {
     auto hubs = connect_to_apiservers(env, context, started->directory, started->record);
-    if (!hubs) throw std::runtime_error(hubs.error().message);
+    if (!hubs) throw std::runtime_error(hubs.error().message());
     readers.spawn("flow log", record_flow_of(env, std::move(*hubs), flow));
     if (options.detail != Detail::kSteps) co_await recorder.start(readers, options.on.empty());
     if (options.beside) readers.spawn("beside", options.beside(started->directory.name()));
@@ -129,7 +129,7 @@ awaitable<RealRunResult> run_in_real_time(const Env& env, boost::asio::io_contex
     context.progress = options.step_progress;
     if (options.on.empty() && !scenario.starts_cold) {
       auto ready = co_await wait_until_ready(env, cluster.admin(), scenario);
-      if (!ready) throw std::runtime_error(ready.error().message);
+      if (!ready) throw std::runtime_error(ready.error().message());
     }
     readers.spawn("story", live.follow());
     auto outcome = co_await run_steps(context, scenario, on_step);

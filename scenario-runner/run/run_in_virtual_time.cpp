@@ -121,7 +121,7 @@ RunReport empty_report(const Scenario& scenario, const VirtualRunOptions& option
 
 RunReport with_error(RunReport report, const Status& error) {
   report.verdict = Verdict::kError;
-  report.message = error.message;
+  report.message = error.message();
   return report;
 }
 

@@ -143,7 +143,7 @@ awaitable<void> VirtualRun::run_phases() {
   if (started && timeline_) started = co_await timeline_->play(&env_, &cluster_);
   if (!started) {
     report_.verdict = Verdict::kError;
-    report_.message = started.error().message;
+    report_.message = started.error().message();
     co_return;
   }
   WaitPolicy patience;
@@ -178,7 +178,7 @@ awaitable<void> VirtualRun::run_phases() {
   if (options_.after_steps) options_.after_steps(cluster_);
   if (at_end_) {
     auto read = cluster_.read_store();
-    if (!read) throw std::runtime_error(read.error().message);
+    if (!read) throw std::runtime_error(read.error().message());
     at_end_(cluster_, flow_.events());
   }
   if (report_.verdict != Verdict::kPassed) co_return;

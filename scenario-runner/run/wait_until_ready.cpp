@@ -49,7 +49,7 @@ awaitable<std::string> find_lack(client::ApiClient client, const Scenario& scena
   if (runs_controller(scenario, "serviceaccount")) kind = api::kServiceAccounts;
   const std::string namespace_ = kind.is_namespaced ? "default" : "";
   const auto found = co_await client.get(kind, namespace_, "default", client::Cause());
-  if (!found) co_return found.error().message;
+  if (!found) co_return found.error().message();
   if (setup_in(scenario, "kubelet-sim").is_off) co_return "";
 
   std::set<std::string> missing;
@@ -65,7 +65,7 @@ awaitable<std::string> find_lack(client::ApiClient client, const Scenario& scena
   if (missing.empty() && scenario.is_kubeadm) {
     const KubernetesRelease release = scenario.release.value_or(KubernetesRelease());
     const auto created = co_await create_kubeadm_objects_once(client, release);
-    if (!created) co_return created.error().message;
+    if (!created) co_return created.error().message();
     co_return co_await find_missing_addon(client);
   }
   co_return missing.empty() ? "" : fmt::format("{} nodes are not Ready, such as {}", missing.size(), *missing.begin());

@@ -25,11 +25,11 @@ nlohmann::json three_way_patch(const std::string& live_text, const nlohmann::jso
 
 // The server says only that it does not know the path.
 Status with_needed_release(Status refusal, const nlohmann::json& object) {
-  if (refusal.code != 404 || refusal.kind == "namespaces") return refusal;
+  if (refusal.code() != 404 || refusal.kind() == "namespaces") return refusal;
   const std::string& kind = api::text_at(object, "kind");
   const auto release = first_release_with_kind(api::text_at(object, "apiVersion"), kind);
   if (!release || *release == kReleases[0]) return refusal;
-  refusal.message = fmt::format("a {} needs Kubernetes {}; {}", kind, release->text(), how_to_choose(*release));
+  refusal.message() = fmt::format("a {} needs Kubernetes {}; {}", kind, release->text(), how_to_choose(*release));
   return refusal;
 }
 
@@ -51,7 +51,7 @@ awaitable<Result<void>> Applier::apply(const nlohmann::json& object, bool is_str
   const bool is_new = name.empty() || applied_.insert(fmt::format("{}/{}/{}", resource.plural, in, name)).second;
   Result<std::string> live = failure(404, "NotFound", "");
   if (!is_new) live = co_await client_.get(resource, in, name, cause);
-  if (!live && live.error().code == 404) {
+  if (!live && live.error().code() == 404) {
     const auto created =
         co_await client_.raw("POST", resource.path(in, "") + query, "application/json", wanted->dump(), cause);
     if (created) co_return Result<void>();

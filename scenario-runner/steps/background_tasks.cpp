@@ -43,7 +43,7 @@ awaitable<Result<std::string>> BackgroundTasks::perf(const PerfStep& step) {
 
 std::string BackgroundTasks::problem() const {
   for (const auto& load : loads_) {
-    if (auto error = load->error()) return "a load in the background ended: " + error->message;
+    if (auto error = load->error()) return "a load in the background ended: " + error->message();
   }
   return "";
 }

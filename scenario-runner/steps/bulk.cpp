@@ -19,7 +19,7 @@ struct FirstRefusal {
   std::optional<Status> first;
 
   void note(const Status& status, const std::string& name) {
-    if (!first) first = Status(status.code, status.reason, name + ": " + status.message);
+    if (!first) first = Status(status.code(), status.reason(), name + ": " + status.message());
   }
 };
 
@@ -27,7 +27,7 @@ awaitable<void> create(client::ApiClient& client, ObjectTarget target, std::stri
                        bool is_repeat, std::shared_ptr<FirstRefusal> refusal) {
   client::Cause cause;
   auto created = co_await client.create(target.resource, target.namespace_, std::move(body), cause);
-  bool is_there = is_repeat && !created && created.error().code == 409;
+  bool is_there = is_repeat && !created && created.error().code() == 409;
   if (!created && !is_there) refusal->note(created.error(), name);
 }
 
@@ -35,7 +35,7 @@ awaitable<void> remove(client::ApiClient& client, ObjectTarget target, std::stri
                        std::shared_ptr<FirstRefusal> refusal) {
   client::Cause cause;
   auto removed = co_await client.remove(target.resource, target.namespace_, name, std::move(options), cause);
-  if (!removed && removed.error().code != 404) refusal->note(removed.error(), name);
+  if (!removed && removed.error().code() != 404) refusal->note(removed.error(), name);
 }
 
 void report_progress(const BulkProgress& progress, std::int64_t done, std::int64_t all) {

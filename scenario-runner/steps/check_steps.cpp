@@ -51,7 +51,7 @@ CheckSteps::CheckSteps(const StepContext& context, client::ClientIdentity identi
 
 CheckSteps::Judged CheckSteps::judged(const Result<void>& result) const {
   if (result) return Judged();
-  return Judged(result.error().code == 504 ? Verdict::kTimeout : Verdict::kError, result.error().message);
+  return Judged(result.error().code() == 504 ? Verdict::kTimeout : Verdict::kError, result.error().message());
 }
 
 awaitable<CheckSteps::Judged> CheckSteps::prepare(const Scenario& scenario) {
@@ -86,7 +86,7 @@ awaitable<CheckSteps::Judged> CheckSteps::run(const AssertStep& step) {
     co_return judged(result);
   }
   auto found = co_await runner_.check_now(step.expected);
-  if (!found) co_return Judged(Verdict::kError, found.error().message);
+  if (!found) co_return Judged(Verdict::kError, found.error().message());
   if (found->problem.empty()) co_return Judged();
   co_return Judged(Verdict::kAssertion, found->problem);
 }
@@ -174,7 +174,7 @@ awaitable<void> CheckSteps::finish(const Scenario& scenario, ScenarioOutcome& ou
     std::string problem;
     if (background.is_eventual && !background.span) {
       auto found = co_await runner_.check_now(*background.check);
-      problem = found ? found->problem : found.error().message;
+      problem = found ? found->problem : found.error().message();
     } else if (background.is_eventual && !background.span->has_held()) {
       problem = with_say(*background.check, background.span->problem());
     }

@@ -58,10 +58,10 @@ awaitable<Result<void>> evict(const Env& env, client::ApiClient& client, Drained
   auto answer = co_await client.create(api::kPods, drained.namespace_, body, cause, drained.name, "eviction");
   drained.is_evicted = answer.has_value();
   if (answer) co_return Result<void>();
-  int code = answer.error().code;
+  int code = answer.error().code();
   if (code == 404) drained.is_gone = true;
   if (code != 404 && code != 429) co_return std::unexpected(answer.error());
-  drained.refusal = answer.error().message;
+  drained.refusal = answer.error().message();
   drained.next_try = env.clock.now() + kRetryPeriod;
   co_return Result<void>();
 }
@@ -69,7 +69,7 @@ awaitable<Result<void>> evict(const Env& env, client::ApiClient& client, Drained
 awaitable<Result<void>> check_if_gone(client::ApiClient& client, DrainedPod& drained) {
   client::Cause cause;
   auto text = co_await client.get(api::kPods, drained.namespace_, drained.name, cause);
-  if (!text && text.error().code != 404) co_return std::unexpected(text.error());
+  if (!text && text.error().code() != 404) co_return std::unexpected(text.error());
   auto pod = text ? json::parse(*text, nullptr, false) : json();
   if (text && !pod.is_object()) co_return failure(500, "InternalError", "the API server's response cannot be parsed");
   drained.is_gone = !text || pod["metadata"].value("uid", "") != drained.uid;

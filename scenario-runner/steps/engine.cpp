@@ -34,9 +34,9 @@ struct Outcome {
 };
 
 Outcome refused_outcome(const Status& status) {
-  Outcome outcome(Verdict::kError, status.message);
-  outcome.is_missing = status.code == 404;
-  outcome.code = status.code;
+  Outcome outcome(Verdict::kError, status.message());
+  outcome.is_missing = status.code() == 404;
+  outcome.code = status.code();
   return outcome;
 }
 
@@ -71,7 +71,7 @@ Outcome outcome_of(CheckSteps::Judged judged) {
 
 Outcome outcome_of(const Result<void>& result) {
   if (result) return Outcome();
-  return Outcome(result.error().code == 504 ? Verdict::kTimeout : Verdict::kError, result.error().message);
+  return Outcome(result.error().code() == 504 ? Verdict::kTimeout : Verdict::kError, result.error().message());
 }
 
 // While faults are injected, failed requests are repeated at this interval, for at most this time.
@@ -115,7 +115,7 @@ class Runner {
 
   awaitable<Outcome> run(const DiagnoseStep& step) {
     auto found = co_await installation_.diagnose_when_settled(step);
-    if (!found) co_return Outcome(Verdict::kError, found.error().message);
+    if (!found) co_return Outcome(Verdict::kError, found.error().message());
     const bool is_one_of_several = std::exchange(has_diagnosed_, true) || step.may_fail;
     Outcome outcome(found->is_ready() || step.may_fail ? Verdict::kPassed : Verdict::kAssertion,
                     fmt::format("Diagnosis{}: {}\n{}", is_one_of_several ? " after " + last_applied_ : "",
@@ -207,7 +207,7 @@ class Runner {
 
   awaitable<Outcome> run(const ExplainStep& step) {
     auto answer = co_await cluster_.ask_scheduler(step.target);
-    if (!answer) co_return Outcome(Verdict::kError, answer.error().message);
+    if (!answer) co_return Outcome(Verdict::kError, answer.error().message());
     if (answer->ends_with('\n')) answer->pop_back();
     // A scheduler that a fault has restarted has forgotten its decisions.
     std::string problem = wait_policy_.is_lenient ? "" : check_text(step.expected, *answer, "the explanation");
@@ -283,7 +283,7 @@ class Runner {
     auto drained = co_await drain_node(env_, client_, patient);
     if (!step.expects_blocked) co_return outcome_of(drained);
     if (drained) co_return Outcome(Verdict::kAssertion, step.node + " became empty: no PDB blocked it");
-    if (drained.error().code == 504) co_return Outcome();
+    if (drained.error().code() == 504) co_return Outcome();
     co_return outcome_of(drained);
   }
 

@@ -19,7 +19,7 @@ std::string helm_hook_of(const json& object) {
 }
 
 bool is_about_manifest(const Status& error) {
-  return (error.code < 500 && error.code != 409 && error.code != 429) || error.message.contains("webhook");
+  return (error.code() < 500 && error.code() != 409 && error.code() != 429) || error.message().contains("webhook");
 }
 
 // The Job controller deletes a pod that has failed too often, and the cause goes with it.
@@ -74,7 +74,7 @@ awaitable<Result<void>> Installation::install(json object) {
   if (kind == "Job" && !helm_hook_of(object).empty() && places_.contains({"Job", target->namespace_, name})) {
     const std::string options = R"({"propagationPolicy":"Background"})";
     const auto removed = co_await client_.remove(api::kJobs, target->namespace_, name, options, client::Cause());
-    if (!removed && removed.error().code != 404) co_return failure(removed.error());
+    if (!removed && removed.error().code() != 404) co_return failure(removed.error());
   }
   const auto applied = co_await applier_.apply(object, true);
   if (applied && kind == "ResourceQuota") co_await sleep_for(context_.env, 1s);  // until it has a status
@@ -162,7 +162,7 @@ awaitable<Result<bool>> Installation::replace_outdated_pods() {
     for (const auto& [workload, pod] : newest) {
       if (workload.empty() || pod.first >= time) continue;
       const auto removed = co_await client_.remove(api::kPods, space, pod.second, "{}", client::Cause());
-      if (!removed && removed.error().code != 404) co_return failure(removed.error());
+      if (!removed && removed.error().code() != 404) co_return failure(removed.error());
       has_deleted = true;
     }
   }

@@ -31,7 +31,7 @@ constexpr Duration kRemoveRetryInterval = std::chrono::seconds(1);
 // Whether the hub has rejected the request as invalid; after any other error it may succeed when repeated.
 bool is_refusal(const Status& status) {
   for (int code : {400, 401, 403, 404, 405, 415, 422}) {
-    if (status.code == code) return true;
+    if (status.code() == code) return true;
   }
   return false;
 }
@@ -168,7 +168,7 @@ awaitable<void> Load::create(std::shared_ptr<State> state, std::int64_t number, 
   auto created = co_await client.create(target->resource, target->namespace_, std::move(body), cause);
   if (!created && is_refusal(created.error())) {
     if (!state->error) {
-      state->error = Status(created.error().code, created.error().reason, name + ": " + created.error().message);
+      state->error = Status(created.error().code(), created.error().reason(), name + ": " + created.error().message());
     }
     co_return;
   }

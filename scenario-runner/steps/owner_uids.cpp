@@ -18,7 +18,7 @@ awaitable<Result<nlohmann::json>> with_owner_uids(const Env& env, client::ApiCli
     if (!target) co_return failure(target.error());
     const std::string within = namespace_or_default(target->resource, namespace_);
     const auto text = co_await client.get(target->resource, within, name, client::Cause());
-    if (!text) co_return failure(text.error().code, text.error().reason, "its owner: " + text.error().message);
+    if (!text) co_return failure(text.error().code(), text.error().reason(), "its owner: " + text.error().message());
     owner["uid"] = text_at(nlohmann::json::parse(*text, nullptr, false), {"metadata", "uid"});
   }
   co_return manifest;

@@ -106,7 +106,7 @@ class WorkloadRunner::State {
     if (name.empty()) co_return;
     const std::string body = json{{"metadata", {{"name", name}}}}.dump();
     const auto created = co_await client_.create(api::kNamespaces, "", body, client::Cause());
-    if (!created && created.error().code != 409) succeeds(created);
+    if (!created && created.error().code() != 409) succeeds(created);
   }
 
   awaitable<void> write(const PerfOperation& op, std::string namespace_, std::int64_t index, Verb verb) {
@@ -178,7 +178,7 @@ class WorkloadRunner::State {
     for (const auto& name : names) {
       co_await sleep_until(env_, next += op.interval);
       const auto removed = co_await client_.remove(api::kPods, op.namespaces[0], name, "", client::Cause());
-      if (!removed && removed.error().code != 404) succeeds(removed);
+      if (!removed && removed.error().code() != 404) succeeds(removed);
     }
   }
 

@@ -3,6 +3,7 @@
 #include "scheduler/config/configuration.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
@@ -48,7 +49,7 @@ Result<json> decode_plugin_args(const json& list, std::size_t number, std::vecto
     auto args = decode_strictly(type, api::member_of(list[i], "args"));
     if (!args) {
       return misconfigured(
-          fmt::format("decoding .{}: decoding args for plugin {}: {}", path, name, args.error().message));
+          fmt::format("decoding .{}: decoding args for plugin {}: {}", path, name, args.error().message()));
     }
     if (const auto given = args->value("kind", kind); given != kind) {
       return misconfigured(
@@ -125,7 +126,7 @@ Result<Configuration> configuration_in(const json& document) {
     if (!ignored.empty()) spec.args.NodeResourcesFit.ignoredResources = ignored;  // kube-scheduler replaces them too
     if (auto made = make_profile(spec); !made) {
       return misconfigured(fmt::format("initializing profiles: creating profile for scheduler name {}: {}",
-                                       spec.schedulerName, made.error().message));
+                                       spec.schedulerName, made.error().message()));
     }
   }
   return read;
@@ -158,7 +159,7 @@ Result<Configuration> parse_configuration(std::string_view text, std::string_vie
   }
   auto document = complete_document(std::move(documents->front().value));
   auto read = document ? configuration_in(*document) : failure(document.error());
-  return read ? read : misconfigured(fmt::format("{}: {}", name, read.error().message));
+  return read ? read : misconfigured(fmt::format("{}: {}", name, read.error().message()));
 }
 
 Result<void> check_configuration(std::string_view text, KubernetesRelease release, std::string_view name) {

@@ -128,7 +128,7 @@ const api::Schema& configuration_schema() {
     auto tables = api::embedded_tables();
     tables.push_back(configuration_tables().front());
     auto parsed = api::Schema::parse(tables);
-    if (!parsed) throw std::logic_error(parsed.error().message);
+    if (!parsed) throw std::logic_error(parsed.error().message());
     return std::move(*parsed);
   }();
   return *kSchema;

@@ -1,6 +1,7 @@
 // Says what is behind a filter's reason, such as the amounts behind "Insufficient cpu" or the pod that is in the way,
 // and what would help. kCauses has a line for each reason.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "libs/api/node_rules.hpp"
 #include "libs/api/volume_rules.hpp"

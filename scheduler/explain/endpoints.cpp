@@ -15,7 +15,7 @@ awaitable<Result<api::Pod>> fetch_pod(client::ApiClient& hub, Question question)
   if (question.selector.empty()) {
     if (question.pod.empty()) co_return failure(400, "BadRequest", "the name of the pod is missing");
     auto text = co_await hub.get(api::kPods, options.namespace_, http::url_encode(question.pod), client::Cause());
-    if (!text && text.error().code == 404) text.error().message += " in the namespace " + question.namespace_;
+    if (!text && text.error().code() == 404) text.error().message() += " in the namespace " + question.namespace_;
     co_return text ? api::decode_view<api::Pod>(*text) : failure(text.error());
   }
   options.label_selector = question.selector;
@@ -49,7 +49,7 @@ awaitable<http::Response> serve_question(Explainer explainer, client::ApiClient 
   } else {
     answer = failure(pod.error());
   }
-  if (!answer) co_return http::Response(answer.error().code, "text/plain", answer.error().message);
+  if (!answer) co_return http::Response(answer.error().code(), "text/plain", answer.error().message());
   co_return http::Response(200, "text/plain; charset=utf-8", std::move(*answer));
 }
 

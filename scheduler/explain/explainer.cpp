@@ -3,6 +3,7 @@
 #include "scheduler/explain/explainer.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "libs/api/time.hpp"
 #include "scheduler/explain/explanation.hpp"

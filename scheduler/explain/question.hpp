@@ -1,7 +1,7 @@
 // What `kubeloop explain`, `kubeloop capacity` and the scenario step `explain` ask a scheduler, and how that is written
 // as the target of an HTTP request. explainer.hpp answers.
 #pragma once
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <string>

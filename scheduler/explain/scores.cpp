@@ -1,6 +1,7 @@
 // Says why the chosen node has won: the scores of all feasible nodes, those that scored alike together, and the plugins
 // that make the difference to the next best.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scheduler/explain/explanation.hpp"
 

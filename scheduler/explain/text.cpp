@@ -1,6 +1,7 @@
 // Writes the explanation of a scheduling decision as text, JSON or YAML. The text stays about one screen long; JSON and
 // YAML list all nodes. Also puts amounts, taints, affinity terms and counts into words.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"

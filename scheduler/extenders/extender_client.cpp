@@ -115,7 +115,7 @@ awaitable<Result<std::string>> ExtenderClient::post(const ExtenderSpec& extender
   auto& transport = transports_[&extender];
   if (!transport) {
     auto connected = connect_(env_, extender);
-    if (!connected) co_return unanswered(connected.error().message);
+    if (!connected) co_return unanswered(connected.error().message());
     transport = std::move(*connected);
   }
   http::Request request("POST", url.substr(url.find('/', url.find("//") + 2)));
@@ -124,7 +124,7 @@ awaitable<Result<std::string>> ExtenderClient::post(const ExtenderSpec& extender
   auto ended = co_await with_deadline(env_, extender.timeout(), transport->send(std::move(request)));
   if (!ended) co_return unanswered("context deadline exceeded (Client.Timeout exceeded while awaiting headers)");
   const auto& response = *ended;
-  if (!response) co_return unanswered(response.error().message);
+  if (!response) co_return unanswered(response.error().message());
   if (response->code == 200) co_return response->text();
   co_return failure(502, "", fmt::format("failed {} with extender at URL {}, code {}", verb, url, response->code));
 }
@@ -138,7 +138,7 @@ awaitable<Result<ExtenderAnswer>> ExtenderClient::send(ExtenderCall call) {
   auto answer = text ? parse_extender_answer(call, *text) : failure(text.error());
   if (!answer) {
     const auto& meta = call.pod->metadata;
-    env_.log.warning("an extender failed for {}/{}: {}", meta.namespace_, meta.name, answer.error().message);
+    env_.log.warning("an extender failed for {}/{}: {}", meta.namespace_, meta.name, answer.error().message());
   }
   co_return answer;
 }

@@ -90,7 +90,7 @@ std::vector<std::string> ExtenderRound::ignored_errors() const {
   std::vector<std::string> errors;
   for (const auto& [key, answer] : answers_) {
     const auto& [extender, verb, is_nominated] = key;
-    if (!answer && (extender->ignorable || verb == Verb::kPrioritize)) errors.push_back(answer.error().message);
+    if (!answer && (extender->ignorable || verb == Verb::kPrioritize)) errors.push_back(answer.error().message());
   }
   return errors;
 }
@@ -102,7 +102,7 @@ PluginStatus ExtenderRound::filter(std::vector<const NodeInfo*>& feasible, bool 
     const auto* answer = ask({extender, Verb::kFilter, is_nominated}, feasible);
     if (answer == nullptr) return PluginStatus::error(kAnswerIsMissing);
     if (!*answer && extender->ignorable) continue;
-    if (!*answer) return PluginStatus::error(answer->error().message);
+    if (!*answer) return PluginStatus::error(answer->error().message());
     for (const NodeInfo* node : std::exchange(feasible, {})) {
       if ((*answer)->passed.contains(node->name)) {
         feasible.push_back(node);
@@ -145,7 +145,7 @@ PluginStatus ExtenderRound::review(std::vector<PreemptionCandidate>& candidates)
       return PluginStatus::error(kAnswerIsMissing);
     }
     auto accepted = *answer ? accepted_by(*extender, **answer, candidates) : failure(answer->error());
-    if (!accepted && !extender->ignorable) return PluginStatus::error(accepted.error().message);
+    if (!accepted && !extender->ignorable) return PluginStatus::error(accepted.error().message());
     if (accepted) candidates = std::move(*accepted);
   }
   return PluginStatus::success();

@@ -20,7 +20,7 @@ std::string definition_with_schema(const std::string& schema) {
 }
 
 json schema_in_definition(const Result<Decoded>& decoded) {
-  if (!decoded) return decoded.error().message;
+  if (!decoded) return decoded.error().message();
   return decoded->object["spec"]["versions"][0]["schema"]["openAPIV3Schema"];
 }
 
@@ -48,7 +48,7 @@ TEST_CASE("additionalProperties is a boolean or a schema, and in protobuf a sche
   const auto refused =
       decode_object(Schema::builtin(), definition_kind(), definition_with_schema(R"({"additionalProperties":1})"));
   REQUIRE_FALSE(refused);
-  CHECK(refused.error().message.ends_with(": boolean or JSON schema expected"));
+  CHECK(refused.error().message().ends_with(": boolean or JSON schema expected"));
   const auto bytes = encode_protobuf(Schema::builtin(), definition_with_schema(R"({"additionalProperties":{}})"));
   CHECK(bytes.value_or("").contains(wire_number(1, 1) + "\x12"));
 }
@@ -59,7 +59,7 @@ TEST_CASE("protobuf cannot bring a schema that is nested deeper than JSON may be
   const auto bytes = encode_protobuf(Schema::builtin(), definition_with_schema(schema)).value_or("");
   const auto decoded = decode_protobuf(Schema::builtin(), definition_kind(), bytes);
   REQUIRE_FALSE(decoded);
-  CHECK(decoded.error().message.ends_with("nested deeper than 100 levels"));
+  CHECK(decoded.error().message().ends_with("nested deeper than 100 levels"));
 }
 
 }  // namespace

@@ -25,9 +25,9 @@ Result<Decoded> pod(std::string_view text) {
 std::string pod_error(std::string_view text) {
   auto decoded = pod(text);
   if (decoded) return "";
-  CHECK(decoded.error().code == 400);
-  CHECK(decoded.error().reason == "BadRequest");
-  return decoded.error().message;
+  CHECK(decoded.error().code() == 400);
+  CHECK(decoded.error().reason() == "BadRequest");
+  return decoded.error().message();
 }
 
 // What the message says after `Pod in version "v1" cannot be handled as a Pod: `.
@@ -45,21 +45,21 @@ TEST_CASE("parse_json is strict and has limits") {
   CHECK(parse_json("9223372036854775807").value() == json(INT64_MAX));
   CHECK(parse_json("18446744073709551615").value().is_number_unsigned());
   CHECK(parse_json("18446744073709551616").value().is_number_float());
-  CHECK(parse_json("{").error().message == "unexpected end of JSON input");
-  CHECK(parse_json("").error().code == 400);
-  CHECK(parse_json("{} x").error().message == "invalid character 'x' after top-level value");
-  CHECK(parse_json("{\"a\":01}").error().code == 400);
-  CHECK(parse_json("[1,]").error().code == 400);
+  CHECK(parse_json("{").error().message() == "unexpected end of JSON input");
+  CHECK(parse_json("").error().code() == 400);
+  CHECK(parse_json("{} x").error().message() == "invalid character 'x' after top-level value");
+  CHECK(parse_json("{\"a\":01}").error().code() == 400);
+  CHECK(parse_json("[1,]").error().code() == 400);
   CHECK(parse_json(std::string(100, '[') + std::string(100, ']')).has_value());
-  CHECK(parse_json(std::string(101, '[') + std::string(101, ']')).error().message ==
+  CHECK(parse_json(std::string(101, '[') + std::string(101, ']')).error().message() ==
         "invalid character '[' exceeded max depth");
-  CHECK(parse_json(std::string(2'000'000, '[')).error().code == 400);
-  CHECK(parse_json(std::string(kMaxJsonBytes + 1, ' ')).error().code == 413);
-  CHECK(parse_json(std::string(kMaxJsonBytes + 1, ' ')).error().message ==
+  CHECK(parse_json(std::string(2'000'000, '[')).error().code() == 400);
+  CHECK(parse_json(std::string(kMaxJsonBytes + 1, ' ')).error().code() == 413);
+  CHECK(parse_json(std::string(kMaxJsonBytes + 1, ' ')).error().message() ==
         "Request entity too large: limit is 3145728");
   std::string many = "[";
   for (std::size_t i = 0; i < kMaxJsonValues; ++i) many += "0,";
-  CHECK(parse_json(many + "0]").error().code == 400);
+  CHECK(parse_json(many + "0]").error().code() == 400);
 }
 
 TEST_CASE("parse_json collects duplicate keys") {
@@ -74,7 +74,7 @@ TEST_CASE("unknown and duplicate fields give warnings in the order of the docume
   auto decoded = pod(R"({"kind":"Pod","apiVersion":"v1","zzz":1,"metadata":{"name":"a","labels":{"x":"1","x":"2"}},
     "spec":{"foo":{"bar":1},"containers":[{"name":"a","immage":"b"},{"name":"c","name":"d"}],
     "nodeName":"n","nodeName":"m","aaa":1}})");
-  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message);
+  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message());
   CHECK(decoded->warnings ==
         std::vector<std::string>{"unknown field \"zzz\"", "duplicate field \"metadata.labels.x\"",
                                  "unknown field \"spec.foo\"", "unknown field \"spec.containers[0].immage\"",
@@ -118,7 +118,7 @@ TEST_CASE("a value of the wrong type gives Kubernetes' message") {
   CHECK(why.find("quantities must match the regular expression") != std::string::npos);
   auto bytes = decode_object(Schema::builtin(), kind("ConfigMap"), R"({"binaryData":{"a":"???"}})");
   REQUIRE_FALSE(bytes.has_value());
-  CHECK(bytes.error().message ==
+  CHECK(bytes.error().message() ==
         "ConfigMap in version \"v1\" cannot be handled as a ConfigMap: illegal base64 data at input byte 0");
 }
 
@@ -150,7 +150,7 @@ TEST_CASE("invalid JSON gives the messages of Go's scanner") {
   };
   for (const auto& one : kCases) {
     CAPTURE(std::string(one.text));
-    CHECK(parse_json(one.text).error().message == one.expected);
+    CHECK(parse_json(one.text).error().message() == one.expected);
   }
 }
 
@@ -158,7 +158,7 @@ TEST_CASE("a value of the wrong type in a patched object: the message depends on
   auto message_for = [](const char* name, const char* text, Wording wording) {
     const bool is_core = std::string_view(name) != "Deployment";
     auto decoded = decode_document(Schema::builtin(), kind(name, is_core ? "" : "apps"), json::parse(text), wording);
-    return decoded ? std::string() : decoded.error().message;
+    return decoded ? std::string() : decoded.error().message();
   };
   auto merged = [&](const char* name, const char* text) { return message_for(name, text, Wording::kStrategicMerge); };
   CHECK(merged("Deployment", R"({"spec":{"replicas":"3"}})") == "unrecognized type: int32");
@@ -209,7 +209,7 @@ TEST_CASE("a decoded object has no empty fields, and its quantities and times ar
       "livenessProbe":{"httpGet":{"port":"http","path":""},"initialDelaySeconds":0}}],
       "nodeName":"","priority":0,"hostNetwork":false,"securityContext":{},"terminationGracePeriodSeconds":0},
     "status":{"containerStatuses":[{"name":"a","ready":false,"restartCount":0}]}})");
-  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message);
+  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message());
   CHECK(decoded->warnings.empty());
   CHECK(decoded->object == json::parse(R"({"apiVersion":"v1","kind":"Pod",
     "metadata":{"name":"a","deletionTimestamp":"2026-01-01T01:00:00Z"},
@@ -223,7 +223,7 @@ TEST_CASE("null elements, raw JSON values, and times that a clock cannot represe
   auto decoded = pod(R"({"metadata":{"finalizers":[null],"annotations":{"a":null},
     "deletionTimestamp":"9999-12-31T23:59:59Z",
     "managedFields":[{"fieldsV1":{"f:a":{"f:b":{}}},"time":"0001-01-01T00:00:00Z"}]}})");
-  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message);
+  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message());
   const json& meta = decoded->object["metadata"];
   CHECK(meta["finalizers"] == json::parse(R"([""])"));
   CHECK(meta["annotations"]["a"] == "");

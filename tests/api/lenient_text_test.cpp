@@ -15,7 +15,7 @@ TEST_CASE("JSON: each broken byte, and half a surrogate pair, becomes U+FFFD") {
       {R"(\ud83c\u0041)", "\ufffdA"}, {R"(\ud83c\n)", "\ufffd\n"},  {"\\\\ud83c\xff", "\\ud83c\ufffd"},
       {"caf\xc3", "caf\ufffd"},       {"\xc0\x80", "\ufffd\ufffd"}, {"\xed\xa0\x80", "\ufffd\ufffd\ufffd"}};
   for (const auto& [given, read] : cases) CHECK(parse_json(fmt::format("\"{}\"", given)).value() == read);
-  CHECK(parse_json("\"\xc3\\q\"").error().message == "invalid character 'q' in string escape code");
+  CHECK(parse_json("\"\xc3\\q\"").error().message() == "invalid character 'q' in string escape code");
 }
 
 TEST_CASE("protobuf: a text may end within a character") {
@@ -31,7 +31,7 @@ TEST_CASE("bytes may be a list of numbers") {
   const auto read = [&](const char* list) -> std::string {
     const auto body = fmt::format(R"({{"data":{{"a":{}}}}})", list);
     const auto decoded = decode_object(schema, *schema.find_kind("", "v1", "Secret"), body);
-    return decoded ? decoded->object.at("data").at("a").get<std::string>() : decoded.error().message;
+    return decoded ? decoded->object.at("data").at("a").get<std::string>() : decoded.error().message();
   };
   CHECK(read("[104,105]") == "aGk=");
   CHECK(read("[null]") == "AA==");

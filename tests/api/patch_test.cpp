@@ -163,7 +163,7 @@ json load_cases(const std::string& file) {
   std::stringstream text;
   text << stream.rdbuf();
   auto documents = parse_yaml(text.str(), file);
-  if (!documents) FAIL(documents.error().message);
+  if (!documents) FAIL(documents.error().message());
   REQUIRE(documents->size() == 1);
   return documents->front().value.at("cases");
 }
@@ -173,12 +173,12 @@ void check(const json& golden, const Result<json>& result) {
   if (golden.contains("error")) {
     REQUIRE(!result.has_value());
     const json& error = golden.at("error");
-    CHECK(result.error().code == error.at("code").get<int>());
-    if (error.contains("reason")) CHECK(result.error().reason == error.at("reason").get<std::string>());
-    if (error.contains("message")) CHECK(result.error().message == error.at("message").get<std::string>());
+    CHECK(result.error().code() == error.at("code").get<int>());
+    if (error.contains("reason")) CHECK(result.error().reason() == error.at("reason").get<std::string>());
+    if (error.contains("message")) CHECK(result.error().message() == error.at("message").get<std::string>());
     return;
   }
-  if (!result) FAIL(result.error().message);
+  if (!result) FAIL(result.error().message());
   CHECK(result->dump() == golden.at("expected").dump());
 }
 
@@ -293,7 +293,7 @@ TEST_CASE("strategic merge: lists are merged as the built-in schema tables say")
              "volumes": [{"name": "v", "$retainKeys": ["name", "hostPath"], "hostPath": {"path": "/x"}}]},
     "metadata": {"finalizers": ["b"]}, "status": {"conditions": [{"type": "Ready", "status": "True"}]}})");
   auto result = apply_strategic_merge(pod, patch, *pods->type);
-  if (!result) FAIL(result.error().message);
+  if (!result) FAIL(result.error().message());
   CHECK(*result == json::parse(R"({
     "spec": {"containers": [{"name": "a", "image": "x", "args": ["2"],
                              "env": [{"name": "Y", "value": "2"}, {"name": "X", "value": "1"}]}],
@@ -377,9 +377,9 @@ TEST_CASE("JSON patch: results and errors are those of the real API server") {
 TEST_CASE("JSON patch: a failure gives the same short message as in Kubernetes") {
   auto failed = apply_json_patch(json::object(), json::parse(R"([{"op":"remove","path":"/a"}])"));
   REQUIRE(!failed.has_value());
-  CHECK(failed.error().reason == "Invalid");
-  CHECK(failed.error().message == "the server rejected our request due to an error in our request");
-  CHECK(failed.error().causes.empty());
+  CHECK(failed.error().reason() == "Invalid");
+  CHECK(failed.error().message() == "the server rejected our request due to an error in our request");
+  CHECK(failed.error().causes().empty());
 }
 
 TEST_CASE("JSON patch: limits") {
@@ -387,8 +387,8 @@ TEST_CASE("JSON patch: limits") {
   for (int i = 0; i < 10001; ++i) operations.push_back({{"op", "test"}, {"path", ""}, {"value", json::object()}});
   auto many = apply_json_patch(json::object(), operations);
   REQUIRE(!many.has_value());
-  CHECK(many.error().code == 413);
-  CHECK(many.error().message ==
+  CHECK(many.error().code() == 413);
+  CHECK(many.error().message() ==
         "Request entity too large: The allowed maximum operations in a JSON patch is 10000, got 10001");
   operations.erase(operations.begin());
   CHECK(apply_json_patch(json::object(), operations).has_value());
@@ -398,7 +398,7 @@ TEST_CASE("JSON patch: limits") {
   for (int i = 0; i < 100; ++i) copies.push_back({{"op", "copy"}, {"from", "/a"}, {"path", "/a/" + std::to_string(i)}});
   auto bomb = apply_json_patch(json{{"a", {{"b", std::string(10000, 'c')}}}}, copies);
   REQUIRE(!bomb.has_value());
-  CHECK(bomb.error().code == 422);
+  CHECK(bomb.error().code() == 422);
 
   // Every operation goes one level deeper.
   json deeper = json::array();
@@ -406,7 +406,7 @@ TEST_CASE("JSON patch: limits") {
   for (int i = 0; i < 200; ++i) deeper.push_back({{"op", "add"}, {"path", path += "/a"}, {"value", json::object()}});
   auto deep = apply_json_patch(json::object(), deeper);
   REQUIRE(!deep.has_value());
-  CHECK(deep.error().code == 422);
+  CHECK(deep.error().code() == 422);
 }
 
 TEST_CASE("JSON patch: random patches do not crash it") {

@@ -61,8 +61,8 @@ TEST_CASE("every valid object is the same after it was encoded as protobuf and d
       const auto plain = decode_object(Schema::builtin(), kind, json_text(object));
       const auto decoded = decode_protobuf(Schema::builtin(), kind, encoded(object));
       CAPTURE(object.dump());
-      REQUIRE_MESSAGE(plain.has_value(), plain.error().message);
-      REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message);
+      REQUIRE_MESSAGE(plain.has_value(), plain.error().message());
+      REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message());
       json wanted = plain->object;
       if (object["kind"] == "StatefulSet") {  // apiVersion and kind are only in the envelope, also in Kubernetes
         for (json& claim : wanted["spec"]["volumeClaimTemplates"]) claim.erase("apiVersion"), claim.erase("kind");

@@ -21,7 +21,7 @@ Result<Decoded> decode_body(std::string_view body, std::string_view kind, std::s
 
 json object_of(std::string_view hex, std::string_view kind, std::string_view group = "") {
   auto decoded = decode_body(from_hex(hex), kind, group);
-  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message);
+  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message());
   CHECK(decoded->warnings.empty());
   return decoded->object;
 }
@@ -34,8 +34,8 @@ std::string envelope(const std::string& kind, const std::string& raw, const std:
 std::string protobuf_error(const std::string& body, std::string_view kind) {
   auto decoded = decode_body(body, kind);
   if (decoded) return "";
-  CHECK(decoded.error().code == 400);
-  return decoded.error().message;
+  CHECK(decoded.error().code() == 400);
+  return decoded.error().message();
 }
 
 }  // namespace
@@ -100,7 +100,7 @@ TEST_CASE("fields with a special encoding, such as times, quantities, int-or-str
   const std::string spec = wire_bytes(1, volume) + wire_bytes(2, container) + wire_number(4, 0) + wire_number(25, 0) +
                            wire_bytes(10, "") + wire_number(11, 0) + wire_bytes(14, security);
   auto decoded = decode_body(envelope("Pod", wire_bytes(1, meta) + wire_bytes(2, spec)), "Pod");
-  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message);
+  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message());
   CHECK(decoded->object == json::parse(R"({"apiVersion":"v1","kind":"Pod","metadata":{"name":"p",
       "deletionGracePeriodSeconds":0,"deletionTimestamp":"2026-01-01T00:00:00Z","labels":{"k":"v"},
       "finalizers":["f1","f2"],
@@ -116,7 +116,7 @@ TEST_CASE("times far from today are read, and the first second of the year 1 is 
   auto deletion_time = [](std::int64_t seconds) {
     const std::string meta = wire_bytes(9, wire_number(1, static_cast<std::uint64_t>(seconds)));
     auto decoded = decode_body(envelope("Pod", wire_bytes(1, meta)), "Pod");
-    REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message);
+    REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message());
     return decoded->object["metadata"]["deletionTimestamp"];
   };
   CHECK(deletion_time(-62135596800).is_null());
@@ -166,5 +166,5 @@ TEST_CASE("malformed bytes are refused, and never read beyond their end") {
   const std::string deep = wire_bytes(1, std::string(200, '['));
   const std::string with_raw = envelope("Pod", wire_bytes(1, wire_bytes(17, wire_bytes(7, deep))));
   CHECK(protobuf_error(with_raw, "Pod").find("exceeded max depth") != std::string::npos);
-  CHECK(decode_body(std::string(kMaxJsonBytes + 1, 'k'), "Pod").error().code == 413);
+  CHECK(decode_body(std::string(kMaxJsonBytes + 1, 'k'), "Pod").error().code() == 413);
 }

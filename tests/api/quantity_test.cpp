@@ -98,16 +98,16 @@ TEST_CASE("quantities: malformed texts") {
     CAPTURE(text);
     auto quantity = parse_quantity(text);
     REQUIRE(!quantity.has_value());
-    CHECK(quantity.error().code == 400);
-    CHECK(quantity.error().reason == "BadRequest");
-    CHECK(quantity.error().message == kPattern);
+    CHECK(quantity.error().code() == 400);
+    CHECK(quantity.error().reason() == "BadRequest");
+    CHECK(quantity.error().message() == kPattern);
     CHECK(quantity_value(text) == 0);
   }
   for (std::string text : {"1mm", "1i", "1KiKi", "1e", "1e+", "1m3", "1K", "1Mi2", "1g"}) {
     CAPTURE(text);
     auto quantity = parse_quantity(text);
     REQUIRE(!quantity.has_value());
-    CHECK(quantity.error().message == (text == "1g" ? kPattern : "unable to parse quantity's suffix"));
+    CHECK(quantity.error().message() == (text == "1g" ? kPattern : "unable to parse quantity's suffix"));
   }
 }
 

@@ -63,7 +63,7 @@ type ToyStatus
 
 const Schema& toys() {
   static const auto schema = Schema::parse({{"toys.schema", kTable}});
-  REQUIRE_MESSAGE(schema, schema.error().message);
+  REQUIRE_MESSAGE(schema, schema.error().message());
   return **schema;
 }
 
@@ -122,8 +122,8 @@ TEST_CASE("rules: the error for an invalid rule names its line") {
                                   std::pair{"required when color", "has no field color"}}) {
     auto parsed = Schema::parse({{"t", fmt::format("package a/v1\ntype A\n  x string 1\n    ! {}\n", rule)}});
     REQUIRE(!parsed);
-    CAPTURE(parsed.error().message);
-    CHECK(parsed.error().message.starts_with("t:4: "));
-    CHECK(parsed.error().message.contains(why));
+    CAPTURE(parsed.error().message());
+    CHECK(parsed.error().message().starts_with("t:4: "));
+    CHECK(parsed.error().message().contains(why));
   }
 }

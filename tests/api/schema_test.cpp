@@ -15,7 +15,7 @@ namespace {
 
 std::string table_error(const std::string& text) {
   auto parsed = Schema::parse({{"t.schema", text}});
-  return parsed ? "" : parsed.error().message;
+  return parsed ? "" : parsed.error().message();
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ type Other
   -- Else.
 kind Other body
 )"}});
-  REQUIRE_MESSAGE(parsed.has_value(), parsed.error().message);
+  REQUIRE_MESSAGE(parsed.has_value(), parsed.error().message());
   const Schema& schema = **parsed;
   const KindInfo* thing = schema.find_resource("", "v1", "things");
   REQUIRE(thing != nullptr);

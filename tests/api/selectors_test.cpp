@@ -30,17 +30,17 @@ std::string label_error(const std::string& selector) {
   auto parsed = parse_label_selector(selector);
   CAPTURE(selector);
   REQUIRE(!parsed.has_value());
-  CHECK(parsed.error().code == 400);
-  CHECK(parsed.error().reason == "BadRequest");
-  return parsed.error().message;
+  CHECK(parsed.error().code() == 400);
+  CHECK(parsed.error().reason() == "BadRequest");
+  return parsed.error().message();
 }
 
 std::string field_error(const std::string& selector) {
   auto parsed = parse_field_selector(selector);
   CAPTURE(selector);
   REQUIRE(!parsed.has_value());
-  CHECK(parsed.error().code == 400);
-  return parsed.error().message;
+  CHECK(parsed.error().code() == 400);
+  return parsed.error().message();
 }
 
 }  // namespace
@@ -184,7 +184,7 @@ TEST_CASE("field selectors: error texts") {
 TEST_CASE("field selectors: only the fields that a kind has") {
   auto check = [](const char* selector, const std::vector<std::string>& selectable) {
     auto checked = check_fields(parse_field_selector(selector).value(), selectable);
-    return checked ? std::string("ok") : checked.error().message;
+    return checked ? std::string("ok") : checked.error().message();
   };
   CHECK(check("metadata.name=a,metadata.namespace=b", {}) == "ok");
   CHECK(check("spec.nodeName=a", {"spec.nodeName"}) == "ok");

@@ -83,33 +83,33 @@ TEST_CASE("status: the codes, reasons and messages of all errors") {
   };
   for (const auto& c : cases) {
     CAPTURE(std::string(c.message));
-    CHECK(c.status.code == c.code);
-    CHECK(c.status.reason == c.reason);
-    CHECK(c.status.message == c.message);
+    CHECK(c.status.code() == c.code);
+    CHECK(c.status.reason() == c.reason);
+    CHECK(c.status.message() == c.message);
   }
   Status future = too_large_resource_version(9, 5);
-  REQUIRE(future.causes.size() == 1);
-  CHECK(future.causes[0].reason == "ResourceVersionTooLarge");
-  CHECK(future.causes[0].message == "Too large resource version");
-  CHECK(future.retry_after_seconds == 1);
-  CHECK(internal_error("x").causes.at(0).message == "x");
+  REQUIRE(future.causes().size() == 1);
+  CHECK(future.causes()[0].reason == "ResourceVersionTooLarge");
+  CHECK(future.causes()[0].message == "Too large resource version");
+  CHECK(future.retry_after_seconds() == 1);
+  CHECK(internal_error("x").causes().at(0).message == "x");
 }
 
 TEST_CASE("status: the message of an Invalid error lists its causes") {
-  CHECK(invalid("Pod", "x", {}).message == "Pod \"x\" is invalid");
+  CHECK(invalid("Pod", "x", {}).message() == "Pod \"x\" is invalid");
   Status one = invalid("Pod", "x", {field::required("spec.containers")});
-  CHECK(one.code == 422);
-  CHECK(one.reason == "Invalid");
-  CHECK(one.message == "Pod \"x\" is invalid: spec.containers: Required value");
-  CHECK(one.kind == "Pod");
-  CHECK(one.name == "x");
+  CHECK(one.code() == 422);
+  CHECK(one.reason() == "Invalid");
+  CHECK(one.message() == "Pod \"x\" is invalid: spec.containers: Required value");
+  CHECK(one.kind() == "Pod");
+  CHECK(one.name() == "x");
   Status two =
       invalid("Deployment.apps", "x", {field::required("a"), field::required("a"), field::forbidden("b", "no")});
-  CHECK(two.message == "Deployment.apps \"x\" is invalid: [a: Required value, b: Forbidden: no]");
-  CHECK(two.causes.size() == 3);
-  CHECK(two.kind == "Deployment");
-  CHECK(two.group == "apps");
-  CHECK(invalid("", "", {field::invalid("patch", "{}", "e")}).message ==
+  CHECK(two.message() == "Deployment.apps \"x\" is invalid: [a: Required value, b: Forbidden: no]");
+  CHECK(two.causes().size() == 3);
+  CHECK(two.kind() == "Deployment");
+  CHECK(two.group() == "apps");
+  CHECK(invalid("", "", {field::invalid("patch", "{}", "e")}).message() ==
         " \"\" is invalid: patch: Invalid value: \"{}\": e");
 }
 
@@ -118,11 +118,11 @@ TEST_CASE("status: an Invalid error shows only the first causes, and not all of 
   std::vector<StatusCause> causes;
   for (int i = 0; i < kCauses; ++i) causes.push_back(field::invalid("metadata.labels", i / 2, "no"));
   auto many = invalid("Pod", "web", std::move(causes));
-  CHECK(many.causes.size() == 200);
-  CHECK(many.message.ends_with("metadata.labels: Invalid value: 99: no, and 299800 more errors]"));
+  CHECK(many.causes().size() == 200);
+  CHECK(many.message().ends_with("metadata.labels: Invalid value: 99: no, and 299800 more errors]"));
   auto one = invalid("Pod", "web", {field::invalid("spec", std::string(1'000'000, 'x'), "no")});
-  CHECK(one.message.size() < 40'000);
-  CHECK(one.message.ends_with("xxx... (1000021 bytes)"));
+  CHECK(one.message().size() < 40'000);
+  CHECK(one.message().ends_with("xxx... (1000021 bytes)"));
 }
 
 TEST_CASE("field errors: reasons and messages") {
@@ -163,35 +163,35 @@ TEST_CASE("go_quoted quotes text like %q in Go") {
 
 TEST_CASE("status: parsed from an error response") {
   Status sent = invalid("Lease.coordination.k8s.io", "x", {field::required("a"), field::forbidden("b")});
-  sent.retry_after_seconds = 3;
-  sent.uid = "u";
-  sent.continue_token = "t";
+  sent.retry_after_seconds() = 3;
+  sent.uid() = "u";
+  sent.continue_token() = "t";
   Status read = parse_status(422, status_json(sent));
-  CHECK(read.code == 422);
-  CHECK(read.reason == "Invalid");
-  CHECK(read.message == sent.message);
-  CHECK(read.name == "x");
-  CHECK(read.group == "coordination.k8s.io");
-  CHECK(read.kind == "Lease");
-  CHECK(read.uid == "u");
-  CHECK(read.continue_token == "t");
-  CHECK(read.retry_after_seconds == 3);
-  REQUIRE(read.causes.size() == 2);
-  CHECK(read.causes[1].message == "Forbidden");
-  CHECK(read.causes[1].field == "b");
+  CHECK(read.code() == 422);
+  CHECK(read.reason() == "Invalid");
+  CHECK(read.message() == sent.message());
+  CHECK(read.name() == "x");
+  CHECK(read.group() == "coordination.k8s.io");
+  CHECK(read.kind() == "Lease");
+  CHECK(read.uid() == "u");
+  CHECK(read.continue_token() == "t");
+  CHECK(read.retry_after_seconds() == 3);
+  REQUIRE(read.causes().size() == 2);
+  CHECK(read.causes()[1].message == "Forbidden");
+  CHECK(read.causes()[1].field == "b");
 }
 
 TEST_CASE("status: an error response that contains no Status") {
   Status text = parse_status(429, "Too many requests, please try again later.\n");
-  CHECK(text.code == 429);
-  CHECK(text.reason == "TooManyRequests");
-  CHECK(text.message == "Too many requests, please try again later.");
-  CHECK(parse_status(404, "404 page not found").reason == "NotFound");
-  CHECK(parse_status(502, "").message == "the server responded with the status code 502");
-  CHECK(parse_status(500, R"({"kind":"Pod"})").message == R"({"kind":"Pod"})");
-  CHECK(parse_status(500, R"({"kind":"Status","details":7,"metadata":[],"code":"x"})").code == 500);
-  CHECK(parse_status(500, std::string(300000, '[')).code == 500);
-  CHECK(parse_status(500, std::string(5000, 'x')).message.size() == 1024);
+  CHECK(text.code() == 429);
+  CHECK(text.reason() == "TooManyRequests");
+  CHECK(text.message() == "Too many requests, please try again later.");
+  CHECK(parse_status(404, "404 page not found").reason() == "NotFound");
+  CHECK(parse_status(502, "").message() == "the server responded with the status code 502");
+  CHECK(parse_status(500, R"({"kind":"Pod"})").message() == R"({"kind":"Pod"})");
+  CHECK(parse_status(500, R"({"kind":"Status","details":7,"metadata":[],"code":"x"})").code() == 500);
+  CHECK(parse_status(500, std::string(300000, '[')).code() == 500);
+  CHECK(parse_status(500, std::string(5000, 'x')).message().size() == 1024);
 }
 
 TEST_CASE("status: random response bodies do not crash the parser") {
@@ -204,7 +204,7 @@ TEST_CASE("status: random response bodies do not crash the parser") {
     }
     body.resize(rng.below(body.size() + 1));
     Status read = parse_status(500, body);
-    REQUIRE(!read.message.empty() + read.code > 0);
+    REQUIRE(!read.message().empty() + read.code() > 0);
     status_json(read);
   }
 }

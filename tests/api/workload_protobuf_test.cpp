@@ -17,7 +17,7 @@ json decoded(std::string_view group, std::string_view kind, std::string_view bod
   const KindInfo* info = Schema::builtin().find_kind(group, "v1", kind);
   REQUIRE(info != nullptr);
   auto result = decode_protobuf(Schema::builtin(), *info, body);
-  REQUIRE_MESSAGE(result.has_value(), result.error().message);
+  REQUIRE_MESSAGE(result.has_value(), result.error().message());
   CHECK(result->warnings.empty());
   return result->object;
 }

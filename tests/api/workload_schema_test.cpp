@@ -20,7 +20,7 @@ json decode_with_defaults(std::string_view group, std::string_view version, std:
   const KindInfo* info = Schema::builtin().find_kind(group, version, kind);
   REQUIRE(info != nullptr);
   auto decoded = decode_object(Schema::builtin(), *info, text);
-  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message);
+  REQUIRE_MESSAGE(decoded.has_value(), decoded.error().message());
   CHECK(decoded->warnings.empty());
   apply_defaults(*info->type, decoded->object);
   return decoded->object;

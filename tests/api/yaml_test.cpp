@@ -18,7 +18,7 @@ namespace {
 json parse_one(const std::string& text) {
   CAPTURE(text);
   auto documents = parse_yaml(text, "f");
-  if (!documents) FAIL(documents.error().message);
+  if (!documents) FAIL(documents.error().message());
   REQUIRE(documents->size() == 1);
   return documents->front().value;
 }
@@ -27,8 +27,8 @@ std::string yaml_error(const std::string& text) {
   auto documents = parse_yaml(text, "f");
   CAPTURE(text);
   REQUIRE(!documents.has_value());
-  CHECK(documents.error().code == 400);
-  return documents.error().message;
+  CHECK(documents.error().code() == 400);
+  return documents.error().message();
 }
 
 }  // namespace
@@ -382,7 +382,7 @@ TEST_CASE("yaml: written text is read back unchanged") {
     CAPTURE(text);
     CAPTURE(yaml);
     auto read = parse_yaml(yaml, "f");
-    if (!read) FAIL(read.error().message);
+    if (!read) FAIL(read.error().message());
     REQUIRE(read->size() == 1);
     REQUIRE(read->front().value == value);
   }

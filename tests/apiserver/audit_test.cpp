@@ -167,7 +167,7 @@ TEST_CASE("audit: a mistake in the policy is reported with its line") {
   for (const auto& [rules, error] : rows) {
     const auto policy = audit_policy_with(rules);
     REQUIRE_MESSAGE(!policy, rules);
-    CHECK_MESSAGE(policy.error().message.starts_with(std::string("p.yaml:") + error), policy.error().message);
+    CHECK_MESSAGE(policy.error().message().starts_with(std::string("p.yaml:") + error), policy.error().message());
   }
 }
 

@@ -80,9 +80,9 @@ TEST_CASE("a token file has quoted groups, and the last line for a token wins") 
   CHECK(hub.review("t")["user"].dump() ==
         R"({"groups":["a","\"b","system:authenticated"],"uid":"2","username":"ada"})");
   CHECK(hub.review("t", {"vault"})["error"] == "invalid bearer token");
-  CHECK(parse_token_file("a,b,c\na,b", "f").error().message.starts_with("f:2: must have at least 3 columns"));
+  CHECK(parse_token_file("a,b,c\na,b", "f").error().message().starts_with("f:2: must have at least 3 columns"));
   CHECK_FALSE(parse_token_file("a,b,c,\"d", "f").has_value());
-  CHECK(parse_token_file("t;ada;1;a,b,c", "f").error().message ==
+  CHECK(parse_token_file("t;ada;1;a,b,c", "f").error().message() ==
         "f:1: has semicolons between its columns, not commas");
   const auto saved = parse_token_file("Token,User,UID\n,,\n t, ada, 1,\"a, b\"\n", "f").value();
   REQUIRE(saved.size() == 1);
@@ -213,7 +213,7 @@ TEST_CASE("an invalid AuthenticationConfiguration is refused with the field and 
     file[Json::json_pointer(mistake[0])] = mistake[1];
     const auto parsed = parse(file);
     REQUIRE_FALSE(parsed.has_value());
-    CHECK_MESSAGE(parsed.error().message.contains(mistake[2]), parsed.error().message);
+    CHECK_MESSAGE(parsed.error().message().contains(mistake[2]), parsed.error().message());
   }
 }
 
@@ -240,7 +240,7 @@ TEST_CASE("expressions make a user of the claims, and check both") {
     CHECK(apply_claim_expressions(*expressions, changed, user).ends_with(ending));
   }
   jwt["claimMappings"]["username"]["expression"] = "claims.email";
-  CHECK(read_claim_expressions(jwt).error().message.contains("claims.email_verified must be used"));
+  CHECK(read_claim_expressions(jwt).error().message().contains("claims.email_verified must be used"));
 }
 
 TEST_CASE("a full cache drops what has not been used for the longest time, and more for a long key") {

@@ -37,7 +37,7 @@ void check_round_trips_through_etcd(HubFixture& hub, Revision after) {
     const auto value = kCodec.encode(change.key, *change.object->stored());
     REQUIRE(value);
     const auto read = kCodec.decode(change.key, *value, change.revision);
-    CHECK_MESSAGE(read, read.error().message);
+    CHECK_MESSAGE(read, read.error().message());
     if (!read) continue;
     const Json difference = Json::diff(Json::parse(change.object->text()), Json::parse(read->object->text()));
     CHECK_MESSAGE(difference.empty(), difference.dump().substr(0, 600));

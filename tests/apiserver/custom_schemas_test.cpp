@@ -101,7 +101,7 @@ TEST_CASE("malformed metadata of an embedded resource fails a request, and is dr
   Texts unknown;
   const auto pruned = structural.prune(sent, &unknown);
   REQUIRE_FALSE(pruned);
-  CHECK(pruned.error().message.starts_with(R"(spec.metadata: Invalid value: {"labels":1,"name":"a"}: json: cannot)"));
+  CHECK(pruned.error().message().starts_with(R"(spec.metadata: Invalid value: {"labels":1,"name":"a"}: json: cannot)"));
   object["spec"]["apiVersion"] = 1;
   REQUIRE(structural.prune(object, nullptr));
   CHECK(object.dump() == R"({"spec":{"kind":"Pod","metadata":{"name":"a"}}})");

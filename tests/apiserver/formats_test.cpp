@@ -16,7 +16,7 @@ HeaderList accepting(const std::string& types) {
 Json from_protobuf(std::string_view body, std::string_view kind) {
   const auto& schema = api::Schema::builtin();
   auto object = api::decode_protobuf(schema, *schema.find_kind("", "v1", kind), body);
-  REQUIRE_MESSAGE(object.has_value(), object.error().message);
+  REQUIRE_MESSAGE(object.has_value(), object.error().message());
   return object->object;
 }
 

@@ -30,7 +30,7 @@ Result<HubOptions> options_with_plugins(const std::string& plugins, const std::s
   tests::write_text(folder.path() + "/nodes.yaml", "podNodeSelectorPluginConfig: {default: 'zone=a, disk=ssd'}");
   auto read = read_admission_configuration(text.empty() ? "" : path, options);
   if (read) return options;
-  auto& message = read.error().message;
+  auto& message = read.error().message();
   if (message.starts_with(path)) message.erase(0, folder.path().size() + 1);
   return failure(read.error());
 }
@@ -60,7 +60,7 @@ TEST_CASE("a wrong configuration of admission is refused with its line") {
   for (const auto& [plugins, text, beginning] : cases) {
     const auto options = options_with_plugins(plugins, text);
     REQUIRE_FALSE(options);
-    CHECK(options.error().message.substr(0, beginning.size()) == beginning);
+    CHECK(options.error().message().substr(0, beginning.size()) == beginning);
   }
 }
 

@@ -93,8 +93,8 @@ TEST_CASE("continue tokens can be encoded and decoded; invalid ones are refused"
   for (const char* bad : {"", "!!", "e30", "eyJ2IjoidjkiLCJydiI6MSwic3RhcnQiOiJhIn0"}) {
     auto refused = decode_continue(bad);
     REQUIRE_FALSE(refused.has_value());
-    CHECK(refused.error().code == 400);
-    CHECK(refused.error().message.starts_with("invalid continue token: "));
+    CHECK(refused.error().code() == 400);
+    CHECK(refused.error().message().starts_with("invalid continue token: "));
   }
   CHECK_FALSE(decode_continue(encode_continue("../minions/n", 3)).has_value());
 }

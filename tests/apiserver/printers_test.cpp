@@ -27,7 +27,7 @@ json load_cases(const std::string& file) {
   std::stringstream text;
   text << stream.rdbuf();
   auto documents = api::parse_yaml(text.str(), file);
-  if (!documents) FAIL(documents.error().message);
+  if (!documents) FAIL(documents.error().message());
   REQUIRE(documents->size() == 1);
   return documents->front().value.at("cases");
 }
@@ -172,8 +172,8 @@ TEST_CASE("tables: includeObject") {
   CHECK(parse_include_object("None") == IncludeObject::kNone);
   auto bad = parse_include_object("x");
   REQUIRE(!bad.has_value());
-  CHECK(bad.error().code == 400);
-  CHECK(bad.error().message.ends_with(
+  CHECK(bad.error().code() == 400);
+  CHECK(bad.error().message().ends_with(
       "includeObject: Invalid value: \"x\": must be 'Metadata', 'Object', 'None', or empty"));
 }
 

@@ -1,5 +1,6 @@
 // Tests the coroutine tools Signal, TaskGroup, with_deadline and the sleeps of Env, in virtual time.
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 
 #include <stdexcept>
 #include <vector>

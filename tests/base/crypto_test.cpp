@@ -66,7 +66,7 @@ TEST_CASE("certificates: they are returned as PEM, and invalid input gives an er
   CHECK(client->certificate_pem != ca->certificate_pem);
   auto bad_ip = make_server_certificate(*ca, "hub", {"localhost"}, {"127.0.0"}, validity);
   REQUIRE(!bad_ip.has_value());
-  CHECK(bad_ip.error().message == "\"127.0.0\" is not an IP address");
+  CHECK(bad_ip.error().message() == "\"127.0.0\" is not an IP address");
   Credential broken = *ca;
   broken.key_pem = "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n";
   CHECK(!make_client_certificate(broken, "x", {}, validity).has_value());

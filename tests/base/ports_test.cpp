@@ -22,8 +22,8 @@ TEST_CASE("a port has one reservation at a time") {
   REQUIRE(first.has_value());
   const auto second = reserve_port(port);
   REQUIRE_FALSE(second.has_value());
-  CHECK(second.error().reason == "AddressInUse");
-  CHECK(second.error().message == "bind 127.0.0.1:" + std::to_string(port) + ": Address already in use");
+  CHECK(second.error().reason() == "AddressInUse");
+  CHECK(second.error().message() == "bind 127.0.0.1:" + std::to_string(port) + ": Address already in use");
   first->reset();
   CHECK(reserve_port(port).has_value());
 }

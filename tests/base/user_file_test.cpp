@@ -24,7 +24,7 @@ std::string bytes_of_units(std::basic_string_view<Unit> text, bool is_big_endian
 
 std::string decoded_or_error(const std::string& bytes) {
   const auto text = decode_user_text(bytes, "f");
-  return text ? *text : text.error().message;
+  return text ? *text : text.error().message();
 }
 
 TEST_CASE("text is the same in every encoding and with every kind of line end") {
@@ -53,7 +53,7 @@ TEST_CASE("what is not text is refused with its line and the cause") {
   CHECK(decoded_or_error("PK\3\4").contains("zip"));
   CHECK(decoded_or_error("{\\rtf1 a}").contains("rich text"));
   CHECK(check_utf8("é€😀", "f").has_value());
-  CHECK(check_utf8("a\ncaf\xe9\n", "f").error().message == "f:2: the byte 0xe9 is not UTF-8; save the file as UTF-8");
+  CHECK(check_utf8("a\ncaf\xe9\n", "f").error().message() == "f:2: the byte 0xe9 is not UTF-8; save the file as UTF-8");
 }
 
 TEST_CASE("a pipe gives its text to every reader that may take pipes") {
@@ -62,7 +62,7 @@ TEST_CASE("a pipe gives its text to every reader that may take pipes") {
   REQUIRE(write(ends[1], "a\r\n", 3) == 3);
   close(ends[1]);
   const std::string path = "/dev/fd/" + std::to_string(ends[0]);
-  CHECK(read_user_file(path, {.pipes = Pipes::kRefuse}).error().message == path + ": is not a regular file");
+  CHECK(read_user_file(path, {.pipes = Pipes::kRefuse}).error().message() == path + ": is not a regular file");
   CHECK(read_user_file(path).value() == "a\n");
   CHECK(read_user_file(path).value() == "a\n");
   CHECK(path_beside(path, "web.yaml") == "web.yaml");
@@ -72,11 +72,11 @@ TEST_CASE("a pipe gives its text to every reader that may take pipes") {
 
 TEST_CASE("folders, devices and large files are refused") {
   const tests::TemporaryFolder folder;
-  CHECK(read_user_file(folder.path()).error().message.ends_with(": is a directory, not a file"));
-  CHECK(read_user_file("/dev/zero").error().message == "/dev/zero: is not a regular file");
-  CHECK(read_user_file(folder.path() + "/none").error().code == 404);
+  CHECK(read_user_file(folder.path()).error().message().ends_with(": is a directory, not a file"));
+  CHECK(read_user_file("/dev/zero").error().message() == "/dev/zero: is not a regular file");
+  CHECK(read_user_file(folder.path() + "/none").error().code() == 404);
   tests::write_text(folder.path() + "/large", std::string((1u << 20) + 1, 'x'));
-  CHECK(read_user_file(folder.path() + "/large", {.max_bytes = 1u << 20}).error().message.ends_with("than 1 MiB"));
+  CHECK(read_user_file(folder.path() + "/large", {.max_bytes = 1u << 20}).error().message().ends_with("than 1 MiB"));
 }
 
 }  // namespace

@@ -63,7 +63,7 @@ awaitable<void> write_objects(Churn* churn, int writer, Rng rng) {
     }
     ++churn->writes;
     if (!done) {
-      if (++churn->failures <= 5) fmt::print(stderr, "{}: {}\n", name, done.error().message);
+      if (++churn->failures <= 5) fmt::print(stderr, "{}: {}\n", name, done.error().message());
       continue;
     }
     const bool is_gone = exists[index] && done->find("\"Success\"") != std::string::npos;
@@ -134,7 +134,7 @@ int main(int argc, char** argv) {
   start.log_path = data + ".log";
   start.dies_with_parent = true;
   auto server = simulator::spawn_daemon(start);
-  if (!server) return fmt::print(stderr, "{}\n", server.error().message), 1;
+  if (!server) return fmt::print(stderr, "{}\n", server.error().message()), 1;
   boost::asio::io_context context(1);
   RealClock clock(context);
   NoFaults faults;

@@ -167,7 +167,7 @@ struct Day {
 awaitable<void> drive(const Env& env, Day& day) {
   auto started = co_await day.cluster.start();
   if (!started) {
-    fmt::print(stderr, "{}\n", started.error().message);
+    fmt::print(stderr, "{}\n", started.error().message());
     std::exit(1);
   }
   day.tasks.spawn("flow log", day.cluster.follow_flow(&day.flow));

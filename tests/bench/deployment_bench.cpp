@@ -37,7 +37,7 @@ Scenario many_pods(int nodes, int pods) {
       nodes, nodes, nodes, pods, pods);
   auto scenario = parse_scenario("many-pods", text);
   if (!scenario) {
-    fmt::print(stderr, "{}\n", scenario.error().message);
+    fmt::print(stderr, "{}\n", scenario.error().message());
     std::exit(1);
   }
   return *scenario;

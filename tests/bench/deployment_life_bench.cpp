@@ -81,7 +81,7 @@ int main(int argc, char** argv) {
   auto scenario = parse_scenario("life-of-deployments", life_of_deployments(nodes, deployments));
   RunReport report = scenario ? run_in_virtual_time(*scenario, options) : RunReport();
   if (!scenario || report.verdict != Verdict::kPassed) {
-    fmt::print(stderr, "failed: {}\n", scenario ? report.message : scenario.error().message);
+    fmt::print(stderr, "failed: {}\n", scenario ? report.message : scenario.error().message());
     return 1;
   }
   if (report.is_truncated) fmt::print(stderr, "warning: the record is full, so later writes were not counted\n");

@@ -31,7 +31,7 @@ awaitable<void> write_rows(Store* store, int writer, std::uint64_t rows, Write s
     write.expected = standing[i % standing.size()];
     auto result = co_await store->commit(std::move(write));
     if (!result) {
-      std::fprintf(stderr, "%s\n", result.error().message.c_str());
+      std::fprintf(stderr, "%s\n", result.error().message().c_str());
       std::exit(1);
     }
     standing[i % standing.size()] = *result;
@@ -40,7 +40,7 @@ awaitable<void> write_rows(Store* store, int writer, std::uint64_t rows, Write s
 
 awaitable<void> compact_all(Store* store) {
   auto done = co_await store->compact(store->current());
-  if (!done) std::fprintf(stderr, "%s\n", done.error().message.c_str());
+  if (!done) std::fprintf(stderr, "%s\n", done.error().message().c_str());
 }
 
 void measure(const std::string& directory, int writers, std::uint64_t rows, std::size_t bytes) {
@@ -53,7 +53,7 @@ void measure(const std::string& directory, int writers, std::uint64_t rows, std:
   options.directory = directory;
   auto store = SqliteStore::open(context.get_executor(), options);
   if (!store) {
-    std::fprintf(stderr, "%s\n", store.error().message.c_str());
+    std::fprintf(stderr, "%s\n", store.error().message().c_str());
     std::exit(1);
   }
   TaskGroup group(env);

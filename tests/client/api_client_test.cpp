@@ -120,26 +120,26 @@ TEST_CASE("an error response is returned as its Status; without a Status, the re
       R"("retryAfterSeconds":3},"code":409})");
   auto conflict = world.run(client.get(api::kNodes, "", "n1", Cause()));
   REQUIRE_FALSE(conflict.has_value());
-  CHECK(conflict.error().code == 409);
-  CHECK(conflict.error().reason == "Conflict");
-  CHECK(conflict.error().message == "the object has been modified");
-  CHECK(conflict.error().name == "n1");
-  CHECK(conflict.error().kind == "nodes");
-  REQUIRE(conflict.error().causes.size() == 1);
-  CHECK(conflict.error().causes[0].field == "f");
-  CHECK(conflict.error().retry_after_seconds == 3);
+  CHECK(conflict.error().code() == 409);
+  CHECK(conflict.error().reason() == "Conflict");
+  CHECK(conflict.error().message() == "the object has been modified");
+  CHECK(conflict.error().name() == "n1");
+  CHECK(conflict.error().kind() == "nodes");
+  REQUIRE(conflict.error().causes().size() == 1);
+  CHECK(conflict.error().causes()[0].field == "f");
+  CHECK(conflict.error().retry_after_seconds() == 3);
 
   world.server.reply(404, "page not found\n");
   auto missing = world.run(client.get(api::kNodes, "", "n1", Cause()));
   REQUIRE_FALSE(missing.has_value());
-  CHECK(missing.error().code == 404);
-  CHECK(missing.error().reason == "NotFound");
-  CHECK(missing.error().message == "page not found");
+  CHECK(missing.error().code() == 404);
+  CHECK(missing.error().reason() == "NotFound");
+  CHECK(missing.error().message() == "page not found");
 
   world.server.reply_unreachable();
   auto unreachable = world.run(client.get(api::kNodes, "", "n1", Cause()));
   REQUIRE_FALSE(unreachable.has_value());
-  CHECK(unreachable.error().code == 503);
+  CHECK(unreachable.error().code() == 503);
 }
 
 TEST_CASE("a response that is a stream is read to its end") {

@@ -17,7 +17,7 @@ namespace {
 
 std::string error_of(std::string_view text) {
   auto config = parse_kubeconfig(text, "a.conf", "/nowhere");
-  return config ? "" : config.error().message;
+  return config ? "" : config.error().message();
 }
 
 }  // namespace
@@ -82,7 +82,7 @@ users:
 }
 
 TEST_CASE("errors name the file and what is wrong in it") {
-  CHECK(load_kubeconfig("/nowhere/a.conf").error().message == "/nowhere/a.conf: no such file, or it cannot be read");
+  CHECK(load_kubeconfig("/nowhere/a.conf").error().message() == "/nowhere/a.conf: no such file, or it cannot be read");
   CHECK(error_of("") == "a.conf: is not a kubeconfig");
   CHECK(error_of("[1]") == "a.conf: is not a kubeconfig");
   CHECK(error_of("kind: Config").ends_with("current-context is not set"));

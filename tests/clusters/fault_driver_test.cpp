@@ -150,7 +150,7 @@ TEST_CASE("a fault that cannot begin is an error, and attempts() has it") {
   FaultWorld w;
   w.begin(stop_of("nobody"));
   REQUIRE_FALSE(w.last.has_value());
-  CHECK(w.last.error().code == 404);
+  CHECK(w.last.error().code() == 404);
   REQUIRE(w.driver.attempts().size() == 1);
   CHECK(w.driver.attempts()[0].error == "no such node");
 }

@@ -85,7 +85,7 @@ spec:
 Dump settled_dump_with_definitions() {
   Dump dump;
   const auto read = parse_dump(kDumpWithDefinitions, "dump.yaml", dump);
-  REQUIRE_MESSAGE(read.has_value(), read.error().message);
+  REQUIRE_MESSAGE(read.has_value(), read.error().message());
   REQUIRE(settle_dump(dump).has_value());
   return dump;
 }
@@ -93,7 +93,7 @@ Dump settled_dump_with_definitions() {
 // The stored objects by their keys.
 std::map<std::string, json> stored_objects_of(Dump dump) {
   const auto state = make_start_state(std::move(dump), {});
-  REQUIRE_MESSAGE(state.has_value(), state.error().message);
+  REQUIRE_MESSAGE(state.has_value(), state.error().message());
   std::map<std::string, json> objects;
   for (const auto& change : state->objects) objects[change.key] = change.object->copy_document();
   return objects;

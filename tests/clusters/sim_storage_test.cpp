@@ -47,7 +47,7 @@ struct StorageWorld : SimWorld {
     if (store) storage.crash();
     store.reset();
     auto opened = storage.open();
-    REQUIRE_MESSAGE(opened.has_value(), opened.error().message);
+    REQUIRE_MESSAGE(opened.has_value(), opened.error().message());
     store = std::move(*opened);
   }
   std::vector<std::string> names() {
@@ -85,7 +85,7 @@ TEST_CASE("a power cut before a disk call: nothing of the write is durable") {
   CHECK(w.cuts == 0);
   auto lost = w.put("b");
   REQUIRE_FALSE(lost.has_value());
-  CHECK(lost.error().code == 500);
+  CHECK(lost.error().code() == 500);
   CHECK(w.cuts == 1);
   CHECK_FALSE(w.put("c").has_value());
   CHECK(w.cuts == 1);
@@ -121,7 +121,7 @@ void check_full(Medium medium) {
   w.storage.set_full(true);
   auto refused = w.put("b");
   REQUIRE_FALSE(refused.has_value());
-  CHECK(refused.error().code == 500);
+  CHECK(refused.error().code() == 500);
   CHECK(w.store->write_error() != "");
   w.storage.set_full(false);
   CHECK_FALSE(w.put("c").has_value());

@@ -50,7 +50,7 @@ TEST_CASE("the files are those of the flag, else of $KUBECONFIG, else ~/.kube/co
   CHECK(*kubeconfig_files("", ":a::b:a:", "/home/me") == Files{"a", "b"});
   CHECK(*kubeconfig_files("", "", "/home/me") == Files{"/home/me/.kube/config"});
   CHECK(*kubeconfig_files("", std::nullopt, "/home/me") == Files{"/home/me/.kube/config"});
-  CHECK(kubeconfig_files("", ":", std::nullopt).error().code == 400);
+  CHECK(kubeconfig_files("", ":", std::nullopt).error().code() == 400);
 }
 
 TEST_CASE("removing the context restores the previous contents of the file") {
@@ -118,7 +118,7 @@ TEST_CASE("errors: a file that is locked, an invalid file, and a folder instead 
   std::string path = folder.path() + "/config";
   write_text(path, kTheirs);
   write_text(path + ".lock", "");
-  CHECK(add_to_kubeconfig({path}, kOurs, true).error().code == 409);
+  CHECK(add_to_kubeconfig({path}, kOurs, true).error().code() == 409);
   CHECK(read_text(path) == kTheirs);
   CHECK(std::filesystem::exists(path + ".lock"));  // the lock belongs to another program
   std::string broken = folder.path() + "/broken";

@@ -19,7 +19,7 @@ Result<SnapshotSummary> restore(StoreStage& stage, const std::string& path, cons
 }
 
 std::string error_of(const Result<SnapshotSummary>& outcome) {
-  return outcome ? "no error" : outcome.error().message;
+  return outcome ? "no error" : outcome.error().message();
 }
 
 }  // namespace
@@ -77,14 +77,14 @@ TEST_CASE("writes together have one revision, and a guard that does not hold sto
   auto commit = [&](Revision guard) {
     return stage->get(store.commit_together({put_map("a", 0), put_map("b", 0)}, {{map_key("guard"), guard}}));
   };
-  CHECK(commit(guarded - 1).error().code == 409);
+  CHECK(commit(guarded - 1).error().code() == 409);
   CHECK(commit(guarded).value() == guarded + 1);
   CHECK(stage->get(store.latest(stage->env().clock.now() + 1min)).value() == guarded + 1);
   const auto changes = stage->get(store.changes_after(guarded, 1)).value();
   REQUIRE(changes.size() == 2);
   CHECK(changes[1].key == map_key("b"));
   CHECK(changes[1].object->revision() == guarded + 1);
-  CHECK(stage->get(store.commit(put_map("large", 0, std::string(1'600'000, 'x')))).error().code == 413);
+  CHECK(stage->get(store.commit(put_map("large", 0, std::string(1'600'000, 'x')))).error().code() == 413);
 }
 
 }  // namespace kubeloop::apiserver

@@ -16,7 +16,7 @@ Changes all_after(StoreStage& stage, Revision revision) {
   Changes out;
   while (revision < stage.store().current()) {
     auto page = stage.get(stage.store().changes_after(revision, 3));
-    REQUIRE_MESSAGE(page, page.error().message);
+    REQUIRE_MESSAGE(page, page.error().message());
     REQUIRE(!page->empty());
     REQUIRE(page->size() <= 3);
     for (Change& change : *page) {
@@ -31,7 +31,7 @@ Changes all_after(StoreStage& stage, Revision revision) {
 // The error code of change_at(); 0 if it returns a change.
 int read_error(StoreStage& stage, Revision revision, const std::string& name) {
   auto change = stage.get(stage.store().change_at(revision, map_key(name)));
-  return change ? 0 : change.error().code;
+  return change ? 0 : change.error().code();
 }
 
 }  // namespace
@@ -44,19 +44,19 @@ TEST_CASE("a write succeeds only if the key has the revision that the writer exp
     CHECK(first == store.current());
     auto again = stage.get(store.commit(put_map("web", 0)));
     REQUIRE(!again);
-    CHECK(again.error().code == 409);
-    CHECK(again.error().reason == "Conflict");
+    CHECK(again.error().code() == 409);
+    CHECK(again.error().reason() == "Conflict");
     auto second = stage.put("web", first);
     CHECK(second == first + 1);
     auto stale = stage.get(store.commit(put_map("web", first)));
     REQUIRE(!stale);
-    CHECK(stale.error().code == 409);
+    CHECK(stale.error().code() == 409);
     auto stale_delete = stage.get(store.commit(delete_map("web", first)));
     CHECK(!stale_delete);
     auto third = stage.remove("web", second);
     auto nothing = stage.get(store.commit(delete_map("web", 0)));
     REQUIRE(!nothing);
-    CHECK(nothing.error().code == 409);
+    CHECK(nothing.error().code() == 409);
     CHECK(store.current() == third);
     CHECK(stage.put("web", 0) == third + 1);
   });
@@ -131,7 +131,7 @@ awaitable<void> count_up(Store* store, Counters* known, std::string name, int ti
       --times;
       continue;
     }
-    REQUIRE(result.error().code == 409);
+    REQUIRE(result.error().code() == 409);
     ++*conflicts;
     // A conflict is reported only after the other write is durable, so the new value can be read now.
     auto changes = co_await store->changes_after(std::max(before.revision, origin), 1000);
@@ -239,9 +239,9 @@ TEST_CASE("compaction drops superseded changes and keeps the current state") {
       CHECK(early);  // they have arrived before
     } else {
       REQUIRE(!early);
-      CHECK(early.error().code == 410);
-      CHECK(early.error().reason == "Expired");
-      CHECK(early.error().message == fmt::format("too old resource version: {} ({})", target - 1, target));
+      CHECK(early.error().code() == 410);
+      CHECK(early.error().reason() == "Expired");
+      CHECK(early.error().message() == fmt::format("too old resource version: {} ({})", target - 1, target));
     }
     auto later = all_after(stage, target);
     REQUIRE(later.size() == 1 + revisions_of_compaction(stage));

@@ -57,7 +57,7 @@ class VirtualSqliteStage final : public StoreStage {
     options.checkpoint_pages = 20;
     DiskContents contents;
     auto disk = SqliteDisk::open("/data", options, contents);
-    REQUIRE_MESSAGE(disk, disk.error().message);
+    REQUIRE_MESSAGE(disk, disk.error().message());
     DiskTimes times;
     times.append = 200us;
     LogStoreLimits limits;
@@ -103,7 +103,7 @@ class SqliteStage final : public StoreStage {
     options.directory = directory_;
     options.limits.recent_changes = 5;
     auto store = SqliteStore::open(context_.get_executor(), options);
-    REQUIRE_MESSAGE(store, store.error().message);
+    REQUIRE_MESSAGE(store, store.error().message());
     store_ = std::move(*store);
   }
   boost::asio::io_context context_;
@@ -140,7 +140,7 @@ class EtcdStage final : public StoreStage {
  private:
   void open() {
     auto client = etcd::connect(env_, process_->connect_options());
-    REQUIRE_MESSAGE(client, client.error().message);
+    REQUIRE_MESSAGE(client, client.error().message());
     store_ = make_etcd_store(env_.child("store"), std::move(*client), EtcdStoreOptions());
     REQUIRE(get(store_->base()));
   }

@@ -185,8 +185,8 @@ awaitable<void> unplugged(Bench& bench) {
   for (const char* method : {"GET", "POST"}) {
     auto response = co_await bench.transport().send(make(method, "/echo"));
     REQUIRE(!response.has_value());
-    CHECK(response.error().code == 503);
-    CHECK(response.error().reason == "ServiceUnavailable");
+    CHECK(response.error().code() == 503);
+    CHECK(response.error().reason() == "ServiceUnavailable");
   }
 }
 

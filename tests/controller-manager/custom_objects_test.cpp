@@ -154,7 +154,7 @@ TEST_CASE("a quota counts a kind that is defined later, also one with the plural
   CHECK(used() == "1");
   const auto second = world.try_run(world.admin.raw("POST", events, "application/json", event.dump(), client::Cause()));
   REQUIRE_FALSE(second.has_value());
-  CHECK(second.error().message.contains("exceeded quota"));
+  CHECK(second.error().message().contains("exceeded quota"));
   world.stop_manager();
   world.start_manager();
   world.run_for(5s);

@@ -152,7 +152,7 @@ struct HubWorld {
   // Sends a request and returns the answer; the test fails if the hub refuses it.
   json run(awaitable<Result<std::string>> call) {
     auto result = try_run(std::move(call));
-    if (!result) FAIL_CHECK(result.error().message);
+    if (!result) FAIL_CHECK(result.error().message());
     return result ? json::parse(*result) : json();
   }
   Result<std::string> try_run(awaitable<Result<std::string>> call) {

@@ -236,7 +236,7 @@ TEST_CASE("--controllers enables and disables controllers") {
   CHECK(*parse_controllers("job") == Strings{"job-controller"});
   CHECK(*parse_controllers("*,-podgc,-job-controller") ==
         Strings{"*", "-pod-garbage-collector-controller", "-job-controller"});
-  CHECK(parse_controllers("jobs").error().message == "\"jobs\" is not in the list of known controllers");
+  CHECK(parse_controllers("jobs").error().message() == "\"jobs\" is not in the list of known controllers");
 }
 
 TEST_CASE("no controller that exists is dropped from --controllers as a missing one") {

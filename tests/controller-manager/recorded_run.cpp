@@ -100,9 +100,9 @@ class RecordedRun {
     last_change_ = world_.now();
     auto answer = act(step);
     int recorded_code = step.value("code", 200);
-    if (answer ? recorded_code >= 300 : answer.error().code != recorded_code) {
+    if (answer ? recorded_code >= 300 : answer.error().code() != recorded_code) {
       outcome_.failed_steps.push_back(step.dump().substr(0, 150) + ": " +
-                                      (answer ? "accepted" : answer.error().message));
+                                      (answer ? "accepted" : answer.error().message()));
     }
     if (!step.contains("at-once")) world_.run_until(40s, [&] { return world_.now() - last_change_ >= 2s; });
   }

@@ -145,7 +145,7 @@ TEST_CASE("resource quota: usage is released when objects are deleted or pods en
   json third = json::parse(R"({"apiVersion":"v1","kind":"Pod","metadata":{"name":"c"},
     "spec":{"containers":[{"name":"c","image":"nginx"}]}})");
   auto create = [&] { return world.try_run(world.admin.create(api::kPods, "default", third.dump(), client::Cause())); };
-  CHECK(create().error().code == 403);
+  CHECK(create().error().code() == 403);
   world.remove(api::kPods, "a");
   world.remove(api::kConfigMaps, "m");
   world.run_for(1s);
@@ -177,7 +177,7 @@ TEST_CASE("resource quota: claims use storage, in total and of their class, and 
   };
   CHECK(claim("a", "fast", "2Gi").has_value());
   CHECK(claim("b", "", "1Gi").has_value());
-  CHECK(claim("c", "fast", "3Gi").error().message ==
+  CHECK(claim("c", "fast", "3Gi").error().message() ==
         "persistentvolumeclaims \"c\" is forbidden: exceeded quota: q, requested: "
         "fast.storageclass.storage.k8s.io/requests.storage=3Gi,requests.storage=3Gi, used: "
         "fast.storageclass.storage.k8s.io/requests.storage=2Gi,requests.storage=3Gi, limited: "

@@ -50,7 +50,7 @@ struct WorkloadWorld : HubWorld {
   }
   json must_change(awaitable<Result<std::string>> call) {
     auto result = change(std::move(call));
-    if (!result) FAIL_CHECK(result.error().message);
+    if (!result) FAIL_CHECK(result.error().message());
     return result ? json::parse(*result) : json();
   }
   json create(api::Resource resource, const json& body) {

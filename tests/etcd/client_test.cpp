@@ -1,5 +1,6 @@
 // The client against a real etcd: each call, etcd's refusals, certificates, and members that die or freeze.
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 #include <signal.h>
 
 #include "libs/base/launch.hpp"

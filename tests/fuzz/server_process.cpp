@@ -31,7 +31,7 @@ std::string ServerProcess::file(const std::string& name, const std::string& text
 std::string ServerProcess::make_certificates(const Env& env) {
   crypto::Validity validity(env.clock.wall() - 1h);
   auto ca = crypto::make_ca("fuzz", validity);
-  if (!ca) return ca.error().message;
+  if (!ca) return ca.error().message();
   auto server = crypto::make_server_certificate(*ca, "apiserver", {}, {"127.0.0.1"}, validity);
   auto admin = crypto::make_client_certificate(*ca, "admin", {"system:masters"}, validity);
   if (!server || !admin) return "no certificates";
@@ -43,7 +43,7 @@ std::string ServerProcess::make_certificates(const Env& env) {
   tls.certificate_pem = admin->certificate_pem;
   tls.key_pem = admin->key_pem;
   auto context = http::make_client_context(tls);
-  if (!context) return context.error().message;
+  if (!context) return context.error().message();
   tls_ = *context;
   return "";
 }
@@ -68,7 +68,7 @@ awaitable<std::string> ServerProcess::start(const Env& env) {
   start.log_path = log_path();
   start.dies_with_parent = true;
   auto started = simulator::spawn_daemon(start);
-  if (!started) co_return started.error().message;
+  if (!started) co_return started.error().message();
   process_ = *started;
   for (Duration waited{}; waited < kStartLimit && is_alive(); waited += kPoll) {
     if (log().find("ready port=") != std::string::npos) co_return "";

@@ -20,7 +20,8 @@ TEST_CASE("an absolute URL has a scheme in any case, a user, a host of any kind,
   CHECK(parse_absolute_url("http://hook?a=b@c")->host == "hook");
   CHECK(parse_absolute_url("http://hook?a=b")->target == "/?a=b");
   CHECK(parse_absolute_url("http://127.0.0.1:1@hook")->address() == "hook:80");
-  CHECK(parse_absolute_url("http://a:b@hook:65536").error().message == "server http://a:***@hook:65536 has a bad port");
+  CHECK(parse_absolute_url("http://a:b@hook:65536").error().message() ==
+        "server http://a:***@hook:65536 has a bad port");
   CHECK_FALSE(parse_absolute_url("ftp://hook").has_value());
   CHECK(without_password("http://hook:80/a:b@c") == "http://hook:80/a:b@c");
 }
@@ -51,7 +52,7 @@ TEST_CASE("a proxy is chosen by the scheme, except for loopback and the names in
   settings.exceptions = "Corp.example, .below.example,port.example:8443,10.0.0.0/8,192.0.2.1";
   const auto chosen = [&](const char* url) {
     const auto proxy = choose_proxy(settings, parse_absolute_url(url).value());
-    if (!proxy) return proxy.error().message;
+    if (!proxy) return proxy.error().message();
     return *proxy ? (*proxy)->address() : std::string();
   };
   CHECK(chosen("http://hook.example") == "plain:1");

@@ -120,17 +120,17 @@ TEST_CASE("client: a GET is retried once, on a new connection, if a reused one c
   twice.ask("GET", "/a").value();
   auto failed = twice.ask("GET", "/b");
   REQUIRE(!failed.has_value());
-  CHECK(failed.error().code == 503);
-  CHECK(failed.error().message == "the server at hub:6443 cannot be reached: the connection was closed");
+  CHECK(failed.error().code() == 503);
+  CHECK(failed.error().message() == "the server at hub:6443 cannot be reached: the connection was closed");
 }
 
 TEST_CASE("client: a POST that may have arrived is not retried, and neither is a request on a new connection") {
   World world(Connections{{kOk, ""}, {kOk}});
   world.ask("GET", "/a").value();
-  CHECK(world.ask("POST", "/b").error().code == 503);
+  CHECK(world.ask("POST", "/b").error().code() == 503);
   CHECK(world.script.seen == Lines{"1: GET /a HTTP/1.1", "1: POST /b HTTP/1.1"});
   World fresh(Connections{{""}, {kOk}});
-  CHECK(fresh.ask("GET", "/a").error().code == 503);
+  CHECK(fresh.ask("GET", "/a").error().code() == 503);
   CHECK(fresh.script.seen == Lines{"1: GET /a HTTP/1.1"});
 }
 
@@ -142,7 +142,7 @@ TEST_CASE("client: a request that times out gives 503 and is not retried") {
   auto start = world.loop.now();
   auto late = world.ask("GET", "/b");
   REQUIRE(!late.has_value());
-  CHECK(late.error().message == "the server at hub:6443 cannot be reached: timed out");
+  CHECK(late.error().message() == "the server at hub:6443 cannot be reached: timed out");
   CHECK(world.loop.now() - start == 20s);
   CHECK(world.script.opened == 1);
 }
@@ -155,7 +155,7 @@ TEST_CASE("client: incomplete and malformed responses give 503") {
     World world(Connections{{answer}});
     auto response = world.ask("GET", "/a");
     REQUIRE(!response.has_value());
-    CHECK(response.error().code == 503);
+    CHECK(response.error().code() == 503);
   }
 }
 
@@ -206,15 +206,15 @@ TEST_CASE("client: an error response to a watch is not a stream; a target cannot
   CHECK(gone->code == 410);
   auto split = world.ask("GET", "/a HTTP/1.1\r\nX: y\r\n\r\nGET /b");
   REQUIRE(!split.has_value());
-  CHECK(split.error().code == 400);
+  CHECK(split.error().code() == 400);
 }
 
 TEST_CASE("client: the connection is refused") {
   World world(Connections{});
   auto refused = world.ask("GET", "/a");
   REQUIRE(!refused.has_value());
-  CHECK(refused.error().reason == "ServiceUnavailable");
-  CHECK(refused.error().message == "the server at hub:6443 cannot be reached: connection refused");
+  CHECK(refused.error().reason() == "ServiceUnavailable");
+  CHECK(refused.error().message() == "the server at hub:6443 cannot be reached: connection refused");
 }
 
 TEST_CASE("client: the number of connections is limited; a cancelled request frees its connection") {
@@ -260,8 +260,8 @@ TEST_CASE("client: if too many requests wait for a connection, a new one is refu
   }
   REQUIRE(results[2].has_value());
   REQUIRE(!results[2]->has_value());
-  CHECK(results[2]->error().code == 503);
-  CHECK(results[2]->error().message ==
+  CHECK(results[2]->error().code() == 503);
+  CHECK(results[2]->error().message() ==
         "the server at hub:6443 cannot be reached: 2 requests are already waiting for a connection");
   CHECK(!results[0].has_value());
   first.stop();

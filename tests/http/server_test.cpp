@@ -55,7 +55,7 @@ struct ServerWorld {
       if (response) {
         out = response->text();
       } else {
-        out = "error " + std::to_string(response.error().code) + " " + response.error().message;
+        out = "error " + std::to_string(response.error().code()) + " " + response.error().message();
       }
     };
     run(call(transport, std::move(target), text));
@@ -82,8 +82,8 @@ TEST_CASE("server: it listens on a free port; the error for a port in use names 
   same.port = server->port();
   auto second = HttpServer::listen(world.context, world.another(), nullptr, same);
   REQUIRE(!second.has_value());
-  CHECK(second.error().reason == "AddressInUse");
-  CHECK(second.error().message.find("127.0.0.1:" + std::to_string(server->port())) != std::string::npos);
+  CHECK(second.error().reason() == "AddressInUse");
+  CHECK(second.error().message().find("127.0.0.1:" + std::to_string(server->port())) != std::string::npos);
   world.stop(*server);
   CHECK(server->connections() == 0);
   auto third = world.listen(same);
@@ -190,7 +190,7 @@ TEST_CASE("server and client: invalid certificates, keys and addresses give an e
   options.tls = ServerTls{certificates.server.certificate_pem, certificates.client.key_pem, {}};
   auto mismatch = HttpServer::listen(world.context, world.another(), nullptr, options);
   REQUIRE(!mismatch.has_value());
-  CHECK(mismatch.error().message.starts_with("TLS: the key is not usable"));
+  CHECK(mismatch.error().message().starts_with("TLS: the key is not usable"));
   options.tls = ServerTls{"rubbish", "rubbish", {}};
   CHECK(!HttpServer::listen(world.context, world.another(), nullptr, options).has_value());
   HttpTransportOptions client;

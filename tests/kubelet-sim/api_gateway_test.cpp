@@ -145,7 +145,7 @@ TEST_CASE("the certificate of a container counts only with its key, for one requ
   CHECK(user_of(stranger, purpose) == "401");
   CHECK(user_of(expired, purpose) == "401");
   CHECK(user_of(jane, "GET /version") == "403");  // anonymous
-  CHECK(crypto::make_key_proof({jane.certificate_pem, stranger.key_pem}, purpose).error().message ==
+  CHECK(crypto::make_key_proof({jane.certificate_pem, stranger.key_pem}, purpose).error().message() ==
         "tls: private key does not match public key");
   const auto own = crypto::make_key_proof(jane, purpose).value();
   const auto foreign = crypto::make_key_proof(stranger, purpose).value();

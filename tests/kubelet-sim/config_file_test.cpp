@@ -18,7 +18,7 @@ TEST_CASE("a written configuration is read back unchanged") {
   options.image_rules = {{"web:*", {{"run", "5s exit 1"}, {"pull", "1s"}}}};
   std::string text = config_text(options);
   auto read = parse_config(text);
-  REQUIRE_MESSAGE(read.has_value(), read.error().message);
+  REQUIRE_MESSAGE(read.has_value(), read.error().message());
   CHECK(config_text(*read) == text);
   CHECK(read->nodes[0].name == "node-1");
   CHECK(read->nodes[0].capacity == options.nodes[0].capacity);
@@ -27,13 +27,13 @@ TEST_CASE("a written configuration is read back unchanged") {
 }
 
 TEST_CASE("an invalid configuration is refused") {
-  CHECK(parse_config("x").error().message == "not a configuration of format 1");
-  CHECK(parse_config(R"({"format":2,"nodes":[]})").error().message == "not a configuration of format 1");
+  CHECK(parse_config("x").error().message() == "not a configuration of format 1");
+  CHECK(parse_config(R"({"format":2,"nodes":[]})").error().message() == "not a configuration of format 1");
   CHECK_FALSE(parse_config(R"({"format":1})").has_value());
   CHECK_FALSE(parse_config(R"({"format":1,"nodes":[{}]})").has_value());
   CHECK_FALSE(parse_config(R"({"format":1,"nodes":7})").has_value());
   auto bad = parse_config(R"({"format":1,"nodes":[],"behaviours":[{"image":"a","run":"x"}]})");
-  CHECK(bad.error().message == "behaviour of a: run \"x\" cannot be read");
+  CHECK(bad.error().message() == "behaviour of a: run \"x\" cannot be read");
 }
 
 TEST_CASE("a pattern matches the image as written in the pod, or its last part with the tag") {

@@ -24,7 +24,7 @@ struct InstalledNode {
     NodeProfile node{kControlPlaneName, plan.address};
     node.role = role;
     const auto done = install_node(files, node, plan, kInstalledAt);
-    if (!done) FAIL(done.error().message);
+    if (!done) FAIL(done.error().message());
   }
   std::string pki(const std::string& name) const { return disk.read("/etc/kubernetes/pki/" + name); }
 

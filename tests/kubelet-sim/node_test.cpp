@@ -125,8 +125,8 @@ TEST_CASE("a stopped node sends nothing; when it starts again, it changes Ready 
   CHECK(world.run_until(1s, [&] { return KubeletWorld::condition(world.node(), "Ready") == "True"; }));
   world.run_for(60s);
   CHECK(world.count_sent("PUT", "/leases/node-1", from) >= 6);
-  CHECK(world.sim->stop_node("node-9").error().code == 404);
-  CHECK(world.sim->start_node("node-9").error().code == 404);
+  CHECK(world.sim->stop_node("node-9").error().code() == 404);
+  CHECK(world.sim->start_node("node-9").error().code() == 404);
 }
 
 TEST_CASE("an extended resource is allocatable for as long as the node's capacity has it") {

@@ -17,7 +17,7 @@ namespace {
 const std::vector<api::YamlDocument>& reach_table() {
   static const auto table =
       api::parse_yaml(tests::read_text(source_folder() + "/tests/golden/reach.yaml"), "reach.yaml");
-  REQUIRE_MESSAGE(table, table.error().message);
+  REQUIRE_MESSAGE(table, table.error().message());
   return *table;
 }
 

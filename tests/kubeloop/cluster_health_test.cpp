@@ -59,7 +59,7 @@ TEST_CASE("a program begins only after its process was recorded") {
     return failure(500, "InternalError", "disk full");
   });
   REQUIRE_FALSE(refused);
-  CHECK(refused.error().message == "disk full");
+  CHECK(refused.error().message() == "disk full");
   CHECK(state_of(recorded) == ProcessState::kGone);
 
   auto started = spawn_daemon(start, [](ProcessId) { return Result<void>(); });

@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "lab-runner/lab.hpp"
 #include "scenario-runner/language/cluster_file.hpp"
@@ -59,7 +60,7 @@ class SchemaTrial {
     if (name_ == "cluster") simulator::read_cluster_file(source);
     for (const auto& [what, keys] : source.known_keys()) known[what].insert(keys.begin(), keys.end());
     const auto by_schema = simulator::validate(schema_, simulator::as_editors_read(document->value));
-    return {source.first_error().value_or(Status()).message, fmt::to_string(fmt::join(by_schema, "\n"))};
+    return {source.first_error().value_or(Status()).message(), fmt::to_string(fmt::join(by_schema, "\n"))};
   }
 
   std::string name_;

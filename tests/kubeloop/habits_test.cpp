@@ -15,7 +15,7 @@ namespace {
 // "KIND NAMESPACE NAME", or the error.
 std::string parsed_object(const std::string& word, const std::optional<std::string>& given, bool allows_kinds) {
   const auto object = parse_named_object(word, given, allows_kinds);
-  return object ? object->kind + " " + object->namespace_ + " " + object->name : object.error().message;
+  return object ? object->kind + " " + object->namespace_ + " " + object->name : object.error().message();
 }
 
 TEST_CASE("a pod is named by NAME, NAMESPACE/NAME or with -n") {

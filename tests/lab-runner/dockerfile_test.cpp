@@ -38,7 +38,7 @@ ENTRYPOINT ["/a", "b c"]
 }
 
 TEST_CASE("a Dockerfile that Docker cannot parse is an error with its line") {
-  const auto error_of = [](std::string_view text) { return read_dockerfile(text).error().message; };
+  const auto error_of = [](std::string_view text) { return read_dockerfile(text).error().message(); };
   CHECK(error_of("FROM a\nRUN b\n && c\n") == "line 3 of the Dockerfile: unknown instruction: &&");
   CHECK(error_of("RUN b\n") == "line 1 of the Dockerfile: RUN comes before FROM");
   CHECK(error_of("FROM a b\n").ends_with("optionally AS NAME"));

@@ -27,7 +27,7 @@ struct ForeignLab {
   }
   std::string problem() const {
     const auto lab = load_lab(folder, 1);
-    return lab ? "" : lab.error().message;
+    return lab ? "" : lab.error().message();
   }
 
   tests::TemporaryFolder home;

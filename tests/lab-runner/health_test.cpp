@@ -147,8 +147,8 @@ TEST_CASE("keepHealthy is off unless checks.yaml has the key, which can exempt o
       template_with_first_line("keepHealthy: {except: [deploy/shop/web, nodes, svc/other/web, pvc, pods]}");
   CHECK(health_problem(std::get<HealthCheck>(lab.value().checks.at(1).what), healthy_cluster(), ClusterView(), {}) ==
         "Service shop/web was deleted");
-  CHECK(template_with_first_line("keepHealthy: {except: [secret/a]}").error().message.contains("does not protect"));
-  CHECK(template_with_first_line("keepHealthy: [nodes]").error().message.contains("checks.yaml:1:"));
+  CHECK(template_with_first_line("keepHealthy: {except: [secret/a]}").error().message().contains("does not protect"));
+  CHECK(template_with_first_line("keepHealthy: [nodes]").error().message().contains("checks.yaml:1:"));
 }
 
 TEST_CASE("a lab that keeps the cluster healthy is not solved while its API server is down") {

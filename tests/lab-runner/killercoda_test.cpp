@@ -30,7 +30,7 @@ struct ScenarioDirectory {
   }
   std::string problem(const std::string& details, const std::string& image = "kubernetes-kubeadm-2nodes") const {
     const auto lab = load(details, image);
-    return lab ? "" : lab.error().message;
+    return lab ? "" : lab.error().message();
   }
 
   tests::TemporaryFolder home;

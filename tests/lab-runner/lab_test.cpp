@@ -53,7 +53,7 @@ template <class T>
 T check_of(const std::string& text) {
   const auto lab =
       lab_with({{"checks.yaml", "checks:\n- {name: a, say: b, " + text + "}\n- {name: c, say: d, object: pod/web}\n"}});
-  REQUIRE_MESSAGE(lab.has_value(), lab.error().message);
+  REQUIRE_MESSAGE(lab.has_value(), lab.error().message());
   return std::get<T>(lab->checks[0].what);
 }
 
@@ -97,11 +97,11 @@ TEST_CASE("a broken lab gives one line with the file and the place") {
   for (const auto& [file, text, expected] : cases) {
     const auto lab = lab_with({{file, text}});
     REQUIRE_MESSAGE(!lab, text);
-    CHECK_MESSAGE(lab.error().message.contains(expected), lab.error().message);
-    CHECK_FALSE(lab.error().message.contains('\n'));
+    CHECK_MESSAGE(lab.error().message().contains(expected), lab.error().message());
+    CHECK_FALSE(lab.error().message().contains('\n'));
   }
   const auto failing = lab_with({{"setup.yaml", setup_with("  - sleep: 1s\n  - assert: {object: pod/web}\n")}});
-  CHECK(run_setup(*failing, 1, WallTime(500'000h)).error().message.contains("setup.yaml:7: this step fails"));
+  CHECK(run_setup(*failing, 1, WallTime(500'000h)).error().message().contains("setup.yaml:7: this step fails"));
 }
 
 TEST_CASE("the seed draws the variables, and files may come from Windows") {
@@ -217,8 +217,8 @@ TEST_CASE("a compared Corefile is the mounted one, and CoreDNS must be able to l
   CHECK(blocks.at(0)["forwards"] == true);
   CHECK(of("k", "(s) {\n loop\n}\n. {\n cache\n import s\n}\n").value()[0]["plugins"].dump() == R"(["cache","loop"])");
   CHECK(blocks.at(0)["kubernetes"].empty());
-  CHECK(of("k", ".:53 {\n logs\n}\n").error().message.contains("Unknown directive 'logs'"));
-  CHECK(of("Corefile", "").error().message == "no ConfigMap provides /etc/dns/Corefile");
+  CHECK(of("k", ".:53 {\n logs\n}\n").error().message().contains("Unknown directive 'logs'"));
+  CHECK(of("Corefile", "").error().message() == "no ConfigMap provides /etc/dns/Corefile");
 }
 
 TEST_CASE("weights give points, hints cost some, a broken constraint voids all, and a changed result is noticed") {
@@ -348,7 +348,7 @@ TEST_CASE("the objectives that earlier releases had are still known") {
       text += concatenated({"- {exam: ", names[0], ", domain: ", names[1], ", objective: ", key, "}\n"});
   }
   const auto lab = lab_with({{"lab.yaml", text}});
-  CHECK_MESSAGE(lab.has_value(), (lab ? "" : lab.error().message));
+  CHECK_MESSAGE(lab.has_value(), (lab ? "" : lab.error().message()));
 }
 
 TEST_CASE("an exam shares its tasks by the weights of the domains that have labs") {
@@ -370,7 +370,7 @@ TEST_CASE("an exam shares its tasks by the weights of the domains that have labs
 TEST_CASE("each of our labs has another right solution and a wrong one") {
   for (const auto& folder : lab_folders(source_folder() + "/labs")) {
     const auto solutions = load_other_solutions(load_lab(folder, 1).value());
-    REQUIRE_MESSAGE(solutions.has_value(), solutions.error().message);
+    REQUIRE_MESSAGE(solutions.has_value(), solutions.error().message());
     const auto right = std::ranges::count_if(*solutions, &Solution::is_right);
     CHECK_MESSAGE((right > 0 && right < std::ssize(*solutions)), folder);
   }
@@ -383,15 +383,15 @@ TEST_CASE("all our labs start with other seeds too, and each constraint says how
   for (const auto& [id, info] : catalogue.labs) {
     for (std::uint64_t seed = 2; seed < (is_thorough() ? 32 : 3); ++seed) {
       const auto lab = load_lab(info.folder, seed);
-      REQUIRE_MESSAGE(lab.has_value(), lab.error().message);
+      REQUIRE_MESSAGE(lab.has_value(), lab.error().message());
       for (const auto& check : lab->checks) {
         if (std::holds_alternative<HealthCheck>(check.what)) continue;  // has no brokenBy; health_test.cpp breaks it
         CHECK_MESSAGE((check.weight > 0 || !check.broken_by.empty()), lab->id);
       }
       const auto situation = run_setup(*lab, seed, WallTime(500'000h));
-      if (!situation) FAIL_CHECK("seed ", seed, ": ", situation.error().message);
+      if (!situation) FAIL_CHECK("seed ", seed, ": ", situation.error().message());
       if (lab->play.empty()) continue;
-      if (const auto played = run_play(*lab, seed); !played) FAIL_CHECK("seed ", seed, ": ", played.error().message);
+      if (const auto played = run_play(*lab, seed); !played) FAIL_CHECK("seed ", seed, ": ", played.error().message());
     }
   }
 }

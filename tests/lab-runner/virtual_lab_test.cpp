@@ -13,7 +13,7 @@ std::string learner_sees(const std::string& script, std::uint64_t seed = 1) {
   std::string output;
   const auto ran =
       run_virtual_lab(SloppyLab().start(seed), [&](VirtualLab& lab) { return collect_output(lab, script, output); });
-  return ran ? output : "failure: " + ran.error().message;
+  return ran ? output : "failure: " + ran.error().message();
 }
 
 TEST_CASE("the learner's machine has the work folder, the cluster and the nodes, and nothing of the host") {
@@ -164,7 +164,7 @@ TEST_CASE("compare reads objects, the start of the lab and files") {
   const TrialPlan plan{.solutions = solutions_to_try(start.lab, "").value(), .note = [](const std::string&) {}};
   REQUIRE(plan.solutions.size() == 6);
   const auto tried = try_lab_in_virtual_time(start, plan);
-  CHECK((tried ? "" : tried.error().message) == "");
+  CHECK((tried ? "" : tried.error().message()) == "");
 
   std::string output;
   const std::string script = create + "echo '[' > sizes.yaml; kubeloop lab check";
@@ -173,7 +173,7 @@ TEST_CASE("compare reads objects, the start of the lab and files") {
   CHECK_FALSE(output.contains("It differs."));
 
   lab.write("checks.yaml", "checks:\n- {name: a, say: b, compare: {with: {a: {file: a}}, expr: a == c}}\n");
-  CHECK(load_lab(lab.path(), 1).error().message.contains("undeclared reference to 'c'"));
+  CHECK(load_lab(lab.path(), 1).error().message().contains("undeclared reference to 'c'"));
 }
 
 TEST_CASE("a lab that protects the default bindings has them in the record of its start") {
@@ -224,7 +224,8 @@ TEST_CASE("a trial in virtual time finds a wrong solution that earns all points"
   TrialPlan plan{.solutions = solutions_to_try(start.lab, "").value(), .seed = 1, .note = [](const std::string&) {}};
   const auto tried = try_lab_in_virtual_time(start, plan);
   REQUIRE_FALSE(tried.has_value());
-  CHECK(tried.error().message.starts_with(sloppy.path() + "/solutions/wrong-size.sh:1: this wrong solution earns all"));
+  CHECK(
+      tried.error().message().starts_with(sloppy.path() + "/solutions/wrong-size.sh:1: this wrong solution earns all"));
   CHECK(virtual_obstacle(start.lab, plan.solutions).empty());
   CHECK(virtual_obstacle(start.lab, {{"solution.sh", "kubectl apply -k site"}}).starts_with("needs Kustomize"));
   CHECK(virtual_obstacle(start.lab, {{"solution.sh", "kubectl top pods | sort -k 2"}}).empty());
@@ -250,8 +251,8 @@ TEST_CASE("a mutant survives until the lab records it, and a stale record is an 
   sloppy.write(kMutantRecords, "right:\n  drop-000000: It is gone.\n");
   const auto checked = check_mutant_records(start.lab);
   REQUIRE_FALSE(checked.has_value());
-  CHECK(
-      checked.error().message.ends_with("mutants.yaml:2: the solutions have no mutant drop-000000; remove its record"));
+  CHECK(checked.error().message().ends_with(
+      "mutants.yaml:2: the solutions have no mutant drop-000000; remove its record"));
 }
 
 }  // namespace

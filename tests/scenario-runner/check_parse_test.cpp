@@ -71,7 +71,7 @@ TEST_CASE("the steps always, never, eventually and sustained") {
     auto scenario = parse_scenario(
         "x.yaml",
         "apiVersion: kubeloop.dev/v1\nkind: Scenario\nmetadata: {name: x}\nspec:\n  steps:\n  - " + step + "\n");
-    return scenario ? "" : scenario.error().message;
+    return scenario ? "" : scenario.error().message();
   };
   CHECK(error_of("always: {object: pod/a/b, condition: Ready, for: 10s}") == "");
   CHECK(error_of("never: {objects: pods, count: {$gt: 3}}") == "");
@@ -89,7 +89,7 @@ TEST_CASE("the steps always, never, eventually and sustained") {
 TEST_CASE("files of kind Checks") {
   auto error_of = [](const std::string& text) {
     auto file = parse_check_file("x.yaml", text);
-    return file ? "" : file.error().message;
+    return file ? "" : file.error().message();
   };
   const std::string head = "apiVersion: kubeloop.dev/v1\nkind: Checks\nmetadata: {name: lab-1}\nspec:\n";
   auto file =

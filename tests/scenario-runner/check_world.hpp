@@ -17,7 +17,7 @@ inline Check parse_one_check(const std::string& text) {
       "apiVersion: kubeloop.dev/v1\nkind: Checks\nmetadata: {name: x}\nspec:\n  checks:\n  - {name: it, " + text +
       "}\n";
   auto parsed = parse_check_file("x.yaml", file);
-  REQUIRE_MESSAGE(parsed.has_value(), parsed.error().message);
+  REQUIRE_MESSAGE(parsed.has_value(), parsed.error().message());
   return parsed->checks.at(0).check;
 }
 
@@ -27,12 +27,12 @@ inline std::string check_error(const std::string& text) {
       "apiVersion: kubeloop.dev/v1\nkind: Checks\nmetadata: {name: x}\nspec:\n  checks:\n  - {name: it, " + text +
       "}\n";
   auto parsed = parse_check_file("x.yaml", file);
-  return parsed ? "" : parsed.error().message;
+  return parsed ? "" : parsed.error().message();
 }
 
 inline nlohmann::json from_yaml(const std::string& text) {
   auto documents = api::parse_yaml(text, "object");
-  REQUIRE_MESSAGE(documents.has_value(), documents.error().message);
+  REQUIRE_MESSAGE(documents.has_value(), documents.error().message());
   return documents->at(0).value;
 }
 

@@ -23,7 +23,7 @@ awaitable<void> drain_other_server(const Env& env, std::string* message) {
   DrainStep step;
   step.node = "node-1";
   auto drained = co_await drain_node(env, client, step);
-  *message = drained ? "drained" : drained.error().message;
+  *message = drained ? "drained" : drained.error().message();
 }
 
 TEST_CASE("the step fails when the list of pods is not valid JSON") {

@@ -91,7 +91,7 @@ TEST_CASE("omitted fields have their default values") {
 void check_fault_error(const std::string& fault, int column, const std::string& part) {
   auto scenario = parse_scenario("x.yaml", kScenarioHead + "  steps:\n  - fault: " + fault + "\n");
   REQUIRE_MESSAGE(!scenario.has_value(), fault);
-  const std::string& error = scenario.error().message;
+  const std::string& error = scenario.error().message();
   CHECK_MESSAGE(error.starts_with("x.yaml:6:" + std::to_string(column) + ":"), error);
   CHECK_MESSAGE(error.find(part) != std::string::npos, error);
 }
@@ -117,7 +117,7 @@ TEST_CASE("errors in faults name the line and the column") {
 TEST_CASE("a fault plan must be a list, and each fault in it needs a time") {
   auto error_of = [](const std::string& plan) {
     auto scenario = parse_scenario("x.yaml", kScenarioHead + "  faults: " + plan + "\n  steps: [{sleep: 1s}]\n");
-    return scenario ? std::string() : scenario.error().message;
+    return scenario ? std::string() : scenario.error().message();
   };
   CHECK(error_of("[]") == "");
   CHECK(error_of("{at: 1s, disk: full}").find("\"faults\" must be a list") != std::string::npos);

@@ -25,7 +25,7 @@ std::string apply_workload(const std::string& kind, const std::string& name, con
 
 std::string size_problem(const std::string& steps, const std::string& cluster = "{}") {
   const auto scenario = parse_scenario("s.yaml", scenario_of_steps(steps, cluster));
-  return scenario ? "" : scenario.error().message;
+  return scenario ? "" : scenario.error().message();
 }
 
 TEST_CASE("in a folder, whatever looks like a scenario is read or named") {
@@ -69,7 +69,7 @@ TEST_CASE("a List stands for its items, which keep their lines") {
   CHECK(listed->at(1).value == R"({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "b"}})"_json);
   CHECK(listed->at(1).positions.at("/metadata/name").line == 6);
   CHECK(parse_manifests("{\"kind\": \"Pod\"}\n{\"kind\": \"List\", \"items\": [{}, {}]}\n", "f").value().size() == 3);
-  CHECK(parse_manifests("{\"kind\": \"Pod\"}\n{\"kind\"", "f").error().message.starts_with("f:2:"));
+  CHECK(parse_manifests("{\"kind\": \"Pod\"}\n{\"kind\"", "f").error().message().starts_with("f:2:"));
   const std::string text = scenario_of_steps(
       "  - apply: {apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: ConfigMap, metadata: {name: c}}]}\n"
       "  - assert: {object: configmap/c}\n");
@@ -103,7 +103,7 @@ TEST_CASE("during a run, the pods that exist at one time are counted") {
       "[{name: a, image: nginx}]}}}\n";
   const std::string remove = "  - sleep: 10s\n  - delete: {objects: pods, selector: '!a'}\n  - sleep: 1m\n";
   const auto scenario = parse_scenario("s.yaml", scenario_of_steps(create + remove + create, "{nodes: 1}"));
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   SizeGuard enough(3, 10'000), few_pods(2, 10'000), few_objects(3, 10);
   Observers guards;
   for (SizeGuard* guard : {&enough, &few_pods, &few_objects}) guards.add(*guard);

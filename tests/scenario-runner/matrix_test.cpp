@@ -19,7 +19,7 @@ spec:
 
 std::string matrix_error(const std::string& text, const Settings& settings = {}) {
   auto scenarios = parse_scenarios("x.yaml", text, settings);
-  return scenarios ? "" : scenarios.error().message;
+  return scenarios ? "" : scenarios.error().message();
 }
 
 std::string with_matrix(const std::string& matrix, const std::string& step = "sleep: 1s") {
@@ -29,7 +29,7 @@ std::string with_matrix(const std::string& matrix, const std::string& step = "sl
 
 TEST_CASE("every combination is a scenario") {
   auto scenarios = parse_scenarios("x.yaml", kText, {});
-  REQUIRE_MESSAGE(scenarios.has_value(), scenarios.error().message);
+  REQUIRE_MESSAGE(scenarios.has_value(), scenarios.error().message());
   REQUIRE(scenarios->size() == 4);
   CHECK((*scenarios)[0].name == "web[image=a,replicas=3]");
   CHECK((*scenarios)[1].name == "web[image=a,replicas=30]");
@@ -43,7 +43,7 @@ TEST_CASE("every combination is a scenario") {
   CHECK(pod["note"] == "${image}");
   using Parameters = std::vector<std::pair<std::string, std::string>>;
   CHECK((*scenarios)[2].parameters == Parameters{{"image", "b"}, {"replicas", "3"}});
-  CHECK(parse_scenario("x.yaml", kText).error().message.find("has 4 combinations") != std::string::npos);
+  CHECK(parse_scenario("x.yaml", kText).error().message().find("has 4 combinations") != std::string::npos);
 }
 
 TEST_CASE("--set fixes a parameter, also to a value that is not listed") {

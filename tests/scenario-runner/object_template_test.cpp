@@ -12,7 +12,7 @@ json set_in(json object, const std::string& path, json value) {
   auto parsed = parse_field_path(path);
   REQUIRE(parsed.has_value());
   auto done = set_field(object, *parsed, std::move(value));
-  return done ? object : json(done.error().message);
+  return done ? object : json(done.error().message());
 }
 
 TEST_CASE("field paths lead through mappings and lists") {

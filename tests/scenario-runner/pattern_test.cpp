@@ -65,7 +65,7 @@ TEST_CASE("a search that was given up passes no check, not even a negated one") 
                                          "{cluster: {nodes: 0}, steps: [{apply: "
                                          "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {k: " +
                                              std::string(60, 'a') + ".}}}, {" + step + "}, {sleep: 1s}]}}");
-    REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+    REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
     const auto report = run_in_virtual_time(*scenario, {});
     CHECK(report.verdict == Verdict::kAssertion);
     CHECK_MESSAGE(is_undecided(report.steps.at(1).message), report.steps.at(1).message);

@@ -36,13 +36,13 @@ inline const std::string kScenarioHead = "apiVersion: kubeloop.dev/v1\nkind: Sce
 
 inline Scenario valid_scenario(const std::string& text) {
   auto scenario = parse_scenario("x.yaml", text);
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message, "\n", text);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message(), "\n", text);
   return std::move(*scenario);
 }
 
 inline std::string scenario_error(const std::string& text) {
   auto scenario = parse_scenario("x.yaml", text);
-  return scenario ? "" : scenario.error().message;
+  return scenario ? "" : scenario.error().message();
 }
 
 // A commit event like those in the flow log.

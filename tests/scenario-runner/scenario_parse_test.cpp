@@ -14,7 +14,7 @@ namespace {
 
 std::string error_of_file(const std::string& text) {
   auto scenario = parse_scenario("dir/x.yaml", text);
-  return scenario ? "" : scenario.error().message;
+  return scenario ? "" : scenario.error().message();
 }
 
 // The error for a scenario with this single step.
@@ -51,7 +51,7 @@ spec:
   - undo: {object: deployment/default/web, toRevision: 2}
   - drain: {node: node-1, within: 10s, blocked: true}
 )");
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   CHECK(scenario->name == "all");
   CHECK(scenario->seed == 9);
   CHECK_FALSE(scenario->runs_in_real_time);
@@ -151,7 +151,7 @@ TEST_CASE("every scenario that comes with kubeloop can be parsed") {
     std::string text = entry.path().string();
     if (!text.ends_with(".yaml") || text.ends_with("/web.yaml")) continue;  // web.yaml is a manifest
     auto scenario = load_scenario(text);
-    CHECK_MESSAGE(scenario.has_value(), text, ": ", scenario ? "" : scenario.error().message);
+    CHECK_MESSAGE(scenario.has_value(), text, ": ", scenario ? "" : scenario.error().message());
     if (scenario) CHECK(entry.path().stem() == scenario->name);
     ++count;
   }

@@ -2,6 +2,7 @@
 // docs/reference/scenarios.md is complete.
 #include <doctest/doctest.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -146,7 +147,7 @@ std::string parse_problem(const std::string& body) {
       "  matrix: {replicas: [1, 2]}\n  templates: {small: {apiVersion: v1, kind: Pod}}\n" +
       body;
   auto scenarios = parse_scenarios((kSourceFolder / "scenarios/x.yaml").string(), text, {});
-  return scenarios ? "" : scenarios.error().message + "\n" + body;
+  return scenarios ? "" : scenarios.error().message() + "\n" + body;
 }
 
 TEST_CASE("the scenarios in the manual have no findings") {

@@ -15,7 +15,7 @@ using nlohmann::json;
 
 json read_written(const std::string& text) {
   auto documents = api::parse_yaml(text, "written");
-  REQUIRE_MESSAGE(documents.has_value(), documents.error().message, "\n", text);
+  REQUIRE_MESSAGE(documents.has_value(), documents.error().message(), "\n", text);
   REQUIRE_MESSAGE(documents->size() == 1, text);
   return documents->front().value;
 }

@@ -62,7 +62,7 @@ Scenario scenario_of(const std::string& name, const std::string& steps) {
   auto scenario =
       parse_scenario(name + ".yaml", "apiVersion: kubeloop.dev/v1\nkind: Scenario\nmetadata: {name: " + name +
                                          "}\nspec:\n  cluster: {nodes: 1}\n  steps:\n" + steps);
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   scenario->comes_to_rest = false;  // keeps the runs short
   return std::move(*scenario);
 }

@@ -16,7 +16,7 @@ json config_file(const std::string& name) {
 
 TEST_CASE("a configuration gets its defaults, and a zero that is written stays zero") {
   const auto read = parse_configuration(config_file("complete.yaml").dump());
-  REQUIRE_MESSAGE(read.has_value(), read.error().message);
+  REQUIRE_MESSAGE(read.has_value(), read.error().message());
   REQUIRE(read->profiles.size() == 2);
   CHECK(read->profiles[0].percentageOfNodesToScore == 30);
   CHECK(read->profiles[0].plugins.at("multiPoint").enabled.at(0).weight == 7);
@@ -41,7 +41,7 @@ TEST_CASE("a wrong configuration is refused with one line that says what is wron
     if (one.contains("plugin"))
       config["profiles"][0]["pluginConfig"][0] = {{"name", one["plugin"]}, {"args", one["args"]}};
     const auto read = parse_configuration(config.dump(), "a.yaml");
-    const std::string line = read ? "accepted" : read.error().message;
+    const std::string line = read ? "accepted" : read.error().message();
     const bool is_right = line.starts_with("a.yaml: ") && line.contains(one.value("says", "?")) && !line.contains('\n');
     CHECK_MESSAGE(is_right, one.dump(), "\n", line);
   }

@@ -26,7 +26,7 @@ struct ExplainedCluster {
   }
   awaitable<void> count(api::Pod pod, Question question, std::string& text) {
     auto answer = co_await explainer.capacity(pod, question);
-    text = answer ? *answer : answer.error().message;
+    text = answer ? *answer : answer.error().message();
   }
 
   simulator::SimLoop loop;
@@ -55,7 +55,7 @@ TEST_CASE("an explanation on a thousand different nodes fits on a screen, and it
   CHECK_MESSAGE(placed.contains("Evaluated 420 of 1000 nodes"), placed);
   CHECK(std::ranges::count(pending + placed, '\n') < 40);
   CHECK(cluster.explainer.explain(*small, {.node = "n999"})->contains("n999 was not evaluated"));
-  CHECK(cluster.explainer.explain(*small, {.node = "moon"}).error().code == 404);
+  CHECK(cluster.explainer.explain(*small, {.node = "moon"}).error().code() == 404);
 }
 
 TEST_CASE("the log drops its oldest decisions at either limit") {

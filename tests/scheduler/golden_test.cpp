@@ -68,7 +68,7 @@ TEST_CASE("scheduling decisions from golden files") {
     std::stringstream text;
     text << in.rdbuf();
     auto documents = api::parse_yaml(text.str(), file.filename().string());
-    if (!documents) FAIL(documents.error().message);
+    if (!documents) FAIL(documents.error().message());
     CHECK_FALSE(documents->empty());
     for (const auto& document : *documents) check(document.value);
   }

@@ -91,7 +91,7 @@ class LiveCluster {
     };
     tasks.spawn("call", keep(std::move(call), &result));
     loop.run_until(loop.now() + 5s, [&] { return result.has_value(); });
-    if (!result.value()) FAIL(result->error().message);
+    if (!result.value()) FAIL(result->error().message());
     return result->value();
   }
 

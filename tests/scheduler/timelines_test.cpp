@@ -55,7 +55,7 @@ TEST_CASE("the running scheduler follows the timelines") {
     std::stringstream text;
     text << std::ifstream(file.path()).rdbuf();
     const auto documents = api::parse_yaml(text.str(), file.path().filename().string());
-    if (!documents) FAIL(documents.error().message);
+    if (!documents) FAIL(documents.error().message());
     for (const auto& timeline : documents->at(0).value.at("timelines").items()) {
       INFO(timeline.key());
       run_timeline(timeline.value());

@@ -16,7 +16,7 @@ Scenario failing_scenario(const std::string& steps) {
       "  - wait: {object: serviceaccount/default/default, within: 30s}\n" +
       steps;
   auto scenario = parse_scenario("failure.yaml", text);
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   return *scenario;
 }
 

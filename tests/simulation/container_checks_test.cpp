@@ -39,7 +39,7 @@ spec:
 
 RunReport run_boxes(const std::string& rest, VirtualRunOptions options = {}) {
   auto scenario = parse_scenario("boxes.yaml", kBoxes + rest);
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   options.detail = Detail::kSteps;
   return run_in_virtual_time(*scenario, options);
 }
@@ -177,7 +177,7 @@ TEST_CASE("mistakes in checks of containers are found before the run") {
   for (const auto& row : rows) {
     auto scenario = parse_scenario("boxes.yaml", kBoxes + "  - " + row.first);
     REQUIRE_MESSAGE(!scenario.has_value(), row.first);
-    CHECK_MESSAGE(scenario.error().message.contains(row.second), scenario.error().message);
+    CHECK_MESSAGE(scenario.error().message().contains(row.second), scenario.error().message());
   }
 }
 

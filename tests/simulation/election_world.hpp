@@ -150,7 +150,7 @@ struct ElectionWorld {
   }
   awaitable<void> start_hub() {
     auto started = co_await hub.start();
-    if (!started) defect = started.error().message;
+    if (!started) defect = started.error().message();
   }
 
   // Sends a request of the test itself and waits for the result.
@@ -168,7 +168,7 @@ struct ElectionWorld {
   }
   void must(awaitable<Result<std::string>> call) {
     auto result = ask(std::move(call));
-    if (!result) defect += result.error().message + "; ";
+    if (!result) defect += result.error().message() + "; ";
   }
 
   void make_room_for_pods() {
@@ -196,7 +196,7 @@ struct ElectionWorld {
         std::string space = fmt::format(R"({{"apiVersion":"v1","kind":"Namespace","metadata":{{"name":"n{}"}}}})", i);
         made = co_await admin.create(api::kNamespaces, "", space, cause);
       }
-      if (!made) defect += made.error().message + "; ";
+      if (!made) defect += made.error().message() + "; ";
       co_await sleep_for(env, 500ms);
     }
   }

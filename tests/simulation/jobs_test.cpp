@@ -1,5 +1,7 @@
 // Tests the Job controller against our API server in virtual time. The test itself decides when pods end. Behaviour and
 // texts are those of Kubernetes 1.35.
+#include <fmt/ranges.h>
+
 #include "tests/controller-manager/death_at_write.hpp"
 
 using namespace kubeloop;

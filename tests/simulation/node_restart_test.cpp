@@ -1,5 +1,7 @@
 // Tests that the controller manager can be killed at any write while a node fails: its successor brings the cluster to
 // the same state.
+#include <fmt/ranges.h>
+
 #include "tests/controller-manager/death_at_write.hpp"
 #include "tests/support/effort.hpp"
 

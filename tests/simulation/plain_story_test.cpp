@@ -151,7 +151,7 @@ spec:
     - {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx}]}}
   - sleep: 5s
 )");
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   check_told_in_order(sentences_of(run_in_virtual_time(*scenario, VirtualRunOptions())),
                       {"LimitRanger (LimitRange usual) changes the pod web", R"(resources.requests.cpu: "3")",
                        "add a ServiceAccount token and a toleration of 300s", "mainly because it is fuller"});

@@ -33,7 +33,7 @@ bool is_expected_failure(const RunReport& report, const Mistake& mistake) {
 
 void check_is_found(const Mistake& mistake) {
   auto scenario = load_scenario(source_path(mistake.scenario));
-  REQUIRE_MESSAGE(scenario.has_value(), mistake.name, ": ", scenario ? "" : scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), mistake.name, ": ", scenario ? "" : scenario.error().message());
   auto options = options_of(mistake);
   std::uint64_t seed = 0;
   RunReport found;

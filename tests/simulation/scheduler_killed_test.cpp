@@ -45,7 +45,7 @@ Scenario killed_scheduler(const std::string& place) {
   }
   text += "  - sleep: 20s\n";
   auto scenario = parse_scenario("scheduler-killed.yaml", text);
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   return *scenario;
 }
 

@@ -1,5 +1,7 @@
 // Tests the Endpoints and EndpointSlice controllers against our API server in virtual time. The expected behaviour is
 // that of Kubernetes.
+#include <fmt/ranges.h>
+
 #include "tests/controller-manager/death_at_write.hpp"
 
 using namespace kubeloop;

@@ -70,7 +70,7 @@ TEST_CASE("shrinking keeps only the steps and faults that the failure needs") {
   CHECK(document["spec"]["steps"].size() >= 15);
   CHECK(document["spec"]["faults"].size() == 10);
   auto scenario = parse_scenario("big.yaml", kBig);
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   VirtualRunOptions run;
   run.detail = Detail::kSteps;
   auto well = run_in_virtual_time(*scenario, run);
@@ -96,7 +96,7 @@ TEST_CASE("shrinking keeps only the steps and faults that the failure needs") {
 
   std::string text = scenario_text(shrunk.document, "Fails.");
   auto again = parse_scenario("shrunk.yaml", text);
-  REQUIRE_MESSAGE(again.has_value(), again.error().message, "\n", text);
+  REQUIRE_MESSAGE(again.has_value(), again.error().message(), "\n", text);
   VirtualRunOptions plain;
   plain.seed = again->seed;
   plain.shuffle_seed = again->shuffle_seed;
@@ -115,7 +115,7 @@ TEST_CASE("random faults are written into the scenario, which then has the same 
     run.draws_faults = true;
     auto written = self_contained(document_of(kBig), *scenario, run);
     auto read = parse_scenario("written.yaml", scenario_text(written, ""));
-    REQUIRE_MESSAGE(read.has_value(), read.error().message);
+    REQUIRE_MESSAGE(read.has_value(), read.error().message());
     CHECK(read->seed == seed);
     CHECK(read->shuffle_seed == seed);
     auto plan = planned_faults(*scenario, run);

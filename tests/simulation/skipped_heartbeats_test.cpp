@@ -15,7 +15,7 @@ Scenario heartbeat_scenario(const std::string& steps, const std::string& compone
                                  "apiVersion: kubeloop.dev/v1\nkind: Scenario\nmetadata: {name: heartbeats}\n"
                                  "spec:\n  restless: true\n  horizon: 3h\n  cluster: {nodes: 3, components: " +
                                      components + "}\n  steps:\n" + steps);
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   return *scenario;
 }
 

@@ -41,7 +41,7 @@ const std::string kReplicaSet = R"(
 
 Scenario standing_scenario(const std::string& steps, const std::string& before = kReplicaSet) {
   auto scenario = parse_scenario("standing.yaml", kStandingHead + before + steps);
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   return *scenario;
 }
 

@@ -33,7 +33,7 @@ class ManifestWorld {
       : env_(loop_.executor(), loop_, Rng(seed), Log(), faults_),
         cluster(loop_, env_.child("cluster"), {.nodes = 1, .is_driven_by_manifests = true}) {
     const auto started = finish(cluster.start());
-    REQUIRE_MESSAGE(started, started.error().message);
+    REQUIRE_MESSAGE(started, started.error().message());
     console_.emplace(env_.child("console"), kubelet_sim::node_control_handler(*cluster.kubelet_sim()), http::Peer());
   }
   ManifestWorld(const ManifestWorld&) = delete;
@@ -53,13 +53,13 @@ class ManifestWorld {
     const auto request = exec_request("/kubeloop/v1/nodes/" + node + "/console?output=1&error=1",
                                       {"bash", "-c", kManifestFunctions + script});
     const auto code = finish(run_exec(env_, *console_, request, streams));
-    REQUIRE_MESSAGE(code, code.error().message);
+    REQUIRE_MESSAGE(code, code.error().message());
     return output;
   }
   // "CODE BODY", or the error of the connection.
   std::string get(const std::string& path, http::Transport* client = nullptr) {
     const auto response = finish((client ? *client : cluster.admin()).send(http::Request("GET", path)));
-    return response ? fmt::format("{} {}", response->code, response->text()) : response.error().message;
+    return response ? fmt::format("{} {}", response->code, response->text()) : response.error().message();
   }
   WallTime now() const { return loop_.wall(); }
 
@@ -183,7 +183,7 @@ TEST_CASE("manifests: clients and the server are who their certificates say") {
   api::KubeConfig config = plane.admin_kubeconfig();
   CHECK(get_with(config).starts_with("200 "));
   config.client_certificate_pem = foreign.certificate_pem;
-  CHECK(plane.connect(config).error().message.starts_with("TLS: the key is not usable"));
+  CHECK(plane.connect(config).error().message().starts_with("TLS: the key is not usable"));
   config.client_key_pem = foreign.key_pem;
   CHECK_TEXT_HAS(get_with(config), "401 ");
   config.client_certificate_pem = config.client_key_pem = "";

@@ -15,9 +15,9 @@ using nlohmann::json;
 // The response with its patch decoded, or the error.
 json response_by_rules(const char* text, const char* review) {
   const auto rules = kubelet_sim::parse_webhook_rules(text);
-  if (!rules) return rules.error().message;
+  if (!rules) return rules.error().message();
   const auto answer = kubelet_sim::answer_review(*rules, "/p", json::parse(review));
-  if (!answer) return answer.error().message;
+  if (!answer) return answer.error().message();
   json response = answer->review["response"];
   response.erase("uid");
   if (response.erase("patchType") > 0) {
@@ -119,7 +119,7 @@ spec:
   - apply: {apiVersion: v1, kind: Secret, metadata: {name: a}}
     refused: {code: 500, message: this cluster calls no url}
 )");
-  REQUIRE_MESSAGE(scenario, scenario.error().message);
+  REQUIRE_MESSAGE(scenario, scenario.error().message());
   const RunReport report = run_in_virtual_time(*scenario, VirtualRunOptions());
   CHECK_MESSAGE(report.verdict == Verdict::kPassed, to_text(report));
 }

@@ -1,5 +1,7 @@
 // Tests that the ReplicaSet and Deployment controllers can be killed at any write: after the restart the cluster
 // reaches the same state.
+#include <fmt/ranges.h>
+
 #include "tests/controller-manager/workload_world.hpp"
 #include "tests/support/effort.hpp"
 

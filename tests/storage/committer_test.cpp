@@ -59,7 +59,7 @@ TEST_CASE("a second write to a key in flight is answered after the first one's g
   CHECK(answers.at(first) == Revision(1));
   for (auto id : {queued, under_way}) {
     REQUIRE(!answers.at(id));
-    CHECK(answers.at(id).error().code == 409);
+    CHECK(answers.at(id).error().code() == 409);
   }
   CHECK(!committer.has_work());
 }
@@ -110,8 +110,8 @@ TEST_CASE("when too many writes wait, a new one is refused with 429") {
   committer.submit(put_pod("a", 0));
   auto refused = committer.submit(put_pod("b", 0));
   auto answers = take(committer);
-  CHECK(answers.at(refused).error().code == 429);
-  CHECK(answers.at(refused).error().retry_after_seconds == 1);
+  CHECK(answers.at(refused).error().code() == 429);
+  CHECK(answers.at(refused).error().retry_after_seconds() == 1);
   committer.start_group();
   committer.finish_group();
   auto taken = committer.submit(put_pod("b", 0));
@@ -137,8 +137,8 @@ TEST_CASE("after a disk error, all writes fail with 500, and no more revisions a
   auto answers = take(committer);
   for (auto id : {update, behind, queued, later}) {
     REQUIRE(!answers.at(id));
-    CHECK(answers.at(id).error().code == 500);
-    CHECK(answers.at(id).error().message == "the store cannot write: no space");
+    CHECK(answers.at(id).error().code() == 500);
+    CHECK(answers.at(id).error().message() == "the store cannot write: no space");
   }
   CHECK(committer.current() == 10);
   CHECK(committer.start_group().empty());

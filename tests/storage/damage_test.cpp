@@ -47,7 +47,7 @@ struct Folder {
 struct Writer {
   explicit Writer(const std::string& directory) {
     auto opened = SqliteDisk::open(directory, SqliteDiskOptions(), contents);
-    REQUIRE_MESSAGE(opened, opened.error().message);
+    REQUIRE_MESSAGE(opened, opened.error().message());
     disk = std::move(*opened);
   }
   // Writes a group of puts and deletes to random pods.
@@ -145,7 +145,7 @@ TEST_CASE("a flipped bit in the data folder is harmless or reported") {
     const Sample sample = make_sample(seed, seed > 2);
     folder.write(sample.files);
     auto whole = load(folder.name);
-    REQUIRE_MESSAGE(whole, whole.error().message);
+    REQUIRE_MESSAGE(whole, whole.error().message());
     REQUIRE(*whole == sample.objects);
     std::size_t total = 0;
     for (const auto& [name, bytes] : sample.files) total += bytes.size();
@@ -163,12 +163,12 @@ TEST_CASE("a flipped bit in the data folder is harmless or reported") {
         CHECK(*loaded == sample.objects);
       } else {
         ++reported;
-        CHECK(loaded.error().message.find("kubeloop.db") != std::string::npos);
-        CHECK(loaded.error().message.find('\n') == std::string::npos);
+        CHECK(loaded.error().message().find("kubeloop.db") != std::string::npos);
+        CHECK(loaded.error().message().find('\n') == std::string::npos);
         auto repaired = repair_database(folder.name);
-        REQUIRE_MESSAGE(repaired, repaired.error().message);
+        REQUIRE_MESSAGE(repaired, repaired.error().message());
         auto again = load(folder.name);
-        REQUIRE_MESSAGE(again, again.error().message);
+        REQUIRE_MESSAGE(again, again.error().message());
         CHECK(again->size() == repaired->objects);
         auto lost = count_differences(*again, sample.objects);
         CHECK_MESSAGE((lost == 0 || !repaired->losses.empty()), lost, " differ without a message");
@@ -209,7 +209,7 @@ TEST_CASE("a data folder from which something is missing is refused") {
   folder.write(files);
   auto loaded = load(folder.name);
   REQUIRE(!loaded);
-  CHECK_MESSAGE(loaded.error().message.find("is damaged: " + reason) != std::string::npos, loaded.error().message);
+  CHECK_MESSAGE(loaded.error().message().find("is damaged: " + reason) != std::string::npos, loaded.error().message());
 }
 
 TEST_CASE("a database of format 1 is converted, and has the same objects") {
@@ -225,7 +225,7 @@ TEST_CASE("a database of format 1 is converted, and has the same objects") {
   sqlite3_close(db);
   for (int start = 0; start < 2; ++start) {
     auto loaded = load(folder.name);
-    REQUIRE_MESSAGE(loaded, loaded.error().message);
+    REQUIRE_MESSAGE(loaded, loaded.error().message());
     CHECK(*loaded == sample.objects);
   }
 }

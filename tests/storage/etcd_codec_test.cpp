@@ -19,7 +19,7 @@ std::string protobuf_of(std::string_view json) {
 // The object, or the error.
 std::string decoded_text(std::string_view key, std::string_view value) {
   const auto content = Codec("/registry", {}).decode(key, value, 7);
-  return content ? content->object->text() : content.error().message;
+  return content ? content->object->text() : content.error().message();
 }
 
 }  // namespace

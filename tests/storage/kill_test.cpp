@@ -90,7 +90,7 @@ std::vector<std::string> reopen(const std::string& directory, StoreLedger& ledge
   SqliteStoreOptions options;
   options.directory = directory;
   auto store = SqliteStore::open(context.get_executor(), options);
-  if (!store) return {store.error().message};
+  if (!store) return {store.error().message()};
   std::optional<std::vector<std::string>> problems;
   auto scene = [](Store* s, StoreLedger* known, std::optional<std::vector<std::string>>* out) -> awaitable<void> {
     *out = co_await check_reopened(s, known);

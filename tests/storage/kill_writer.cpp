@@ -32,7 +32,7 @@ void print(Revision revision, std::string_view name, Revision expected, Change::
 }
 
 void stop_on(const Status& status) {
-  std::fprintf(stderr, "kill_writer: %s\n", status.message.c_str());
+  std::fprintf(stderr, "kill_writer: %s\n", status.message().c_str());
   std::exit(1);
 }
 
@@ -53,7 +53,7 @@ awaitable<void> write_for_ever(Writer* writer, Rng rng, int number) {
 awaitable<void> read_for_ever(Writer* writer, Revision from) {
   for (;;) {
     auto changes = co_await writer->store->changes_after(from, 100);
-    if (!changes && changes.error().code == 410) {
+    if (!changes && changes.error().code() == 410) {
       from = writer->store->compacted();
       continue;
     }

@@ -82,15 +82,15 @@ TEST_CASE("a list at a compacted or a future revision is refused as Kubernetes d
   map.compact(2);
   auto early = map.list_at("/", "", 1);
   REQUIRE(!early);
-  CHECK(early.error().code == 410);
-  CHECK(early.error().message == "The resourceVersion for the provided list is too old.");
+  CHECK(early.error().code() == 410);
+  CHECK(early.error().message() == "The resourceVersion for the provided list is too old.");
   CHECK(names(*map.list_at("/", "", 2)) == Names{"a@2"});
   auto future = map.list_at("/", "", 9);
   REQUIRE(!future);
-  CHECK(future.error().code == 504);
-  CHECK(future.error().message == "Timeout: Too large resource version: 9, current: 3");
-  REQUIRE(future.error().causes.size() == 1);
-  CHECK(future.error().causes[0].reason == "ResourceVersionTooLarge");
+  CHECK(future.error().code() == 504);
+  CHECK(future.error().message() == "Timeout: Too large resource version: 9, current: 3");
+  REQUIRE(future.error().causes().size() == 1);
+  CHECK(future.error().causes()[0].reason == "ResourceVersionTooLarge");
 }
 
 TEST_CASE("after loading, the map has the compacted revision, even if no object is left") {

@@ -1,6 +1,7 @@
 // Tests that power cuts lose no acknowledged write. The power fails at any call to a simulated file system, also during
 // compaction or opening, and data that was not synced is lost or damaged.
 #include <doctest/doctest.h>
+#include <fmt/ranges.h>
 
 #include "apiserver/storage/disk_runners.hpp"
 #include "apiserver/storage/log_store.hpp"
@@ -26,7 +27,7 @@ std::unique_ptr<LogStore> open_store(SimWorld& world, const simulator::PowerLoss
   DiskContents contents;
   auto disk = SqliteDisk::open("/data", options, contents);
   if (!disk) {
-    *error = disk.error().message;
+    *error = disk.error().message();
     return nullptr;
   }
   DiskTimes times;
@@ -66,7 +67,7 @@ awaitable<void> write_load(const Env* env, Store* store, StoreLedger* ledger, Kn
     if (result) {
       ledger->know(*result, StoreLedger::Entry{pod_key(name), kind, value});
       known_keys->latest[name] = is_delete ? 0 : *result;
-    } else if (result.error().code != 409) {
+    } else if (result.error().code() != 409) {
       co_return;
     }
     if (rng.below(3) == 0) {
@@ -79,7 +80,7 @@ awaitable<void> write_load(const Env* env, Store* store, StoreLedger* ledger, Kn
 awaitable<void> follow_load(Store* store, StoreLedger* ledger, Revision from) {
   for (;;) {
     auto changes = co_await store->changes_after(from, 5);
-    if (!changes && changes.error().code == 410) {
+    if (!changes && changes.error().code() == 410) {
       from = store->compacted();
       continue;
     }
@@ -96,7 +97,7 @@ awaitable<void> read_load(const Env* env, Store* store, StoreLedger* ledger, Rng
     if (store->current() == 0) continue;
     auto change = co_await store->change_at(1 + rng.below(store->current()), "");
     if (change) ledger->know(*change);
-    if (!change && change.error().code != 410) co_return;
+    if (!change && change.error().code() != 410) co_return;
   }
 }
 

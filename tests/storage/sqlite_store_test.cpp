@@ -55,8 +55,8 @@ Opened open(const std::string& directory) {
   if (store) {
     out.store = std::move(*store);
   } else {
-    out.error = store.error().message;
-    out.reason = store.error().reason;
+    out.error = store.error().message();
+    out.reason = store.error().reason();
   }
   return out;
 }
@@ -71,7 +71,7 @@ struct Fragile {
     options.checkpoint_pages = checkpoint_pages;
     DiskContents contents;
     auto disk = SqliteDisk::open("/data", options, contents);
-    REQUIRE_MESSAGE(disk, disk.error().message);
+    REQUIRE_MESSAGE(disk, disk.error().message());
     auto runner = std::make_unique<TimedRunner>(world.loop, DiskTimes());
     store =
         std::make_unique<LogStore>(world.env.executor, std::move(*disk), std::move(runner), contents, LogStoreLimits());
@@ -163,11 +163,11 @@ TEST_CASE("a full disk makes the store read-only, and failed writes are never vi
   fragile.vfs.limit_growth(3000);
   auto failed = fragile.commit(put_pod("b", 0, std::string(50'000, 'x')));
   REQUIRE(!failed);
-  CHECK(failed.error().code == 500);
+  CHECK(failed.error().code() == 500);
   CHECK(fragile.store->write_error().find("full") != std::string::npos);
   auto later = fragile.commit(put_pod("c", 0));
   REQUIRE(!later);
-  CHECK(later.error().code == 500);
+  CHECK(later.error().code() == 500);
   CHECK(fragile.store->current() == 1);
   auto read = fragile.world.run(fragile.store->change_at(1, ""));
   CHECK(read);  // reading still works
@@ -195,7 +195,7 @@ TEST_CASE("writes whose sync fails are answered with 500, and do not exist after
   fragile.vfs.fail_sync(1);
   auto failed = fragile.commit(put_pod("b", 0));
   REQUIRE(!failed);
-  CHECK(failed.error().code == 500);
+  CHECK(failed.error().code() == 500);
   CHECK(!fragile.commit(put_pod("c", 0)));
   CHECK(!fragile.store->write_error().empty());
   SUBCASE("the store is closed normally") {}

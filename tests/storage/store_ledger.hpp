@@ -114,7 +114,7 @@ inline awaitable<std::vector<std::string>> check_reopened(Store* store, StoreLed
   std::vector<std::string> problems;
   auto base = co_await store->base();
   if (!base) {
-    problems.push_back(base.error().message);
+    problems.push_back(base.error().message());
     co_return problems;
   }
   std::vector<Change> changes;
@@ -122,7 +122,7 @@ inline awaitable<std::vector<std::string>> check_reopened(Store* store, StoreLed
   while (last < store->current()) {
     auto page = co_await store->changes_after(last, 50);
     if (!page || page->empty()) {
-      problems.push_back(page ? "an empty page" : page.error().message);
+      problems.push_back(page ? "an empty page" : page.error().message());
       co_return problems;
     }
     for (Change& change : *page) changes.push_back(std::move(change));
@@ -134,7 +134,7 @@ inline awaitable<std::vector<std::string>> check_reopened(Store* store, StoreLed
   StoreLedger::Entry entry{write.key, write.kind, text_of(*write.object)};
   auto more = co_await store->commit(std::move(write));
   if (!more) {
-    problems.push_back("no write after the cut: " + more.error().message);
+    problems.push_back("no write after the cut: " + more.error().message());
   } else if (*more <= seen) {
     problems.push_back(fmt::format("revision {} was given out again", *more));
   } else {

@@ -69,7 +69,7 @@ TEST_CASE("a restored store has the snapshot's objects, above the given revision
   const tests::TemporaryFolder restored;
   CHECK(use_store_tool(restored.path(), {"revision"}, "").value() == "0\n");
   REQUIRE(use_store_tool(restored.path(), {"restore", "900"}, snapshot));
-  CHECK(use_store_tool(restored.path(), {"restore"}, snapshot).error().message == "the store is not empty");
+  CHECK(use_store_tool(restored.path(), {"restore"}, snapshot).error().message() == "the store is not empty");
   DiskContents contents;
   const auto disk = SqliteDisk::open(restored.path(), {}, contents).value();
   CHECK(contents.compacted > 900);
@@ -118,7 +118,7 @@ TEST_CASE("a damaged or forged snapshot restores nothing") {
     CHECK(!use_store_tool(restored.path(), {"restore"}, bytes));
   CHECK(!use_store_tool(restored.path(), {"restore", "-1"}, snapshot));
   CHECK(!has_database(restored.path()));
-  CHECK(use_store_tool(restored.path(), {}, "").error().message.starts_with("usage: "));
+  CHECK(use_store_tool(restored.path(), {}, "").error().message().starts_with("usage: "));
 }
 
 TEST_CASE("the state of a store that is being written is that of one revision") {
@@ -134,7 +134,7 @@ TEST_CASE("the state of a store that is being written is that of one revision") 
   for (Revision before = 0; before < kWrites;) {
     before = written;
     const auto state = read_sqlite_state(store.folder.path());
-    REQUIRE_MESSAGE(state, state.error().message);
+    REQUIRE_MESSAGE(state, state.error().message());
     CHECK(state->revision >= before);
     CHECK(state->rows.size() == state->revision);
   }

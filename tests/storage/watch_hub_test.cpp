@@ -43,7 +43,7 @@ struct Feed {
 
 std::unique_ptr<WatchHub::Subscription> subscribe(WatchHub& hub, const std::string& prefix, Revision revision) {
   auto result = hub.subscribe(prefix, revision);
-  REQUIRE_MESSAGE(result, result.error().message);
+  REQUIRE_MESSAGE(result, result.error().message());
   return std::move(*result);
 }
 
@@ -72,7 +72,7 @@ awaitable<void> watch(SimWorld* world, WatchHub* hub, Record* record, Rng rng) {
   for (;;) {
     Instant deadline = world->loop.now() + std::chrono::microseconds(rng.below(300));
     auto events = co_await subscription->next(world->env, 1 + rng.below(20), deadline);
-    REQUIRE_MESSAGE(events, events.error().message);
+    REQUIRE_MESSAGE(events, events.error().message());
     for (const auto& event : *events) record->given.push_back(event->change.revision);
     record->bookmarks.emplace_back(subscription->progress(), record->given.size());
     if (subscription->is_closed()) break;
@@ -175,9 +175,9 @@ TEST_CASE("a watch can begin at any revision in the window; an earlier one gives
   }
   auto early = feed.hub.subscribe("/registry/", 14);
   REQUIRE(!early);
-  CHECK(early.error().code == 410);
-  CHECK(early.error().reason == "Expired");
-  CHECK(early.error().message == "too old resource version: 14 (15)");
+  CHECK(early.error().code() == 410);
+  CHECK(early.error().reason() == "Expired");
+  CHECK(early.error().message() == "too old resource version: 14 (15)");
 }
 
 TEST_CASE("a slow watch does not keep old changes in memory, and gets 410 when it falls out of the window") {
@@ -200,8 +200,8 @@ TEST_CASE("a slow watch does not keep old changes in memory, and gets 410 when i
   CHECK(slow->is_ready());
   auto events = world.run(slow->next(world.env, 10, soon(world)));
   REQUIRE(!events);
-  CHECK(events.error().code == 410);
-  CHECK(events.error().message == fmt::format("too old resource version: 0 ({})", feed.hub.oldest()));
+  CHECK(events.error().code() == 410);
+  CHECK(events.error().message() == fmt::format("too old resource version: 0 ({})", feed.hub.oldest()));
 }
 
 TEST_CASE("changes of other keys neither wake a waiting watch nor let it fall behind") {
@@ -312,7 +312,7 @@ TEST_CASE("after a restart at a lower revision, watches end, and none can begin 
   for (int i = 0; i < 5; ++i) feed.write(pod_key("web"));
   auto subscription = subscribe(feed.hub, "/", 5);
   feed.hub.restart_at(2);
-  CHECK(world.run(subscription->next(world.env, 10, soon(world))).error().code == 410);
+  CHECK(world.run(subscription->next(world.env, 10, soon(world))).error().code() == 410);
   for (Revision revision = 1; revision <= 6; ++revision) {
     CHECK(feed.hub.subscribe("/", revision).has_value() == (revision == 2 || revision == 6));
   }

@@ -1,7 +1,7 @@
 // The main function of every test program. It tells by its exit code whether a test was skipped (skip.hpp).
 #define DOCTEST_CONFIG_IMPLEMENT
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <set>
 #include <string>

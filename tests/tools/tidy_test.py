@@ -10,26 +10,26 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 HEAD = "// What it is.\n// What it guarantees.\n#pragma once\n"
 
 
-def tidy(files):
+def tidy(files, *options):
     """Runs tools/tidy on a folder with these files (path -> text). Returns the lines of its output."""
     with tempfile.TemporaryDirectory() as folder:
         for path, text in files.items():
             file = pathlib.Path(folder) / path
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_text(text)
-        run = subprocess.run([str(ROOT / "tools/tidy"), "--root", folder], capture_output=True, text=True)
+        run = subprocess.run([str(ROOT / "tools/tidy"), "--root", folder, *options], capture_output=True, text=True)
         lines = run.stdout.splitlines()
         assert (run.returncode == 1) == bool(lines), (run.returncode, lines)
         return lines
 
 
 class TidyTest(unittest.TestCase):
-    def expect(self, path, text, start):
-        lines = tidy({path: text})
+    def expect(self, path, text, start, *options):
+        lines = tidy({path: text}, *options)
         self.assertTrue(any(line.startswith(start) for line in lines), f"{start!r} not in {lines}")
 
-    def clean(self, path, text):
-        self.assertEqual(tidy({path: text}), [])
+    def clean(self, path, text, *options):
+        self.assertEqual(tidy({path: text}, *options), [])
 
     def test_clean_file(self):
         self.clean("scheduler/queue.hpp", HEAD + '#include "libs/api/time.hpp"\nint depth();\n')
@@ -159,8 +159,17 @@ class TidyTest(unittest.TestCase):
     def test_heavy_includes(self):
         heavy = ["boost/beast.hpp", "boost/asio.hpp", "boost/asio/ssl.hpp", "nlohmann/json.hpp", "boost/mp11.hpp", "regex",
                  "fmt/format.h", "fmt/chrono.h", "boost/describe.hpp", "boost/asio/experimental/awaitable_operators.hpp"]
-        self.expect("libs/http/a.cpp", "".join(f"#include <{name}>\n" for name in heavy), "libs/http/a.cpp:1: heavy:")
-        self.clean("libs/http/a.cpp", "#include <nlohmann/json.hpp>\n")
+        self.expect("libs/http/a.cpp", "".join(f"#include <{name}>\n" for name in heavy), "libs/http/a.cpp:1: heavy:",
+                    "--included-lines")
+        self.clean("libs/http/a.cpp", "#include <nlohmann/json.hpp>\n", "--included-lines")
+
+    def test_missing_includes(self):
+        use = 'auto a = fmt::format("{}", fmt::join(b, ""));\n'
+        self.expect("scheduler/a.cpp", "#include <fmt/format.h>\n" + use,
+                    "scheduler/a.cpp:2: missing-include: fmt::join needs <fmt/ranges.h>")
+        self.clean("scheduler/a.cpp", "// " + use)
+        self.assertEqual(tidy({"libs/base/b.hpp": HEAD + "#include <fmt/ranges.h>\n",
+                               "scheduler/a.cpp": '#include "libs/base/b.hpp"\n' + use}, "scheduler"), [])
 
     def test_header_says_what_it_is(self):
         self.expect("scheduler/queue.hpp", "#pragma once\nint a;\n", "scheduler/queue.hpp:1: header:")

@@ -52,7 +52,6 @@ list_packages() {
   if needs_tests; then
     packages+=(doctest-dev python3 git curl openssl procps busybox dash mawk jq xxd bsdextrautils)
     packages+=(dpkg-dev gcc make)  # for tools/playground
-    is_offered clang-19 && packages+=(clang-19) # for tools/tidy
     has node || packages+=(nodejs)
   fi
   if needs_packaging; then
@@ -62,8 +61,8 @@ list_packages() {
     packages+=(qemu-user binutils-aarch64-linux-gnu)
   fi
   if [[ $purpose == --ci ]]; then
-    packages+=(clang-tidy-22 clang-tools-22 shellcheck mypy python3-venv libclang-rt-19-dev llvm-19 g++ iproute2)
-    packages+=(chromium-headless-shell fonts-dejavu-core)
+    packages+=(clang-19 clang-tidy-22 clang-tools-22 shellcheck mypy python3-venv libclang-rt-19-dev llvm-19)
+    packages+=(g++ iproute2 chromium-headless-shell fonts-dejavu-core)
     has npm || packages+=(npm)
     has javac || packages+=(default-jdk-headless)
     has mvn || packages+=(maven)

@@ -53,9 +53,9 @@ void PolicyConsequences::refuse(const CompiledPolicy& policy, const PolicyBindin
   if (!outcome_) return;
   const auto message = policy_title(policy, binding) + " denied request: " + finding.message;
   Status status = attributes_.forbidden(message);
-  status.reason = finding.reason.empty() ? "Invalid" : finding.reason;
-  status.code = code_of_policy_reason(status.reason);
-  status.causes.push_back({.message = message});
+  status.reason() = finding.reason.empty() ? "Invalid" : finding.reason;
+  status.code() = code_of_policy_reason(status.reason());
+  status.causes().push_back({.message = message});
   attributes_.refusing_rule = policy_rule_name(policy, binding);
   outcome_ = failure(std::move(status));
 }

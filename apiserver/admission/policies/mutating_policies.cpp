@@ -58,7 +58,7 @@ awaitable<std::vector<MutatingPolicies::Invocation>> MutatingPolicies::plan(cons
   for (const auto& entry : *policies) {
     const CompiledPolicy& policy = *entry.second.policy;
     auto add_mistake = [&](const PolicyBinding* binding, const Status& error) {
-      const auto message = fmt::format("failed to configure {}: {}", binding ? "binding" : "policy", error.message);
+      const auto message = fmt::format("failed to configure {}: {}", binding ? "binding" : "policy", error.message());
       add_failure(policy, binding, message, "Forbidden");
     };
     const auto version = policy.matcher.match(attributes_, hub_->objects);
@@ -133,12 +133,12 @@ awaitable<Result<void>> MutatingPolicies::mutate(const Invocation* invocation, c
   } else {
     patched = failure(422, "Invalid", patch.error());
   }
-  const std::string_view error_type = patched ? "no_error" : policy_error_type(patched.error().message);
+  const std::string_view error_type = patched ? "no_error" : policy_error_type(patched.error().message());
   count_policy_mutation(*hub_->metrics, policy.name, invocation->binding->name, error_type,
                         hub_->env.clock.now() - began);
-  if (!patched && patched.error().reason == "InternalError") co_return failure(patched.error());
+  if (!patched && patched.error().reason() == "InternalError") co_return failure(patched.error());
   if (!patched) {
-    add_failure(policy, invocation->binding, patched.error().message, "Invalid");
+    add_failure(policy, invocation->binding, patched.error().message(), "Invalid");
     co_return Result<void>();
   }
   attributes_.warn(patched->warning);
@@ -158,12 +158,13 @@ void MutatingPolicies::add_failure(const CompiledPolicy& policy, const PolicyBin
   const std::string text = fmt::format("{} denied request: {}", who, message);
   if (outcome_) {
     Status status = attributes_.forbidden("");
-    status.message = text;
-    status.reason = reason;
+    status.message() = text;
+    status.reason() = reason;
     attributes_.refusing_rule = rule;
     outcome_ = failure(std::move(status));
   }
-  if (outcome_.error().causes.size() < api::field::kEnoughErrors) outcome_.error().causes.push_back({.message = text});
+  if (outcome_.error().causes().size() < api::field::kEnoughErrors)
+    outcome_.error().causes().push_back({.message = text});
 }
 
 }  // namespace kubeloop::apiserver

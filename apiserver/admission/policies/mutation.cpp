@@ -76,7 +76,8 @@ Result<Json> merge_mutation(const api::Schema& schema, const ObjectKind& kind, c
   if (known->custom) return merged;
   auto decoded = api::decode_document(schema, *known, std::move(merged), api::Wording::kStrategicMerge);
   if (decoded) return std::move(decoded->object);
-  return failed_mutation(fmt::format("unable to convert unstructured object to {}: {}", name, decoded.error().message));
+  return failed_mutation(
+      fmt::format("unable to convert unstructured object to {}: {}", name, decoded.error().message()));
 }
 
 Result<Json> patch_by_mutation(const Json& object, const Json& operations) {

@@ -35,7 +35,7 @@ std::string answer_problem(const PreparedCall& call, const Json& answer, bool ha
   if (call.webhook->review_version != "v1") return "";
   const auto& uid = text_at(response, "uid");
   if (uid != call.uid) return fmt::format("expected response.uid=\"{}\", got {}", call.uid, api::go_quoted(uid));
-  if (auto ok = check_answer_kind(answer, kAdmissionGroup, "AdmissionReview"); !ok) return ok.error().message;
+  if (auto ok = check_answer_kind(answer, kAdmissionGroup, "AdmissionReview"); !ok) return ok.error().message();
   const bool has_type = !member(response, "patchType").is_null();
   if (!call.webhook->is_mutating && has_patch) return "validating webhook may not return response.patch";
   if (!call.webhook->is_mutating && has_type) return "validating webhook may not return response.patchType";
@@ -48,17 +48,17 @@ std::string answer_problem(const PreparedCall& call, const Json& answer, bool ha
 Status denial_by(const Webhook& webhook, const Json& given) {
   const auto code = number_at(given, "code");
   Status status(code < 400 ? 400 : code > 599 ? 500 : static_cast<int>(code), text_at(given, "reason"), "");
-  const auto& why = text_at(given, "message").empty() ? status.reason : text_at(given, "message");
-  status.message = fmt::format("admission webhook \"{}\" denied the request{}", webhook.name,
-                               why.empty() ? " without explanation" : ": " + why);
+  const auto& why = text_at(given, "message").empty() ? status.reason() : text_at(given, "message");
+  status.message() = fmt::format("admission webhook \"{}\" denied the request{}", webhook.name,
+                                 why.empty() ? " without explanation" : ": " + why);
   const Json& details = member(given, "details");
-  status.name = text_at(details, "name");
-  status.group = text_at(details, "group");
-  status.kind = text_at(details, "kind");
-  status.uid = text_at(details, "uid");
-  status.retry_after_seconds = static_cast<int>(number_at(details, "retryAfterSeconds"));
+  status.name() = text_at(details, "name");
+  status.group() = text_at(details, "group");
+  status.kind() = text_at(details, "kind");
+  status.uid() = text_at(details, "uid");
+  status.retry_after_seconds() = static_cast<int>(number_at(details, "retryAfterSeconds"));
   for (const Json& cause : member(details, "causes")) {
-    status.causes.push_back({text_at(cause, "reason"), text_at(cause, "message"), text_at(cause, "field")});
+    status.causes().push_back({text_at(cause, "reason"), text_at(cause, "message"), text_at(cause, "field")});
   }
   return status;
 }
@@ -98,7 +98,7 @@ Result<Json> decode_operations(const std::string& text) {
 
 std::string read_admission_answer(const PreparedCall& call, const Json& answer, CallOutcome& outcome) {
   const auto typed = check_answer_fields(answer, kAdmissionFields);
-  if (!typed) return "failed to call webhook: " + typed.error().message;
+  if (!typed) return "failed to call webhook: " + typed.error().message();
   const Json& response = member(answer, "response");
   const auto patch = decode_patch_bytes(member(response, "patch"));
   if (!patch) return "failed to call webhook: " + patch.error();
@@ -110,7 +110,7 @@ std::string read_admission_answer(const PreparedCall& call, const Json& answer, 
   if (member(response, "allowed") != true) outcome.denial = denial_by(*call.webhook, member(response, "status"));
   if (outcome.denial || patch->empty() || !call.webhook->is_mutating) return "";
   auto operations = decode_operations(*patch);
-  if (!operations) return "received undecodable patch in webhook response: " + operations.error().message;
+  if (!operations) return "received undecodable patch in webhook response: " + operations.error().message();
   if (operations->empty()) return "";
   const auto& type = text_at(response, "patchType");
   if (call.webhook->review_version == "v1" && type != "JSONPatch")

@@ -65,10 +65,10 @@ awaitable<CallOutcome> call_webhook(HubPtr hub, PreparedCall call) {
     auto read = [&] { return read_admission_answer(call, *answer, outcome); };
     const std::size_t size = rough_size(&*answer);
     outcome.failure = co_await run_aside(hub->options.worker, size, read);
-  } else if (answer.error().code == 400) {
-    outcome.failure = "could not get REST client: " + answer.error().message;
+  } else if (answer.error().code() == 400) {
+    outcome.failure = "could not get REST client: " + answer.error().message();
   } else {
-    outcome.failure = "failed to call webhook: " + answer.error().message;
+    outcome.failure = "failed to call webhook: " + answer.error().message();
   }
   co_return outcome;
 }
@@ -83,7 +83,7 @@ Result<void> take_outcome(HubState& hub, const AdmissionAttributes& attributes, 
   counted.took = outcome.took;
   counted.is_failed = !outcome.failure.empty();
   counted.is_rejected = outcome.denial || (counted.is_failed && !webhook.ignores_failures);
-  if (outcome.denial) counted.code = outcome.denial->code;
+  if (outcome.denial) counted.code = outcome.denial->code();
   if (counted.is_failed) counted.code = 503;
   count_webhook_call(*hub.metrics, counted);
   if (outcome.denial) return failure(*outcome.denial);

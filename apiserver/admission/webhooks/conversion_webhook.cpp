@@ -51,7 +51,7 @@ std::string conversion_problem(const ConversionBatch& batch, const Json& answer)
   const bool is_v1 = batch.review_version == "v1";
   auto checked = check_answer_fields(answer, kConversionFields);
   if (checked && is_v1) checked = check_answer_kind(answer, kConversionGroup, "ConversionReview");
-  if (!checked) return checked.error().message;
+  if (!checked) return checked.error().message();
   const Json& response = member(answer, "response");
   if (response.is_null()) return "no response provided";
   const auto& uid = text_at(response, "uid");
@@ -131,7 +131,7 @@ std::string take_converted(const ConversionBatch& batch, std::size_t index, Json
 }
 
 std::string take_conversion_answer(const ConversionBatch& batch, Result<Json>& answer) {
-  if (!answer) return "failed: " + answer.error().message;
+  if (!answer) return "failed: " + answer.error().message();
   if (auto problem = conversion_problem(batch, *answer); !problem.empty()) return "failed: " + problem;
   Json& converted = (*answer)["response"]["convertedObjects"];
   if (converted.size() != batch.objects.size()) {

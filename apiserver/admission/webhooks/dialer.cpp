@@ -27,7 +27,7 @@ Result<HandedPort> parse_handed_port(std::string_view text) {
   port.namespace_ = parts[0];
   if (!api::check_dns1123_label(port.namespace_).empty()) return refuse("no namespace has such a name");
   auto selector = api::parse_label_selector(parts[1]);
-  if (!selector) return refuse(selector.error().message);
+  if (!selector) return refuse(selector.error().message());
   port.selector = std::move(*selector);
   port.pod_port = handed_port_number(parts[2]);
   port.local_port = handed_port_number(parts[3]);

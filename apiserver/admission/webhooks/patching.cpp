@@ -19,7 +19,7 @@ Result<api::Decoded> decode_patched(const api::Schema& schema, const api::KindIn
   if (text_at(patched, "kind").empty()) patched["kind"] = kind.kind;
   if (kind.custom) {  // validation refuses another kind
     auto decoded = decode_custom_object(custom_kind(kind), std::move(patched), /*is_applied=*/true);
-    if (!decoded) return failure(api::internal_error(decoded.error().message));
+    if (!decoded) return failure(api::internal_error(decoded.error().message()));
     decoded->warnings.clear();
     return decoded;
   }
@@ -36,7 +36,7 @@ Result<api::Decoded> decode_patched(const api::Schema& schema, const api::KindIn
                     api::go_quoted(name), api::go_quoted(api_version))));
   }
   auto decoded = api::decode_document(schema, kind, std::move(patched), api::Wording::kPatchedDocument);
-  if (!decoded) return failure(api::internal_error(decoded.error().message));
+  if (!decoded) return failure(api::internal_error(decoded.error().message()));
   return decoded;
 }
 

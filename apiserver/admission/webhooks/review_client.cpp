@@ -27,11 +27,11 @@ Result<Json> parse_answer(const std::string& text) {
   const auto first = text.find_first_not_of(kBlanks);
   if (first != text.npos && text[first] == '{') {
     auto answer = api::parse_json(text);
-    if (!answer) return refuse(answer.error().message);
+    if (!answer) return refuse(answer.error().message());
     return answer;
   }
   auto documents = api::parse_yaml(text, "yaml", api::RepeatedKeys::kUseLast);
-  if (!documents) return failure(api::plain_error(documents.error().message));
+  if (!documents) return failure(api::plain_error(documents.error().message()));
   if (documents->empty() || documents->front().value.is_null()) return Json::object();
   Json& answer = documents->front().value;
   if (answer.is_object()) return std::move(answer);
@@ -166,8 +166,8 @@ awaitable<Result<Json>> post_review(HubPtr hub, ReviewCall call) {
   auto sending = send_review(hub, config, *url, std::move(request));
   auto sent = co_await with_deadline(hub->env, call.timeout, std::move(sending));
   if (!sent) co_return failure(api::plain_error(post + "context deadline exceeded"));
-  if (!*sent && sent->error().code == 400) co_return failure(api::bad_request(kNoPem));
-  if (!*sent) co_return failure(api::plain_error(post + sent->error().message));
+  if (!*sent && sent->error().code() == 400) co_return failure(api::bad_request(kNoPem));
+  if (!*sent) co_return failure(api::plain_error(post + sent->error().message()));
   const std::string text = (*sent)->text();
   auto decode = [&] { return decode_answer(call, **sent, text); };
   co_return co_await run_aside(hub->options.worker, text.size(), decode);

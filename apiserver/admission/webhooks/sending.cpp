@@ -68,7 +68,7 @@ Status in_words_of_go(const Status& error, const std::string& host, const std::s
       {"malformed response", "net/http: HTTP/1.x transport connection broken: malformed HTTP response"},
       {"certificate verify failed", "{2}x509: certificate signed by unknown authority"}};
   constexpr std::string_view kBeforeReason = " cannot be reached: ";
-  std::string_view why = error.message;
+  std::string_view why = error.message();
   if (const auto at = why.find(kBeforeReason); at != why.npos) why.remove_prefix(at + kBeforeReason.size());
   if (const auto at = why.find("x509: "); at != why.npos) {
     return api::service_unavailable(fmt::format("{}{}", kUntrusted, why.substr(at)));

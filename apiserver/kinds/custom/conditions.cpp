@@ -2,6 +2,7 @@
 #include "apiserver/kinds/custom/conditions.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 #include "apiserver/kinds/custom/custom_kind.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

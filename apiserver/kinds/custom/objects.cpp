@@ -105,7 +105,7 @@ Result<api::Decoded> decode_custom_body(const CustomKind& kind, Json document, s
                                      given_version, info.api_version())));
   }
   auto decoded = decode_custom_object(kind, std::move(document));
-  if (!decoded) return failure(api::cannot_be_handled(given_kind, info.version, info, decoded.error().message));
+  if (!decoded) return failure(api::cannot_be_handled(given_kind, info.version, info, decoded.error().message()));
   return decoded;
 }
 

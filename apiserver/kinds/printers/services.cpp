@@ -3,6 +3,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "apiserver/kinds/printers/cells.hpp"
 #include "apiserver/kinds/printers/table.hpp"

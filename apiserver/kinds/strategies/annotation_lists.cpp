@@ -73,7 +73,7 @@ Json list_in_annotation(const Json& annotations, const std::string& key, const s
   if (text.empty()) return Json::array();
   auto items = read_annotated_list(text, type);
   if (items) return std::move(*items);
-  errors.push_back(api::field::invalid(path, key, items.error().message));
+  errors.push_back(api::field::invalid(path, key, items.error().message()));
   return Json::array();
 }
 

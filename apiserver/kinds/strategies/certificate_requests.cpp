@@ -1,7 +1,7 @@
 // The strategies of CertificateSigningRequests. The hub notes who has sent a request, which then never changes. Only
 // the subresource `approval` can approve or deny it, and only `status` can set the certificate. Source:
 // k8s.io/kubernetes/pkg/registry/certificates and pkg/apis/certificates/validation.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 

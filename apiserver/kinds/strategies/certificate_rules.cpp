@@ -1,7 +1,7 @@
 // The rules of CertificateSigningRequests that the schema cannot express: what is requested, who signs, and which
 // certificates a signer may write. Only the frame of PEM blocks is checked, not the ASN.1 in them. Source:
 // k8s.io/kubernetes/pkg/apis/certificates/validation.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>

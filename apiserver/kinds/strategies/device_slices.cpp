@@ -1,6 +1,7 @@
 // Functions that the schema's rules call (see rule_functions.hpp) for a ResourceSlice: how much it may have, and from
 // which nodes its devices can be used. Source: pkg/apis/resource/validation.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

@@ -3,6 +3,7 @@
 #include "apiserver/kinds/strategies/field_checks.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

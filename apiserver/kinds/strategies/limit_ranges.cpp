@@ -1,7 +1,7 @@
 // The strategy of LimitRanges: missing defaults are taken from the other amounts of an item, and the minimum, maximum,
 // defaults and ratio of a resource must be consistent. Source: SetDefaults_LimitRangeItem and ValidateLimitRange of
 // Kubernetes.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 // The strategy of PriorityClasses: names that begin with "system-" are reserved for the two system classes, and the
 // value of other classes is limited. Source: k8s.io/kubernetes/pkg/apis/scheduling/validation.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "apiserver/kinds/strategies/kinds.hpp"
 #include "apiserver/kinds/strategies/system_priority_classes.hpp"

@@ -47,7 +47,7 @@ void validate_docker_config(const Json& data, std::string_view key, FieldErrors&
   if (text.empty()) {
     problem = "unexpected end of JSON input";
   } else if (!parsed) {
-    problem = parsed.error().message;
+    problem = parsed.error().message();
   } else if (!parsed->is_object() && !parsed->is_null()) {
     std::string name = parsed->is_boolean() ? "bool" : parsed->type_name();
     problem = "json: cannot unmarshal " + name + " into Go value of type map[string]interface {}";

@@ -83,7 +83,7 @@ awaitable<Result<Change>> read_put(DriverPtr driver, Revision revision, std::str
 }
 
 std::string health_of(const DriverState& driver) {
-  if (!driver.unreachable.empty()) return etcd_unavailable(driver.unreachable).message;
+  if (!driver.unreachable.empty()) return etcd_unavailable(driver.unreachable).message();
   if (!driver.full.empty()) return "etcd is full: " + driver.full;
   return driver.unfollowed.empty() ? "" : "etcd cannot be watched: " + driver.unfollowed;
 }

@@ -102,7 +102,7 @@ class Follower {
     }
     state_.env.log.error(
         "the value of {} in etcd cannot be decoded: {}; requests that need it fail until it is replaced or deleted",
-        printable_line(entry.key), update.content.error().message);
+        printable_line(entry.key), update.content.error().message());
   }
 
   // Whether others should run now, after the work on this entry.

@@ -36,7 +36,7 @@ std::optional<Change> Mirror::take(Update update, Revision revision) {
   change.revision = revision;
   change.key = std::move(update.key);
   if (!update.is_delete && !update.content) {
-    damaged_[change.key] = update.content.error().message;
+    damaged_[change.key] = update.content.error().message();
     change.kind = Change::Kind::kUnreadable;
     return change;
   }

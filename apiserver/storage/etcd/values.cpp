@@ -131,14 +131,14 @@ Value value_in_version(const api::KindInfo& stored, const api::KindInfo& given, 
 Result<Value> value_of_unchecked(const api::KindInfo& stored, const api::KindInfo& given, Json object) {
   object["apiVersion"] = given.api_version();
   auto decoded = api::decode_document(schema_of_kind(given), given, std::move(object));
-  if (!decoded) return unreadable(decoded.error().message);
+  if (!decoded) return unreadable(decoded.error().message());
   api::apply_defaults(*given.type, decoded->object);
   return value_in_version(stored, given, std::move(decoded->object));
 }
 
 Result<Value> decode_older(const api::KindInfo& kind, std::string_view api_version, std::string_view value) {
   auto object = convert_older_value(kind, api_version, value);
-  if (!object) return unreadable(object.error().message);
+  if (!object) return unreadable(object.error().message());
   if (!member(*object, "metadata").is_object()) return unreadable("it has no metadata");
   (*object)["metadata"].erase("resourceVersion");
   return value_of_unchecked(kind, kind, std::move(*object));

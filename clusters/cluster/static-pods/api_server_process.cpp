@@ -52,7 +52,7 @@ class ApiServerProcess final : public MemoryProcess {
     auto started = co_await apiserver::check_store_fits_release(env_, *store_, parsed.options);
     if (started) started = co_await hub_->start();
     if (!started) {
-      env_.log.error("the store cannot be read: {}", started.error().message);
+      env_.log.error("the store cannot be read: {}", started.error().message());
       co_return 1;
     }
     env_.log.child("server").info("ready port={}", parsed.options.secure_port);

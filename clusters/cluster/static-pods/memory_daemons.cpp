@@ -18,7 +18,7 @@ class StoreToolProcess final : public MemoryProcess {
   awaitable<int> run() override {
     auto text = around_.stores.use_tool(request().store, request().arguments, std::exchange(input_, {}));
     if (!text) {
-      write_daemon_error(printable_line(text.error().message) + "\n");
+      write_daemon_error(printable_line(text.error().message()) + "\n");
       co_return 1;
     }
     memory().output = std::move(*text);

@@ -96,7 +96,7 @@ void MemoryProcess::open_log(int verbosity) {
 }
 
 int MemoryProcess::fail(const Status& error) const {
-  env_.log.error("{}", error.message);
+  env_.log.error("{}", error.message());
   return 1;
 }
 

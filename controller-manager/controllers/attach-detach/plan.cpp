@@ -3,6 +3,7 @@
 #include "controller-manager/controllers/attach-detach/plan.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 #include "controller-manager/controllers/autoscaler/plan.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -105,7 +106,7 @@ Decision decide(const Observation& seen, History& history) {
   Decision decision{seen.autoscaler.status};
   Explainer explain{seen, decision};
   if (!seen.scale) {
-    const auto& error = seen.scale.error().message;
+    const auto& error = seen.scale.error().message();
     explain.warn("FailedGetScale", error);
     explain.set("AbleToScale", false, "FailedGetScale",
                 "the HPA controller was unable to get the target's current scale: " + error);

@@ -46,10 +46,10 @@ autoscaler::Samples samples_of(const MetricQuery& query, const Result<std::strin
   if (list && list->items.empty())
     return std::unexpected(fmt::format("no metrics returned from {} metrics API", query.api));
   if (list) return std::move(list->items);
-  auto error = list.error().message;
-  if (error.contains("404 page not found") || error == api::unknown_path().message) {
+  auto error = list.error().message();
+  if (error.contains("404 page not found") || error == api::unknown_path().message()) {
     error = query.api == "custom" ? "no custom metrics API (custom.metrics.k8s.io) registered"
-                                  : fmt::format("{} (get {})", api::unknown_path().message, query.resource);
+                                  : fmt::format("{} (get {})", api::unknown_path().message(), query.resource);
   }
   return std::unexpected(fmt::format("unable to fetch metrics from {} metrics API: {}", query.api, error));
 }
@@ -110,7 +110,7 @@ class Autoscalers final : public PlanController {
                     .because(decision.reason));
     // `seen` refers to `object`.
     effects.then = [object, seen, decision, memory](const Outcome& outcome) mutable {
-      const std::string error = outcome.error ? outcome.error->message : "the target is gone";
+      const std::string error = outcome.error ? outcome.error->message() : "the target is gone";
       autoscaler::note_scaling(seen, outcome.is_complete() ? "" : error, decision, memory->history);
       return autoscaler::conclude(seen, std::move(decision));
     };
@@ -155,7 +155,7 @@ class Autoscalers final : public PlanController {
     std::string described;
     if (metric.type == "Object") {
       const auto kind = co_await find_served(metric.object.describedObject, cause);
-      if (!kind) co_return std::unexpected(kind.error().message);
+      if (!kind) co_return std::unexpected(kind.error().message());
       described = kind->group_resource();
     }
     const auto query = query_of(*seen, metric, described);

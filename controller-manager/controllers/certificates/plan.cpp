@@ -3,6 +3,7 @@
 #include "controller-manager/controllers/certificates/plan.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>
@@ -108,7 +109,7 @@ Effects plan_signing(const Request& request, const crypto::Credential& authority
     return {};
   const auto issued = issue_certificate(request, authority, longest, now);
   if (!issued)
-    return add_verdict(request, {"Failed", "True", "SignerValidationFailure", issued.error().message}, "status");
+    return add_verdict(request, {"Failed", "True", "SignerValidationFailure", issued.error().message()}, "status");
   return Effects().update(kRequests, request.metadata, {{"status.certificate", crypto::base64_encode(*issued)}},
                           "status");
 }

@@ -189,11 +189,11 @@ Effects write_deployment_plan(const std::shared_ptr<const api::Deployment>& depl
     if (outcome.is_complete()) return write_deployment_status(*deployment, wanted, revision);
     auto status = deployment->status;
     const bool is_creation_refused = outcome.error && !failure_text.empty() && outcome.answer.empty();
-    if (is_creation_refused && outcome.error->reason == "AlreadyExists") {
+    if (is_creation_refused && outcome.error->reason() == "AlreadyExists") {
       if (is_name_taken) status.collisionCount = status.collisionCount.value_or(0) + 1;
     } else if (is_creation_refused && has_deadline(*deployment)) {
       set_rollout_condition(status.conditions, "Progressing", "False", "ReplicaSetCreateError",
-                            failure_text + outcome.error->message, outcome.now);
+                            failure_text + outcome.error->message(), outcome.now);
     }
     return write_deployment_status(*deployment, status);
   };

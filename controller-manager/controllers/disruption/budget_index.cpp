@@ -63,7 +63,7 @@ void BudgetIndex::set(const api::PodDisruptionBudget& budget, const Pods& pods) 
   if (!entry.spec) return;
   auto selector = api::to_label_selector(*entry.spec);
   if (!selector) {
-    entry.pods.selector_error = selector.error().message;
+    entry.pods.selector_error = selector.error().message();
     return;
   }
   entry.pods.selector = std::move(*selector);

@@ -99,7 +99,7 @@ class DisruptionBudgets final : public PlanController {
       for (const auto& [uid, owner] : index_.find(budget->metadata.namespace_, budget->metadata.name)->owners)
         owners.push_back({owner.reference, *owner.pods.begin()});
       scale = co_await total_scale(budget->metadata.namespace_, std::move(owners), cause);
-      if (!scale && scale.error().reason == kKindLacks) lacking_kind_.insert(key);
+      if (!scale && scale.error().reason() == kKindLacks) lacking_kind_.insert(key);
       budget = informers_.disruption_budgets.find(key);
     }
     Effects effects;
@@ -126,7 +126,7 @@ class DisruptionBudgets final : public PlanController {
     if (pods->count == 0) record("Normal", "NoPods", "No matching pods found");
     auto expectation = scale ? plan_expectation(budget.spec, pods->count, *scale) : failure(std::move(scale.error()));
     if (!expectation) {
-      const auto& message = expectation.error().message;
+      const auto& message = expectation.error().message();
       record("Warning", "CalculateExpectedPodCountFailed",
              "Failed to calculate the number of expected pods: " + message);
       return plan_failed_status(budget, message, now);
@@ -219,8 +219,8 @@ class DisruptionBudgets final : public PlanController {
     }
     auto path = known->resource().path(namespace_, reference.name, "scale");
     auto text = co_await context_.client.raw("GET", std::move(path), "", "", cause);
-    if (!text && is_unserved(text.error())) co_return failure(404, kKindLacks, text.error().message);
-    if (!text && text.error().code == 404) co_return std::optional<Scale>();
+    if (!text && is_unserved(text.error())) co_return failure(404, kKindLacks, text.error().message());
+    if (!text && text.error().code() == 404) co_return std::optional<Scale>();
     if (!text) co_return failure(std::move(text.error()));
     auto view = api::decode_view<api::Scale>(*text);
     if (!view) co_return failure(std::move(view.error()));

@@ -1,7 +1,7 @@
 // Groups addresses by their ports. The subsets are sorted by a hash of Go's printed form, because Kubernetes does so.
 #include "controller-manager/controllers/endpoints/subsets.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -115,7 +115,7 @@ awaitable<bool> Monitors::settle() {
       // A definition may serve no version at all, and still have its objects.
       auto definition = co_await api_client.get(kDefinitions, "", name, client::Cause());
       if (definition) continue;
-      if (definition.error().code != 404) {
+      if (definition.error().code() != 404) {
         is_settled = false;
         continue;
       }

@@ -23,7 +23,7 @@ constexpr int kMaxOwnerConflicts = 5;
 
 // Whether the answer to a request for an object means that the object does not exist.
 bool is_not_found(const Status& answer) {
-  return answer.code == 404 && !is_unserved(answer);
+  return answer.code() == 404 && !is_unserved(answer);
 }
 
 }  // namespace
@@ -136,7 +136,7 @@ void GarbageCollector::report(const GraphWork::InvalidOwner& invalid, client::Ca
 awaitable<GarbageCollector::Outcome> GarbageCollector::attempt_or_await_kind(std::string uid, client::Cause cause) {
   lacking_kind_.erase(uid);
   auto outcome = co_await attempt_to_delete(uid, cause);
-  if (!outcome && outcome.error().code == 404) lacking_kind_.insert(uid);
+  if (!outcome && outcome.error().code() == 404) lacking_kind_.insert(uid);
   co_return outcome;
 }
 
@@ -221,7 +221,7 @@ awaitable<Result<void>> GarbageCollector::remove(ObjectIdentity identity, Served
   options.resource_version = live.resourceVersion;
   options.propagation_policy = policy;
   auto removed = co_await deleter.remove(kind.resource(), identity.namespace_, identity.name, options.json(), cause);
-  if (!removed && removed.error().code == 409) {
+  if (!removed && removed.error().code() == 409) {
     // The object has changed. That matters only if its owners have changed.
     auto again = co_await get_live(kind, identity, cause);
     if (!again) co_return failure(std::move(again.error()));
@@ -313,7 +313,7 @@ awaitable<Result<void>> GarbageCollector::release(ObjectIdentity dependent, std:
   auto body = patch.strategic;
   auto patched = co_await context_.client.patch(kind->resource(), dependent.namespace_, dependent.name,
                                                 client::PatchType::kStrategicMerge, std::move(body), cause);
-  if (!patched && patched.error().code == 415) {
+  if (!patched && patched.error().code() == 415) {
     auto live = co_await get_live(*kind, dependent, cause);
     if (!live) co_return failure(std::move(live.error()));
     if (!*live) co_return Result<void>();
@@ -330,7 +330,7 @@ awaitable<Result<void>> GarbageCollector::patch_references(ObjectIdentity identi
                                                            ReferencePatch patch, client::Cause cause) {
   auto patched = co_await context_.client.patch(kind.resource(), identity.namespace_, identity.name,
                                                 client::PatchType::kStrategicMerge, std::move(patch.strategic), cause);
-  if (!patched && patched.error().code == 415) {
+  if (!patched && patched.error().code() == 415) {
     patched = co_await context_.client.patch(kind.resource(), identity.namespace_, identity.name,
                                              client::PatchType::kMerge, std::move(patch.merge), cause);
   }
@@ -353,7 +353,7 @@ awaitable<Result<void>> GarbageCollector::remove_finalizer(ObjectIdentity identi
                                                   client::PatchType::kMerge, std::move(body), cause);
     if (patched || is_not_found(patched.error())) co_return Result<void>();
     last = std::move(patched.error());
-    if (last.code != 409) break;
+    if (last.code() != 409) break;
   }
   co_return failure(std::move(last));
 }

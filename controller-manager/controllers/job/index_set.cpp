@@ -1,7 +1,7 @@
 // Parses, prints and merges sets of completion indexes, which are stored as sorted intervals.
 #include "controller-manager/controllers/job/index_set.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>

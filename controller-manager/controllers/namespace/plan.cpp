@@ -2,6 +2,7 @@
 #include "controller-manager/controllers/namespace/plan.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

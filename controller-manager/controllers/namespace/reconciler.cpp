@@ -39,7 +39,7 @@ std::string delete_options() {
 
 // The kind does not support the request, or is no longer served.
 bool is_unsupported(const Status& status) {
-  return status.code == 404 || status.code == 405;
+  return status.code() == 404 || status.code() == 405;
 }
 
 // `text` is that of the namespace.
@@ -81,7 +81,7 @@ class NamespaceDeletion final : public PlanController {
     if (!informers_.namespaces.find(name)) co_return Effects();
     const auto text = co_await context_.client.get(api::kNamespaces, "", name, cause);
     const auto live = view_of_answer<api::Namespace>(text);
-    if (!live && live.error().code != 404) co_return failure(live.error());
+    if (!live && live.error().code() != 404) co_return failure(live.error());
     if (!live || live->metadata.deletionTimestamp.empty()) co_return Effects();
     if (live->status.phase != "Terminating") {
       const auto write =
@@ -102,7 +102,7 @@ class NamespaceDeletion final : public PlanController {
     auto found = co_await discover(context_.client, cause);
     ServedKinds kinds;
     if (!found) {
-      removal.discovery_error = found.error().message;
+      removal.discovery_error = found.error().message();
     } else {
       kinds = std::move(*found);
       if (!kinds.failed.empty()) {
@@ -140,20 +140,20 @@ class NamespaceDeletion final : public PlanController {
       auto removed = co_await deleter().remove(kind.resource(), namespace_, "", delete_options(), cause);
       is_requested = removed.has_value();
       if (!removed && !is_unsupported(removed.error())) {
-        removal.error = removed.error().message;
+        removal.error = removed.error().message();
         co_return removal;
       }
     }
     if (!is_requested) {
       auto removed = co_await remove_each(kind, namespace_, cause);
       if (!removed) {
-        removal.error = removed.error().message;
+        removal.error = removed.error().message();
         co_return removal;
       }
     }
     auto left = co_await list(kind, namespace_);
     if (!left) {
-      removal.error = left.error().message;
+      removal.error = left.error().message();
       co_return removal;
     }
     judge_remaining(removal, namespace_, *left);

@@ -1,7 +1,7 @@
 // Parses the cluster's pod network and allocates subnets of it.
 #include "controller-manager/controllers/node-ipam/plan.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

@@ -22,7 +22,7 @@ class NodeIpam final : public PlanController {
   explicit NodeIpam(const ControllerContext& context) : PlanController(context, {"cidrAllocator", "cidrAllocator"}) {
     auto pool = CidrPool::make(context_.options.cluster_cidr, context_.options.node_cidr_mask_size);
     if (!pool) {
-      context_.env.log.error("nodes get no pod address ranges: {}", pool.error().message);
+      context_.env.log.error("nodes get no pod address ranges: {}", pool.error().message());
       return;
     }
     pool_ = std::move(*pool);

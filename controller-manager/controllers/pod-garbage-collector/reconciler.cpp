@@ -41,7 +41,7 @@ class PodGarbageCollector final : public PlanController {
     for (const auto& [node, since] : missing_) {
       if (now - since < context_.options.pod_gc_quarantine) continue;
       const auto live = co_await context_.client.get(api::kNodes, "", node, cause);
-      if (!live && live.error().code == 404) gone.insert(node);
+      if (!live && live.error().code() == 404) gone.insert(node);
     }
     co_return plan_collection_of_pods(gone);
   }

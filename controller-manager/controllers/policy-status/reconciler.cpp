@@ -64,7 +64,7 @@ class PolicyStatus final : public PlanController {
     const auto path = (kind->group.empty() ? "/openapi/v3/api/" : "/openapi/v3/apis/") + kind->api_version();
     const auto document = co_await context_.client.raw("GET", path, "", "", cause);
     if (document) co_return type_of_kind(api::parse_document(*document), *kind);
-    if (document.error().code == 404) co_return cel::TypePtr();
+    if (document.error().code() == 404) co_return cel::TypePtr();
     co_return failure(document.error());
   }
 

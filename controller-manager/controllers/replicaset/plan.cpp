@@ -34,7 +34,7 @@ std::optional<std::vector<api::Condition>> plan_replica_failure(const api::Repli
   condition.status = "True";
   condition.lastTransitionTime = api::format_time(now);
   if (active != wanted) condition.reason = active < wanted ? "FailedCreate" : "FailedDelete";
-  condition.message = error->message;
+  condition.message = error->message();
   conditions.push_back(std::move(condition));
   return conditions;
 }

@@ -94,7 +94,7 @@ class ReplicaSets final : public PlanController {
       auto made = PodTally::make(*set, informers_.owned_pods.of(metadata.uid),
                                  informers_.owned_pods.orphans(metadata.namespace_));
       if (!made) {
-        context_.env.log.warning("{}: {}", key, made.error().message);
+        context_.env.log.warning("{}: {}", key, made.error().message());
         return {};
       }
       tally = std::move(*made);
@@ -120,7 +120,7 @@ class ReplicaSets final : public PlanController {
     effects.again_after = tally->next_available(wall());
     effects.then = [set = it->second.set, counts, missing, kind = kind_](const Outcome& outcome) -> Effects {
       auto error = outcome.error;
-      if (error && missing < 0) error->message = "unable to delete pods: " + error->message;
+      if (error && missing < 0) error->message() = "unable to delete pods: " + error->message();
       const auto change = plan_status(*set, counts, error ? &*error : nullptr, outcome.now, kind);
       return change ? Effects().add(Write::update(kind, any_revision(set->metadata), *change, "status")) : Effects();
     };

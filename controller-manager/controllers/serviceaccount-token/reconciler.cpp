@@ -74,7 +74,7 @@ class AccountTokens final : public PlanController {
       const auto issued = view_of_answer<IssuedToken>(co_await context_.client.create(
           api::kServiceAccounts, metadata.namespace_, token_request_for(metadata), cause, name, "token"));
       // In virtual time the hub has no key and does not serve this path.
-      if (!issued && issued.error().message != api::unknown_path().message) co_return failure(issued.error());
+      if (!issued && issued.error().message() != api::unknown_path().message()) co_return failure(issued.error());
       token = issued ? entry_of(issued->status, "token") : kPlaceholderToken;
     }
     co_return fill_token_secret(*secret, account->metadata.uid, token, context_.options.root_ca_pem);

@@ -1,6 +1,7 @@
 // Finds a volume for a claim and binds the two, or asks a provisioner for one. Also chooses the default storage class,
 // and reports claims that have lost their volume or wait to grow.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -51,8 +51,8 @@ awaitable<void> publish_devices(const NodeContext* context, std::string node_uid
   for (const auto& object : objects) {
     for (;;) {
       const auto created = co_await driver.create(object.first, "", object.second, client::Cause());
-      if (created || created.error().code == 409) break;
-      context->env.log.warning("devices of node {}: {}", context->profile.name, created.error().message);
+      if (created || created.error().code() == 409) break;
+      context->env.log.warning("devices of node {}: {}", context->profile.name, created.error().message());
       co_await sleep_for(context->env, context->timings.registration_retry_last);
     }
   }

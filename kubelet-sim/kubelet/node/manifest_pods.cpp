@@ -76,10 +76,10 @@ std::expected<api::Pod, std::string> pod_of_manifest(nlohmann::json mirror, Kube
   const api::KindInfo& kind = *schema.find_kind("", "v1", "Pod");
   mirror.erase("status");
   auto decoded = api::decode_document(schema, kind, std::move(mirror));
-  if (!decoded) return std::unexpected(decoded.error().message);
+  if (!decoded) return std::unexpected(decoded.error().message());
   api::apply_defaults(*kind.type, decoded->object);
   auto pod = api::decode_view<api::Pod>(decoded->object.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
-  if (!pod) return std::unexpected(pod.error().message);
+  if (!pod) return std::unexpected(pod.error().message());
   if (auto problem = manifest_problem(pod->spec); !problem.empty()) return std::unexpected("invalid pod: " + problem);
   pod->metadata.uid = identity_of(*pod);
   pod->metadata.resourceVersion.clear();

@@ -98,15 +98,15 @@ awaitable<bool> NodeAgent::try_register() {
     auto& clock = context_.env.clock;
     std::string body = node_object(context_.profile, images_, clock.now(), clock.wall());
     auto created = co_await context_.client.create(api::kNodes, "", body, client::Cause());
-    if (!created && created.error().code == 403)
+    if (!created && created.error().code() == 403)
       created = co_await installer.create(api::kNodes, "", body, client::Cause());
     if (created) {
       reported_facts_ = node_facts(context_.profile, images_, clock.now());
       update_node(*created);
       co_return true;
     }
-    if (created.error().code != 409) {
-      context_.env.log.warning("cannot register node {}: {}", name, created.error().message);
+    if (created.error().code() != 409) {
+      context_.env.log.warning("cannot register node {}: {}", name, created.error().message());
       co_return false;
     }
   }
@@ -119,7 +119,7 @@ awaitable<bool> NodeAgent::try_register() {
   client::Cause cause(node_->metadata.revision());
   auto patched = co_await context_.client.patch(api::kNodes, "", name, client::PatchType::kStrategicMerge, missing,
                                                 cause, "status");
-  if (!patched && patched.error().code == 403) {
+  if (!patched && patched.error().code() == 403) {
     patched =
         co_await installer.patch(api::kNodes, "", name, client::PatchType::kStrategicMerge, missing, cause, "status");
   }
@@ -205,8 +205,8 @@ awaitable<void> NodeAgent::sync_status() {
       reported_at_ = clock.now();
       co_return;
     }
-    if (sent.error().code != 409) {
-      context_.env.log.warning("status of node {}: {}", context_.profile.name, sent.error().message);
+    if (sent.error().code() != 409) {
+      context_.env.log.warning("status of node {}: {}", context_.profile.name, sent.error().message());
       co_return;
     }
   }

@@ -103,7 +103,7 @@ awaitable<void> NodeAgent::ensure_lease() {
       lease_ = std::move(*created);
       co_return;
     }
-    if (created.error().code == 409) {
+    if (created.error().code() == 409) {
       // It exists from an earlier start. Renew it immediately, or the node would count as dead until the next period.
       lease_.clear();
       co_await renew_lease();
@@ -119,7 +119,7 @@ awaitable<bool> NodeAgent::renew_lease() {
   for (int attempt = 0; attempt < kRenewAttempts; ++attempt) {
     if (lease_.empty()) {
       auto found = co_await context_.client.get(api::kLeases, kLeaseNamespace, name, client::Cause());
-      if (!found && found.error().code == 404) {
+      if (!found && found.error().code() == 404) {
         std::string body = lease_object();
         auto created = co_await context_.client.create(api::kLeases, kLeaseNamespace, std::move(body), client::Cause());
         if (created) lease_ = std::move(*created);
@@ -139,8 +139,8 @@ awaitable<bool> NodeAgent::renew_lease() {
       lease_ = std::move(*updated);
       co_return true;
     }
-    if (updated.error().code != 409 && updated.error().code != 404) {
-      context_.env.log.warning("lease of node {}: {}", name, updated.error().message);
+    if (updated.error().code() != 409 && updated.error().code() != 404) {
+      context_.env.log.warning("lease of node {}: {}", name, updated.error().message());
       co_return false;
     }
     lease_.clear();

@@ -184,7 +184,7 @@ awaitable<void> PodWorker::read_pod() {
       is_ahead_of_watch_ = true;
       break;
     }
-    if (const int code = answer.error().code; code >= 400 && code < 500 && code != 429) break;
+    if (const int code = answer.error().code(); code >= 400 && code < 500 && code != 429) break;
     co_await sleep_for(context_.env, kReadRetry);
   }
 }
@@ -297,12 +297,12 @@ awaitable<void> PodWorker::write_status(PodPtr pod, StatusPtr status, client::Ca
   }
   // 404: the pod is gone, as the watch will report. A 409 may mean a new pod with the same name, or not: retry until
   // the watch decides.
-  bool is_settled = answer.error().code == 404;
+  bool is_settled = answer.error().code() == 404;
   if (is_settled || is_planted("kubelet-gives-up-on-status")) {
     record_status_written(state_, status, 0);
     co_return;
   }
-  log().warning("status of pod {}/{}: {}", pod->metadata.namespace_, pod->metadata.name, answer.error().message);
+  log().warning("status of pod {}/{}: {}", pod->metadata.namespace_, pod->metadata.name, answer.error().message());
   record_status_failure(state_, now(), context_.timings);
 }
 
@@ -335,7 +335,7 @@ awaitable<void> PodWorker::remove(PodPtr pod, client::Cause cause) {
   auto answer =
       co_await context_.client.remove(api::kPods, pod->metadata.namespace_, pod->metadata.name, options.json(), cause);
   if (answer || client::is_gone(answer.error())) co_return;
-  log().warning("delete of pod {}/{}: {}", pod->metadata.namespace_, pod->metadata.name, answer.error().message);
+  log().warning("delete of pod {}/{}: {}", pod->metadata.namespace_, pod->metadata.name, answer.error().message());
   record_delete_failure(state_, now(), context_.timings);
 }
 

@@ -71,7 +71,7 @@ std::map<std::string, json> mirror_pods(const api::StringMap& files, const api::
   for (const auto& [name, text] : files) {
     auto documents = api::parse_yaml(text, name);
     if (!documents || documents->size() != 1 || !is_pod(documents->front().value)) {
-      errors.push_back(documents ? name + ": not a single Pod" : documents.error().message);
+      errors.push_back(documents ? name + ": not a single Pod" : documents.error().message());
       continue;
     }
     json pod = mirror_of(documents->front().value, text, node, now);
@@ -169,8 +169,8 @@ awaitable<bool> StaticPods::sync() {
     std::string body = pod.dump(-1, ' ', false, json::error_handler_t::replace);
     auto made = co_await context_.client.create(api::kPods, namespace_, std::move(body), client::Cause());
     if (made) continue;
-    const int code = made.error().code;
-    if (code < 500 && code != 409) report_once(made.error().message);
+    const int code = made.error().code();
+    if (code < 500 && code != 409) report_once(made.error().message());
     is_settled &= code == 400 || code == 422;  // only a change of the file can help
   }
   co_return is_settled;

@@ -164,7 +164,7 @@ std::unique_ptr<Channels> open_channels(const http::Headers& headers, const Chan
       return std::make_unique<SpdyChannels>(*protocol, wanted);
     }
   }
-  response = http::Response(protocol.error().code, "text/plain", protocol.error().message + "\n");
+  response = http::Response(protocol.error().code(), "text/plain", protocol.error().message() + "\n");
   return nullptr;
 }
 

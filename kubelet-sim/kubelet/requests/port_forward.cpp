@@ -69,7 +69,7 @@ http::Response serve_port_forward(KubeletSim& sim, const http::Request& request)
   };
   if (http::wants_websocket(request.headers)) {
     auto response = forward_over_websocket(sim.env(), request, std::move(open));
-    if (!response) return http::Response(response.error().code, "text/plain", response.error().message + "\n");
+    if (!response) return http::Response(response.error().code(), "text/plain", response.error().message() + "\n");
     return std::move(*response);
   }
   if (to_lower(request.headers.get("Upgrade")) != "spdy/3.1") {

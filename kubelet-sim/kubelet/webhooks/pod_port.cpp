@@ -47,12 +47,12 @@ http::Response answer_as_api_server(const std::string& path) {
 http::Response answer_as_webhook(const std::string& behaviour, const std::string& path, const http::Request& request) {
   if (request.method != "POST") return answer_as_api_server(path);
   const auto rules = parse_webhook_rules(behaviour);
-  if (!rules) return http::Response(500, "text/plain", "kubeloop.dev/webhook: " + rules.error().message);
+  if (!rules) return http::Response(500, "text/plain", "kubeloop.dev/webhook: " + rules.error().message());
   const auto review = api::parse_json(request.body);
-  if (!review) return http::Response(500, "text/plain", review.error().message);
+  if (!review) return http::Response(500, "text/plain", review.error().message());
   const auto answer = answer_review(*rules, path, *review);
   if (!answer) {
-    return http::Response(answer.error().code, "text/plain", "kubeloop.dev/webhook: " + answer.error().message);
+    return http::Response(answer.error().code(), "text/plain", "kubeloop.dev/webhook: " + answer.error().message());
   }
   http::Response response(200, "application/json", api::json_text(answer->review));
   if (answer->delay > Duration::zero()) {

@@ -41,7 +41,7 @@ void certgen_create(Shell& shell, const Flags& flags, ApiSession& session) {
   shell.process().work(kSigningCost);
   const crypto::Validity validity(shell.process().wall() - 5min, std::chrono::years(100));
   const auto made = crypto::make_seeded_certificates(shell.container().rng, names, addresses, validity);
-  if (!made) give_up(made.error().message);
+  if (!made) give_up(made.error().message());
   Json secret{{"apiVersion", "v1"}, {"kind", "Secret"}, {"type", flags.value("secret-type", "Opaque")}};
   secret["metadata"]["name"] = name;
   secret["data"][flags.value("ca-name", "ca")] = crypto::base64_encode(made->ca_pem);

@@ -1,6 +1,8 @@
 // Finds out which server a client of https has reached, checks its certificate, and shows the client's.
 #include "kubelet-sim/programs/clients/certificate_check.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "kubelet-sim/runtime/control_plane.hpp"

@@ -202,7 +202,7 @@ class CurlTransfer {
     const auto shown =
         show_client_certificate(shell_, sent, shell_.text_of_file(certificate), shell_.text_of_file(key));
     if (shown) return {};
-    if (shown.error().message.contains("certificate"))
+    if (shown.error().message().contains("certificate"))
       return {58, fmt::format("could not load PEM client certificate from {}", certificate)};
     return {58, fmt::format("unable to set private key file: '{}' type PEM", key)};
   }

@@ -51,7 +51,7 @@ Result<std::string> issued_certificate(Machine& machine, Process& self, KubeletR
     self.sleep(kSigningPoll);
     if (!machine.setup().cut_off_by.empty()) continue;
     answer = machine.kubelet_server->call_as_node(self, node, "GET", path, "");
-    if (!answer && answer.error().code == 404) return failure(answer.error());
+    if (!answer && answer.error().code() == 404) return failure(answer.error());
     if (!answer) continue;
     const std::string issued = answer->value("/status/certificate"_json_pointer, "");
     if (!issued.empty()) return crypto::base64_decode(issued);
@@ -80,7 +80,7 @@ crypto::Credential obtain_certificate(Machine& machine, Process& self, KubeletRo
   for (;; self.sleep(kSigningRetry)) {
     const auto issued = issued_certificate(machine, self, role, key);
     if (!issued) {
-      machine.log_kubelet_error("Certificate request was not signed", issued.error().message);
+      machine.log_kubelet_error("Certificate request was not signed", issued.error().message());
       continue;
     }
     crypto::Credential credential{*issued, key};

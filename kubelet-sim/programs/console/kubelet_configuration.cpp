@@ -209,7 +209,7 @@ std::string kubelet_gates_error(const json& config, KubernetesRelease release, W
   for (const auto& gate : gates.items()) {
     const auto parsed = api::FeatureGates::parse(gate.key() + "=" + gate.value().dump(), release);
     if (parsed) continue;
-    const std::string& problem = parsed.error().message;
+    const std::string& problem = parsed.error().message();
     if (!problem.ends_with("not simulated"))
       return "failed to set feature gates from initial flags-based config: " + problem;
     notes.push_back("kubeloop: the feature gate " + problem);

@@ -175,7 +175,7 @@ std::expected<nlohmann::json, std::string> read_yaml_config(FileSystem& files, c
   const auto text = read_node_config(files, path);
   if (!text) return std::unexpected(text.error());
   auto documents = api::parse_yaml(*text, path);
-  if (!documents) return std::unexpected("failed to decode: yaml: " + documents.error().message);
+  if (!documents) return std::unexpected("failed to decode: yaml: " + documents.error().message());
   if (documents->empty()) return std::unexpected(fmt::format("file \"{}\" was empty", path));
   return std::move(documents->front().value);
 }

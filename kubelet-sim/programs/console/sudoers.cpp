@@ -2,6 +2,7 @@
 #include "kubelet-sim/programs/console/sudoers.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

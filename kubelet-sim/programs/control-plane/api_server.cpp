@@ -125,7 +125,7 @@ class ApiServerProgram {
     request.store = etcd_.lock()->member.store;
     request.serves_cluster = port_ == kApiServerPort;
     auto started = plane_.host->start(request);
-    if (!started) return shell_.fail("kubeloop: " + started.error().message);
+    if (!started) return shell_.fail("kubeloop: " + started.error().message());
     hub_ = std::move(*started);
     return std::nullopt;
   }

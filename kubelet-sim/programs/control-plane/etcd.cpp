@@ -90,7 +90,7 @@ std::expected<std::string, std::string> call_store_tool(Shell& shell, const std:
   const ControlPlane* plane = shell.container().kernel.control_plane;
   if (!plane || !plane->host) return std::unexpected("kubeloop: etcd has data only after `kubeloop up --kubeadm`");
   const auto tool = plane->host->run_store_tool(store, arguments, input);
-  if (!tool) return std::unexpected("kubeloop: " + tool.error().message);
+  if (!tool) return std::unexpected("kubeloop: " + tool.error().message());
   Process& self = shell.process();
   for (const Instant end = self.now() + kStoreToolLimit; !(*tool)->exit_code(); self.sleep(kStoreToolPoll)) {
     if (self.now() >= end) return std::unexpected("context deadline exceeded");

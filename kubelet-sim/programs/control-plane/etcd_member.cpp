@@ -166,7 +166,7 @@ class EtcdProgram {
     // After `kubeloop snapshot restore`, a store may have higher revisions than its number suggests.
     const auto last = leading_number(call_store_tool(shell_, host.newest_store(), {"revision"}).value_or(""), 0LL);
     const auto made = host.new_store();
-    if (!made) return std::unexpected("kubeloop: " + made.error().message);
+    if (!made) return std::unexpected("kubeloop: " + made.error().message());
     const auto revision = std::to_string(std::max(std::stoll(*made) - 1, last / kRevisionsOfStore + 1) *
                                          kRevisionsOfStore);
     const auto restored = call_store_tool(shell_, *made, {"restore", revision}, *snapshot);

@@ -2,6 +2,7 @@
 #include "kubelet-sim/programs/control-plane/etcdctl.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

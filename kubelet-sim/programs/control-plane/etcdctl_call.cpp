@@ -2,6 +2,7 @@
 #include "kubelet-sim/programs/control-plane/etcdctl_call.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -1,5 +1,6 @@
 // `etcdctl member list`, `endpoint health` and `endpoint status`. The first member counts as the leader.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "kubelet-sim/programs/control-plane/etcdctl_call.hpp"
 #include "libs/base/text.hpp"

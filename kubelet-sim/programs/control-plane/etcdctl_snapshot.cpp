@@ -1,6 +1,7 @@
 // `snapshot save`, `status` and `restore`. Only the store tool knows what is in a snapshot; a restored data folder has
 // its bytes as they are, and etcd makes a store of them when it starts there.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -62,7 +62,7 @@ std::optional<int> play_pod_scheduler(Shell& shell, const Words& line) {
   add_projected_files(shell, request);
   if (component_flag(line, "kubeconfig").empty()) add_in_cluster_config(shell, request);
   const auto daemon = plane->host->start(request);
-  if (!daemon) return shell.fail("kubeloop: " + daemon.error().message);
+  if (!daemon) return shell.fail("kubeloop: " + daemon.error().message());
   for (;; self.sleep(kSchedulerPoll)) {
     const auto code = (*daemon)->exit_code();
     pass_daemon_output(shell, **daemon);

@@ -44,7 +44,7 @@ Component component_named(std::string_view program) {
 
 int follow_daemon(Shell& shell, const DaemonRequest& request) {
   const auto daemon = shell.container().kernel.control_plane->host->start(request);
-  if (!daemon) return shell.fail("kubeloop: " + daemon.error().message);
+  if (!daemon) return shell.fail("kubeloop: " + daemon.error().message());
   for (;; shell.process().sleep(kDaemonPoll)) {
     const auto code = (*daemon)->exit_code();
     pass_daemon_output(shell, **daemon);

@@ -75,7 +75,7 @@ class NodeDisk {
 // The value, or a Refusal with `context` before the error.
 template <class T>
 T value_or_give_up(Result<T> result, const std::string& context = "") {
-  if (!result) give_up(context + result.error().message);
+  if (!result) give_up(context + result.error().message());
   return std::move(*result);
 }
 

@@ -51,7 +51,7 @@ void KubeadmCluster::install(Machine& machine) {
   const NodeProfile& node = machine.node;
   FileSystem& files = *machine.system->files;
   const auto installed = kubeadm::install_node(files, node, plane.plan, env_.clock.wall());
-  if (!installed) env_.log.error("node {}: {}", node.name, installed.error().message);
+  if (!installed) env_.log.error("node {}: {}", node.name, installed.error().message());
   File& root = *files.find("/");
   if (node.role == NodeProfile::Role::kControlPlane) {
     const std::string store = plane.host ? plane.host->newest_store() : "1";

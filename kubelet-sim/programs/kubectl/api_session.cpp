@@ -101,7 +101,7 @@ std::vector<Json> read_yaml(Shell& shell, std::string_view text, const std::stri
   constexpr std::size_t kScansPerByte = 200;
   shell.scan(std::min(text.size(), api::kMaxYamlBytes) * kScansPerByte);
   auto documents = api::parse_yaml(text, name, api::RepeatedKeys::kUseLast);
-  if (!documents) give_up(fmt::format("error parsing {}: {}", name, documents.error().message));
+  if (!documents) give_up(fmt::format("error parsing {}: {}", name, documents.error().message()));
   std::vector<Json> values;
   for (auto& one : *documents) {
     shell.use_memory(json_text(one.value).size() * kTreeBytesPerByte);  // aliases may have made it larger than the text
@@ -156,7 +156,7 @@ std::string ApiSession::send(const std::string& method, const std::string& targe
   for (const auto& [name, value] : impersonation_) request.headers.add(name, value);
   if (url.scheme == "https" && !access_.certificate.empty()) {
     const auto shown = show_client_certificate(shell_, request, access_.certificate, access_.key);
-    if (!shown) give_up(shown.error().message);
+    if (!shown) give_up(shown.error().message());
   }
   auto page = fetch_page(shell_, *dialed.connection, request, shell_.process().now() + limit);
   if (!page) throw Refusal{"Unable to connect to the server: " + page.error(), 0, page.error()};

@@ -89,7 +89,7 @@ class DebugSession {
       }
       auto result =
           api::apply_strategic_merge(container, custom, *api::Schema::newest().find_type("core/v1.Container"));
-      if (!result) give_up(result.error().message);
+      if (!result) give_up(result.error().message());
       container = std::move(*result);
     }
   }

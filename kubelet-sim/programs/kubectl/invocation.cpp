@@ -130,7 +130,7 @@ std::vector<Target> Invocation::manifests() {
   }
   check_choice_of_objects(flags);
   const auto selector = api::parse_label_selector(flags.value("selector"));
-  if (!selector) give_up(selector.error().message);
+  if (!selector) give_up(selector.error().message());
   if (selector->is_everything()) return found;
   std::erase_if(found, [&](const Target& one) {
     const Json& labels = json_at(one.manifest, "metadata.labels");

@@ -94,7 +94,7 @@ Json as_typed(const Target& target) {
                         target.kind.api_version()));
   }
   auto decoded = api::decode_document(api::Schema::newest(), *known, target.manifest);
-  if (!decoded) give_up(decoded.error().message);
+  if (!decoded) give_up(decoded.error().message());
   add_go_zero_values(*known->type, decoded->object);
   return std::move(decoded->object);
 }

@@ -39,7 +39,7 @@ Json quantities_in_flag(const Flags& flags, const std::string& name) {
   Json pairs = pairs_in_flag(flags, name);
   for (Json& value : pairs) {
     const auto quantity = api::parse_quantity(value.get<std::string>());
-    if (!quantity) give_up(quantity.error().message);
+    if (!quantity) give_up(quantity.error().message());
     value = quantity->text();
   }
   return pairs;
@@ -55,7 +55,7 @@ Json selector_from_text(const std::string& text) {
   static const std::map<api::LabelOperator, std::string> kOperators = {
       {kIn, "In"}, {kNotIn, "NotIn"}, {kExists, "Exists"}, {kDoesNotExist, "DoesNotExist"}};
   const auto parsed = api::parse_label_selector(text);
-  if (!parsed) give_up(fmt::format("couldn't parse the selector string \"{}\": {}", text, parsed.error().message));
+  if (!parsed) give_up(fmt::format("couldn't parse the selector string \"{}\": {}", text, parsed.error().message()));
   if (text.contains("!=")) give_up("\"!=\" is not a valid label selector operator");
   std::string compact = "," + text;
   std::erase(compact, ' ');
@@ -117,7 +117,7 @@ Json patched_locally(const Target& target, const std::string& type, const Json& 
     return api::apply_strategic_merge(target.manifest, patch, *known->type);
   };
   auto result = apply();
-  if (!result) give_up(result.error().message);
+  if (!result) give_up(result.error().message());
   return std::move(*result);
 }
 

@@ -77,7 +77,7 @@ class Flunders {
                       const std::string& space) {
     if (url.has("watch")) return http::status_response(405, "MethodNotAllowed", "the simulated server has no watches");
     const auto selector = api::parse_label_selector(url.get("labelSelector"));
-    if (!selector) return http::status_response(400, "BadRequest", selector.error().message);
+    if (!selector) return http::status_response(400, "BadRequest", selector.error().message());
     Json items = Json::array();
     for (auto it = objects_.lower_bound(space); it != objects_.end() && it->first.starts_with(space);) {
       std::map<std::string, std::string> labels;

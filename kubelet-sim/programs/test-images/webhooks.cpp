@@ -68,7 +68,7 @@ http::Response test_webhook_page(const WebRequest& web) {
   web.process.work(kScanCost * 10 * std::ssize(web.request.body));
   const auto review = kRules ? api::parse_json(web.request.body) : failure(kRules.error());
   const auto answer = review ? answer_review(*kRules, web.path, *review) : failure(review.error());
-  if (!answer) return {answer.error().code, "text/plain", answer.error().message};
+  if (!answer) return {answer.error().code(), "text/plain", answer.error().message()};
   web.process.sleep(answer->delay);
   return {200, "application/json", api::json_text(answer->review)};
 }

@@ -77,7 +77,7 @@ Result<VersionedObject> in_version(const FieldManager& manager, VersionedObject 
 }
 
 Status failed_to(std::string_view step, const Status& why) {
-  return plain_error(fmt::format("failed to {}: {}", step, why.message));
+  return plain_error(fmt::format("failed to {}: {}", step, why.message()));
 }
 
 // The object before a write, in the other versions that its managers have used.
@@ -205,11 +205,11 @@ Result<json> prune_applied(const KindInfo& kind, json object, const FieldManager
   for (auto& [version, fields] : owned) {
     if (restored) restored = restore_owned(manager, version, std::move(fields), whole, pruned);
   }
-  if (!restored) return failure(plain_error("failed add back owned items: " + restored.error().message));
+  if (!restored) return failure(plain_error("failed add back owned items: " + restored.error().message()));
   const auto rest = in_version(manager, std::move(pruned), last.api_version);
   if (!rest) {
     const Status why = failed_to("convert pruned object to last applied version", rest.error());
-    return failure(plain_error("failed add back dangling items: " + why.message));
+    return failure(plain_error("failed add back dangling items: " + why.message()));
   }
   const FieldSet dropped = missing_fields(*merged, *rest).common_with(last_fields);
   auto result = in_version(manager, {merged->kind, without_fields(type, merged->object, dropped)}, kind.api_version());
@@ -247,7 +247,7 @@ Status conflict_status(const std::vector<Conflict>& conflicts) {
     for (const auto& field : one.fields) message += "\n- " + field;
   }
   Status status(409, "Conflict", std::move(message));
-  status.causes = std::move(causes);
+  status.causes() = std::move(causes);
   return status;
 }
 

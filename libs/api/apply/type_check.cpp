@@ -1,5 +1,6 @@
 // Implements check_types() (typed_fields.hpp), with the messages of structured-merge-diff.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <set>
 

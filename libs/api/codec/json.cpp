@@ -190,8 +190,8 @@ Result<Decoded> decode_object(const Schema& schema, const KindInfo& kind, std::s
                    fmt::format("json: cannot unmarshal {} into Go value of type {}", json_kind_name(*tree), kTypeMeta));
   }
   if (!tree) {
-    if (tree.error().code != 400) return std::unexpected(std::move(tree.error()));
-    const std::string why = "couldn't get version/kind; json parse error: " + tree.error().message;
+    if (tree.error().code() != 400) return std::unexpected(std::move(tree.error()));
+    const std::string why = "couldn't get version/kind; json parse error: " + tree.error().message();
     const bool is_options = kind.type->name.starts_with("meta/v1.");
     return failure(is_options ? bad_request(why) : unrecognized(kind, why, text));
   }
@@ -210,7 +210,7 @@ Result<Decoded> decode_document(const Schema& schema, const KindInfo& kind, json
   }
   if (auto quick = decode_quickly(kind, document)) return std::move(*quick);
   auto tree = to_tree(std::move(document));
-  if (!tree) return std::unexpected(cannot_be_handled(kind.kind, kind.version, kind, tree.error().message));
+  if (!tree) return std::unexpected(cannot_be_handled(kind.kind, kind.version, kind, tree.error().message()));
   return decode_tree(schema, kind, std::move(*tree), wording);
 }
 
@@ -224,7 +224,7 @@ Result<Decoded> decode_tree(const Schema& schema, const KindInfo& kind, JsonNode
   }
   auto decoded = decode_struct(*kind.type, std::move(document), wording);
   if (!decoded && wording != Wording::kRequest) return decoded;
-  if (!decoded) return failure(cannot_be_handled(*name, kind.version, kind, decoded.error().message));
+  if (!decoded) return failure(cannot_be_handled(*name, kind.version, kind, decoded.error().message()));
   decoded->object["apiVersion"] = std::move(*api_version);
   decoded->object["kind"] = std::move(*name);
   return decoded;

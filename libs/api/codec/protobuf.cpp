@@ -299,7 +299,7 @@ class Transcoder {
       values_ += part->bytes.size() / 2;
       if (!count()) return false;
       auto tree = parse_json_tree(part->bytes);
-      if (!tree) return fail(tree.error().message);
+      if (!tree) return fail(tree.error().message());
       if (depth + levels_of(*tree) > kMaxJsonDepth) return too_deep();
       out = std::move(*tree);
     }
@@ -348,11 +348,11 @@ Result<Decoded> decode_protobuf(const Schema& schema, const KindInfo& kind, std:
   }
   auto envelope = open_envelope(body);
   if (!envelope) {
-    return failure(unrecognized(kind, envelope.error().message, body));
+    return failure(unrecognized(kind, envelope.error().message(), body));
   }
   Transcoder transcoder;
   auto object = transcoder.run(*kind.type, envelope->raw);
-  if (!object) return failure(cannot_be_handled(kind.kind, kind.version, kind, object.error().message));
+  if (!object) return failure(cannot_be_handled(kind.kind, kind.version, kind, object.error().message()));
   if (!envelope->api_version.empty()) {
     object->add("apiVersion", JsonNode::make_string(std::move(envelope->api_version)));
   }

@@ -413,7 +413,7 @@ class StructDecoder {
     }
     auto quantity = parse_quantity(text);
     if (!quantity) {
-      fail(quantity.error().message);
+      fail(quantity.error().message());
       return json();
     }
     // In a ResourceList, amounts are rounded up to a thousandth.

@@ -396,7 +396,7 @@ std::optional<Refusal> find_json_beyond_limits(std::string_view text) {
   if (text.size() <= kMaxYamlValues) return std::nullopt;
   const auto tree = parse_json_tree(text.substr(0, kMaxJsonBytes));
   if (tree) return std::nullopt;
-  const std::string& message = tree.error().message;
+  const std::string& message = tree.error().message();
   if (message.ends_with("exceeded max depth")) return too_deep({1, 1});
   if (message.starts_with("more than")) return Refusal{{1, 1}, message};
   return std::nullopt;

@@ -170,7 +170,7 @@ std::string FeatureGates::metrics() const {
 
 std::string feature_gates_problem(std::string_view settings, KubernetesRelease release) {
   const auto gates = FeatureGates::parse(settings, release);
-  return gates ? "" : gates.error().message;
+  return gates ? "" : gates.error().message();
 }
 
 std::string apply_gates(std::string_view table, const FeatureGates& gates) {

@@ -2,6 +2,7 @@
 #include "libs/api/flags/real_flags.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -173,9 +174,9 @@ std::optional<int> parse_as(RealProgram program, CommandLine& line, int argc, ch
   const auto given = split_flags(std::vector<std::string>(argv + 1, argv + argc));
   const auto own = line.describe();
   const auto flags = node_mode() ? own_flags_on_node(program, own, given) : own_flags(program, own, given);
-  if (!flags) return line.refuse(flags.error().message);
+  if (!flags) return line.refuse(flags.error().message());
   if (const auto found = node_mode() ? check_idle_files(given) : Result<void>(); !found)
-    return line.refuse(found.error().message);
+    return line.refuse(found.error().message());
   auto words = flag_words(*flags);
   std::vector<char*> pointers{argv[0]};
   for (auto& word : words) pointers.push_back(word.data());

@@ -68,7 +68,7 @@ const SchemaPtr& Schema::of(KubernetesRelease release) {
   std::call_once(known.first, [&] {
     auto parsed = parse(embedded_tables(), FeatureGates(release));
     if (!parsed) {
-      std::fprintf(stderr, "built-in schema: %s\n", parsed.error().message.c_str());
+      std::fprintf(stderr, "built-in schema: %s\n", parsed.error().message().c_str());
       std::abort();
     }
     known.second = std::move(*parsed);

@@ -192,7 +192,7 @@ class TableParser {
   Result<void> add_rule(std::string_view text, bool is_for_field) {
     if (type_ == nullptr || (is_for_field && type_->fields.empty())) return error("a rule without a type or field");
     auto rule = parse_rule(text, tables_.rule_functions);
-    if (!rule) return error(rule.error().message);
+    if (!rule) return error(rule.error().message());
     auto& rules = is_for_field ? type_->fields.back().rules : type_->rules;
     rules.push_back(std::move(*rule));
     const auto field = is_for_field ? type_->fields.size() - 1 : kWholeStruct;

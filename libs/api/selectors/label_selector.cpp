@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "libs/api/field_error.hpp"
 #include "libs/api/names.hpp"
@@ -119,7 +120,7 @@ class Parser {
         return bad_label_selector(fmt::format("found '{}', expected: !, identifier, or 'end of string'", next.text));
       }
       auto requirement = parse_requirement();
-      if (!requirement) return bad_label_selector("unable to parse requirement: " + requirement.error().message);
+      if (!requirement) return bad_label_selector("unable to parse requirement: " + requirement.error().message());
       requirements.push_back(std::move(*requirement));
       Token after = take();
       if (after.kind == TokenKind::kEnd) return requirements;

@@ -2,6 +2,7 @@
 #include "libs/base/crypto/checksum.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <openssl/md5.h>
 #include <openssl/sha.h>
 

@@ -130,7 +130,7 @@ Value make_quantity(const Call& call) {
   const bool lacks_digits = !text.empty() && !is_digit(text[after_point]);
   if (lacks_digits) text.insert(number, "0");
   const auto parsed = api::parse_quantity(text);
-  if (!parsed) return Value::error(parsed.error().message);
+  if (!parsed) return Value::error(parsed.error().message());
   const std::size_t mark = text.find_first_of("eE");
   const bool has_exponent = parsed->format() == api::QuantityFormat::kDecimalExponent;
   if (has_exponent && !parse_int(text.substr(mark + 1))) return Value::error("unable to parse quantity's suffix");

@@ -1,5 +1,6 @@
 // Commands that print what their arguments say: echo, printf, seq, envsubst and the like.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,5 +1,6 @@
 // Commands that pass text on line by line: cat, tee, wc, cut, tr and their relatives.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,6 @@
 // Programs that run another command: shells, env, timeout, xargs, and those that only pass it on.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

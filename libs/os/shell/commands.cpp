@@ -2,6 +2,7 @@
 #include "libs/os/shell/commands.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "libs/base/text.hpp"
 #include "libs/os/images/contents.hpp"

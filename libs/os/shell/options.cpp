@@ -1,5 +1,6 @@
 // Reads a command line by the declarations of option_table.hpp. Declared in commands.hpp.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -54,7 +54,8 @@ class ScenarioRecording {
     if (is_done && !*is_done) is_done = record_on_cluster();
     if (const Status* error = program_error()) return failure(*error);
     if (!is_done)
-      return failure(is_done.error().code, is_done.error().reason, scenario_.name + ": " + is_done.error().message);
+      return failure(is_done.error().code(), is_done.error().reason(),
+                     scenario_.name + ": " + is_done.error().message());
     RecordedRun run = recorder_->finish(served_);
     run.failure = failure_;
     note_sides(run);

@@ -191,7 +191,7 @@ std::string recording_text(const SchedRecording& recording) {
 Result<SchedRecording> parse_recording(std::string_view text) {
   const std::string refusal = "not a recording of `kubeloop sched record`, or a damaged one";
   const auto parsed = api::parse_json_file(text);
-  if (!parsed) return failure(400, "BadRequest", refusal + ": " + parsed.error().message);
+  if (!parsed) return failure(400, "BadRequest", refusal + ": " + parsed.error().message());
   SchedRecording recording;
   try {
     const json& file = *parsed;
@@ -215,7 +215,7 @@ Result<SchedRecording> load_recording(const std::string& path) {
   if (!text) return failure(text.error());
   if (auto valid = check_utf8(*text, path); !valid) return failure(valid.error());
   auto recording = parse_recording(*text);
-  if (!recording) recording.error().message.insert(0, path + ": ");
+  if (!recording) recording.error().message().insert(0, path + ": ");
   return recording;
 }
 

@@ -28,7 +28,7 @@ std::string misspelling_in(const json& manifest, KubernetesRelease release) {
   if (manifest["apiVersion"] != kind->api_version())
     return manifest["apiVersion"] == "autoscaling/v1" ? "" : name + " needs the apiVersion " + kind->api_version();
   const auto decoded = api::decode_document(*api::Schema::of(release), *kind, manifest);
-  if (!decoded) return decoded.error().message;
+  if (!decoded) return decoded.error().message();
   if (decoded->warnings.empty()) return "";
   return fmt::format("{} {}: {}", name, apiserver::text_at(manifest["metadata"], "name"), decoded->warnings.front());
 }

@@ -228,21 +228,21 @@ class Play {
       const auto checked =
           co_await client_->raw("POST", path, "application/json", release.written.dump(), client::Cause());
       // The real cluster has other address and port ranges.
-      const std::string error = checked ? "" : checked.error().message;
+      const std::string error = checked ? "" : checked.error().message();
       const bool is_ours = one.kind() == "Service" &&
                            (error.contains("allocate") || error.contains("range") || error.contains("ipFamil"));
-      if (!is_ours && !checked && checked.error().code == 422)
-        co_return failure(400, "BadRequest", "--apply: " + checked.error().message);
+      if (!is_ours && !checked && checked.error().code() == 422)
+        co_return failure(400, "BadRequest", "--apply: " + checked.error().message());
       census_.note_release(release);
       nlohmann::json manifest = release.reduced;
       if (one.kind() == "ResourceQuota")
         manifest["spec"]["hard"] = lowered_limits(manifest, hidden_usage_[names_in_dump(manifest)]);
       const auto applied = co_await applier.apply(manifest);
-      if (!applied && applied.error().message.contains("exceeded quota")) {
-        answer_.problems.push_back("the API server rejects the manifests: " + applied.error().message);
+      if (!applied && applied.error().message().contains("exceeded quota")) {
+        answer_.problems.push_back("the API server rejects the manifests: " + applied.error().message());
         continue;
       }
-      if (!applied) co_return failure(400, "BadRequest", "--apply: " + applied.error().message);
+      if (!applied) co_return failure(400, "BadRequest", "--apply: " + applied.error().message());
       if (one.kind() == "ResourceQuota") co_await sleep_for(context_->env, 1s);  // until it has a status
     }
     co_return Result<void>();
@@ -281,7 +281,8 @@ class Play {
       const auto drained = co_await drain_node(context_->env, *client_, step, &goes_on);
       if (drained) continue;
       blocked = *name;
-      answer_.problems.push_back(fmt::format("the drain of {} does not finish: {}", blocked, drained.error().message));
+      answer_.problems.push_back(
+          fmt::format("the drain of {} does not finish: {}", blocked, drained.error().message()));
     }
     for (auto& [objection, pods] : budgets) {
       objection.blocks = std::ranges::any_of(

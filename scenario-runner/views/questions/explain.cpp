@@ -115,12 +115,12 @@ awaitable<Result<std::string>> explain_object(const AskedCluster& cluster, sched
     scheduler::Question asked = question;
     if (asked.output != "yaml") asked.output = "json";
     decision = co_await cluster.ask_scheduler(http::Request("GET", asked.target(scheduler::kExplainPath)));
-    if (!decision && decision.error().code == 404 && found->objects.empty()) {
+    if (!decision && decision.error().code() == 404 && found->objects.empty()) {
       const std::string hint = co_await workload_hint(cluster, client, question);
-      decision.error().message += hint;
+      decision.error().message() += hint;
     }
     if (!decision && (asks_scheduler || found->is_ready())) co_return decision;
-    if (!decision) cluster.note("note: " + decision.error().message);
+    if (!decision) cluster.note("note: " + decision.error().message());
     guesses = co_await ask_kubelet_for_guesses(cluster.hub, question.namespace_, question.pod);
   }
   if (found->objects.empty()) co_return failure(404, "NotFound", question.pod + " does not exist");

@@ -2,6 +2,7 @@
 #include "scenario-runner/views/story/plain_story.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -57,7 +57,7 @@ http::Response json_answer(std::string text) {
 }
 
 http::Response text_answer(const Result<std::string>& text) {
-  const nlohmann::json body = {{text ? "text" : "problem", text ? *text : text.error().message}};
+  const nlohmann::json body = {{text ? "text" : "problem", text ? *text : text.error().message()}};
   return json_answer(ascii_json(body));
 }
 

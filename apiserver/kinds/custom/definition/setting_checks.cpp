@@ -144,7 +144,7 @@ void check_selectable_fields(const Json& fields, const Json& schema, const std::
     const auto found = find_field(text, schema, Brackets::kRefused);
     if (text.empty() || !found) {
       errors.push_back(text.empty() ? field::required(at)
-                                    : field::invalid(at, text, "is an invalid path: " + found.error().message));
+                                    : field::invalid(at, text, "is an invalid path: " + found.error().message()));
       continue;
     }
     if (found->steps.front() == "metadata") {

@@ -49,7 +49,7 @@ std::optional<StatusCause> decode_embedded_metadata(Json& metadata, const Place&
     }
     metadata = std::move(decoded->object);
   } else if (malformed == Malformed::kFails) {
-    return api::field::invalid_text(place.text(), shown(metadata), decoded.error().message);
+    return api::field::invalid_text(place.text(), shown(metadata), decoded.error().message());
   } else {
     drop_malformed_metadata(metadata);
   }

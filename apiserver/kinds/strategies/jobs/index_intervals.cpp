@@ -2,7 +2,7 @@
 // sets share.
 #include "apiserver/kinds/strategies/jobs/jobs.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

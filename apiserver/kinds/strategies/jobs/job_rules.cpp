@@ -1,7 +1,7 @@
 // Functions that the schema's rules for Jobs call (see rule_functions.hpp): limits for jobs with many indexes,
 // managedBy, and the policies by which a job fails or succeeds before all its pods have finished. Source:
 // k8s.io/kubernetes/pkg/apis/batch/validation.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

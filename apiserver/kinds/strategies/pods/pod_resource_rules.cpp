@@ -2,6 +2,7 @@
 // defaults of the resources of a whole pod. Source: validateResourceRequirements, validatePodResources and
 // defaultPodRequests of Kubernetes.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <set>
 

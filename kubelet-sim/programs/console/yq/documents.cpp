@@ -157,7 +157,7 @@ const Node* Node::child(const jq::Value& key) const {
 Documents read_documents(jq::Values& values, const std::string& text, const std::string& name) {
   values.shell.scan(std::min(text.size(), api::kMaxYamlBytes) * kYamlScansPerByte);
   const auto parsed = api::parse_yaml(text, name);
-  if (!parsed) values.fail(fmt::format("bad file '{}': yaml: {}", name, parsed.error().message));
+  if (!parsed) values.fail(fmt::format("bad file '{}': yaml: {}", name, parsed.error().message()));
   NodeReader reader(values, text);
   Documents documents;
   for (const auto& document : *parsed) documents.roots.push_back(reader.read(document, document.value, ""));

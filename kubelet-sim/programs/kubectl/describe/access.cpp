@@ -142,7 +142,7 @@ void add_role_binding(Page& page, const Json& binding) {
 
 void add_signing_request(Page& page, const Json& request) {
   auto names = crypto::read_request_names(crypto::base64_decode(text_at(request, "spec.request")).value_or(""));
-  if (!names) give_up("Error parsing CSR: " + names.error().message);
+  if (!names) give_up("Error parsing CSR: " + names.error().message());
   page.add("Name:\t{name}\nLabels:\t{labels:commas|<none>}\nAnnotations:\t{annotations:commas|<none>}\n",
            json_at(request, "metadata"));
   page.add(kCreationLine, request);
