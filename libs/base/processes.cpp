@@ -11,11 +11,11 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
-#include <fstream>
 #include <sstream>
 
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/host_pipe.hpp"
+#include "libs/base/whole_files.hpp"
 
 namespace kubeloop {
 namespace {
@@ -34,9 +34,9 @@ struct ProcStat {
   std::uint64_t start_time = 0;
 };
 
+// "" if the process is gone, which can also happen between the opening and the reading.
 std::string read_proc_file(int pid, const char* file) {
-  std::ifstream in("/proc/" + std::to_string(pid) + "/" + file);
-  return std::string((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
+  return read_file("/proc/" + std::to_string(pid) + "/" + file).value_or("");
 }
 
 // Reads fields 3 (state), 9 (flags), 20 (threads) and 22 (start time) of /proc/PID/stat. The name in field 2 may

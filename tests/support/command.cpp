@@ -11,10 +11,11 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
 #include <regex>
 #include <string_view>
 #include <utility>
+
+#include "libs/base/whole_files.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -155,8 +156,7 @@ TemporaryFolder::~TemporaryFolder() {
 }
 
 std::string read_text(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  return std::string((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
+  return read_file(path).value_or("");
 }
 
 void write_text(const std::string& path, const std::string& text) {
