@@ -52,8 +52,8 @@ class BrokenFields(Case):
                 self.assertEqual(self.causes(application(name), code=0), [])
 
     def test_the_first_field_of_each_cause_is_the_broken_one(self):
-        for name in APPLICATIONS:
-            for path, value in BREAKS:
+        for turn, name in enumerate(APPLICATIONS):
+            for path, value in suite.sample_of(BREAKS, len(APPLICATIONS), turn):
                 with self.subTest(name=name, path=path, value=value):
                     objects = application(name)
                     broken = break_field(name, objects, path, value)

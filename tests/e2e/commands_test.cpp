@@ -11,6 +11,7 @@
 
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/effort.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -86,6 +87,8 @@ TEST_CASE("every scenario in real time") {
       names.push_back(entry.path().stem().string());
   }
   REQUIRE(names.size() >= 12);
+  std::ranges::sort(names);
+  names = sample_of(names, 4);
   std::vector<CommandResult> results(names.size());
   {
     std::atomic<std::size_t> next = 0;

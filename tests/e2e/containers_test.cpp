@@ -16,13 +16,11 @@ long peak_megabytes(int pid) {
 }
 
 TEST_CASE("kubectl works with the inside of containers, over SPDY and WebSockets") {
-  auto kubectls = find_kubectls();
+  auto kubectls = sample_kubectls();
   if (kubectls.empty()) {
     skip_test(kNoRecentKubectl);
     return;
   }
-  // The oldest one speaks SPDY, the newest one WebSockets.
-  if (!is_thorough() && kubectls.size() > 2) kubectls.erase(kubectls.begin() + 1, kubectls.end() - 1);
   for (const auto& kubectl : kubectls) {
     const RunningCluster cluster({"--store", "memory"});
     auto environment = cluster.home.environment();

@@ -124,7 +124,7 @@ void delete_all(Session& s) {
 }
 
 TEST_CASE("a session with every installed version of kubectl") {
-  auto kubectls = find_kubectls();
+  auto kubectls = sample_kubectls();
   if (kubectls.empty()) {
     skip_test(kNoRecentKubectl);
     return;

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "tests/support/command.hpp"
+#include "tests/support/effort.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -79,6 +80,12 @@ std::vector<Kubectl> find_kubectls() {
   for (auto& [version, kubectl] : by_version) all.push_back(std::move(kubectl));
   std::ranges::sort(all, {}, &Kubectl::minor);
   return all;
+}
+
+std::vector<Kubectl> sample_kubectls() {
+  auto kubectls = find_kubectls();
+  if (!is_thorough() && kubectls.size() > 2) kubectls.erase(kubectls.begin() + 1, kubectls.end() - 1);
+  return kubectls;
 }
 
 }  // namespace kubeloop::tests

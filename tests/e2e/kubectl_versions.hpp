@@ -14,5 +14,7 @@ struct Kubectl {
 };
 
 std::vector<Kubectl> find_kubectls();
+// The oldest, which speaks SPDY, and the newest, which speaks WebSockets; all of them in a thorough run.
+std::vector<Kubectl> sample_kubectls();
 
 }  // namespace kubeloop::tests

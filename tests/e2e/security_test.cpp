@@ -1,7 +1,7 @@
 // An administrator's work on a real cluster, with real kubectl: a new user from key to kubeconfig, the audit log of
 // that, and the encryption of Secrets from the first key to none.
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/e2e/kubectl_versions.hpp"
@@ -69,10 +69,9 @@ TEST_CASE("with every kubectl: a user gets a certificate and rights, is refused,
                       "--apiserver-flag", "audit-log-path=" + folder.path() + "/audit.log"})};
   REQUIRE_MESSAGE(shell.cluster.up.code == 0, shell.cluster.up.all());
   int number = 0;
-  auto kubectls = find_kubectls();
+  auto kubectls = sample_kubectls();
   if (kubectls.empty()) skip_test(kNoRecentKubectl);
   // The oldest version sends JSON and the newest protobuf. They stand for all, except in a thorough run.
-  if (!is_thorough() && kubectls.size() > 2) kubectls.erase(kubectls.begin() + 1, kubectls.end() - 1);
   for (const auto& kubectl : kubectls) {
     shell.kubectl = kubectl.path;
     shell.prelude = fmt::format("cd {}; U=jane{} RBAC=rbac.authorization.k8s.io", folder.path(), ++number);

@@ -228,7 +228,7 @@ void delete_in_every_way(Session& s) {
 }
 
 TEST_CASE("a long session of a typical user, with every installed kubectl version") {
-  auto kubectls = find_kubectls();
+  auto kubectls = sample_kubectls();
   if (kubectls.empty()) skip_test(kNoRecentKubectl);
   std::vector<std::unique_ptr<RunningCluster>> clusters;
   for (std::size_t i = 0; i < kubectls.size(); ++i) {

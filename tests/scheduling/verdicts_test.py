@@ -3,18 +3,18 @@ import collections
 import copy
 import json
 import lzma
-import os
 
 from clusters import CHECKOUT, kubeloop, write_list
 from small_cases import Case, main
+from suite import sample_of
 
 QUESTIONS = json.loads(lzma.decompress((CHECKOUT / "tests/golden/whatif_verdicts.json.xz").read_bytes()))["questions"]
-SAMPLE = QUESTIONS if os.environ.get("KUBELOOP_THOROUGH") == "1" else QUESTIONS[::3]
+SAMPLE = sample_of(QUESTIONS, 11)
 
 
 class Verdicts(Case):
     def test_the_last_applied_manifests_change_nothing_also_if_the_dump_has_forgotten_them(self):
-        for one in QUESTIONS[:40]:
+        for one in sample_of(QUESTIONS[:40], 5):
             objects = copy.deepcopy(one["dump"])
             applied = [json.loads(workload["metadata"]["annotations"].pop("kubectl.kubernetes.io/last-applied-configuration"))
                        for workload in objects if workload["kind"] in ("Deployment", "StatefulSet", "DaemonSet")]

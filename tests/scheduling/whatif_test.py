@@ -4,6 +4,7 @@ import json
 
 from clusters import kubeloop, thing
 from small_cases import Case, main, node, owned, pod
+from suite import IS_THOROUGH
 
 
 def deployment(name, replicas, cpu):
@@ -36,7 +37,11 @@ def pod_spec(manifest):
 
 
 class Asking(Case):
+    has_all_runs = IS_THOROUGH  # of the command's 16
+
     def ask(self, *words, code=0):
+        if not self.has_all_runs and "--plays=1" not in words:
+            words += ("--plays=3",)
         answer = json.loads(kubeloop("whatif", self.dump(self.objects), *words, "-o", "json", codes=(code,)))
         self.assertEqual(answer["works"], code == 0)
         return answer, {one["pod"].split("/")[1]: one for one in answer["pods"]}
@@ -80,6 +85,7 @@ class Releases(Asking):
         self.apply(self.web, code=4)
 
     def test_it_is_chance_which_of_two_old_pods_of_about_the_same_age_goes_first(self):
+        self.has_all_runs = True
         self.web["spec"]["strategy"] = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}
         self.objects[2:] = running(self.web, "a", "b")
         for one, time in zip(self.objects[-2:], ("2026-03-01T10:00:00Z", "2026-03-01T10:05:00Z"), strict=True):
@@ -289,6 +295,7 @@ class Nodes(Asking):
         self.assertIn("no controller", self.ask("--remove-node=c", code=4)[1]["lone"]["why"])
 
     def test_the_order_of_evictions_decides(self):
+        self.has_all_runs = True
         self.objects = [node("a", "5"), node("b", "3"), node("c", "2"), *running(deployment("big", 1, "3"), "a"),
                         *running(deployment("small", 1, "2"), "a")]
         self.assertTrue(self.ask("--remove-node=a", code=4)[0]["dependsOnChance"])

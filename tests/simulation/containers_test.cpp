@@ -45,7 +45,7 @@ std::string logs_of_all_pods(VirtualCluster& cluster) {
 // Also checks the verdict.
 std::string logs_after(const std::string& path, std::uint64_t seed) {
   auto scenario = load_scenario(path);
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   VirtualRunOptions options;
   options.seed = seed;
   options.detail = Detail::kSteps;
@@ -63,10 +63,11 @@ TEST_CASE("manifests act as their authors meant, and the same seed gives the sam
   auto files = find_scenario_files({source_folder() + "/tests/simulation/containers"});
   REQUIRE(files.has_value());
   CHECK(files->size() >= 80);
+  int runs = 0;
   for (const auto& file : *files) {
     for (std::uint64_t seed = 1; seed <= seed_count(); ++seed) {
       std::string first = logs_after(file.path, seed);
-      CHECK_MESSAGE(logs_after(file.path, seed) == first, file.path);
+      if (runs++ % effort(6, 1) == 0) CHECK_MESSAGE(logs_after(file.path, seed) == first, file.path);
     }
   }
 }

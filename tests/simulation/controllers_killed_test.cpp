@@ -226,7 +226,7 @@ void check_same_end(const std::string& name, const std::string& moment, const En
 }
 
 void kill_in_writes(const std::string& name, const Scenario& scenario, const Ending& reference) {
-  for (int write : some_or_all(reference.writes, 3)) {
+  for (int write : sample_of(some_or_all(reference.writes, 3), 3, 1)) {
     for (bool is_committed : {false, true}) {
       KillPlan plan = no_kill();
       plan.write = write;
@@ -240,7 +240,7 @@ void kill_in_writes(const std::string& name, const Scenario& scenario, const End
 
 // A run has thousands of steps: kills the controller manager at a few random ones.
 void kill_in_steps(const std::string& name, const Scenario& scenario, const Ending& reference) {
-  const std::uint64_t count = effort(2u, 10u);
+  const std::uint64_t count = effort(1u, 10u);
   std::uint64_t span = std::max<std::uint64_t>(1, reference.steps / count);
   Rng rng(count);
   for (std::uint64_t first = 1; first + span <= reference.steps + 1; first += span) {
@@ -253,7 +253,7 @@ void kill_in_steps(const std::string& name, const Scenario& scenario, const Endi
 
 void kill_everywhere(const std::string& name, const std::string& text) {
   auto parsed = parse_scenario(name, text);
-  REQUIRE_MESSAGE(parsed.has_value(), parsed.error().message);
+  REQUIRE_MESSAGE(parsed.has_value(), parsed.error().message());
   Scenario scenario = with_final_sleep(*parsed);
   Ending reference = run_and_kill(scenario, no_kill());
   REQUIRE_MESSAGE(reference.report.verdict == Verdict::kPassed, name, ": ", reference.report.message);

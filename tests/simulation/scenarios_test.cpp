@@ -27,7 +27,7 @@ std::vector<Scenario> all_virtual_scenarios(bool has_lessons = is_thorough()) {
   std::vector<Scenario> scenarios;
   for (const auto& file : *files) {
     auto scenario = load_scenario(file.path);
-    REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+    REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
     if (scenario->runs_in_virtual_time && (has_lessons || !is_lesson(*scenario)))
       scenarios.push_back(std::move(*scenario));
   }
@@ -55,13 +55,13 @@ TEST_CASE("all expected scenarios exist") {
 
 TEST_CASE("custom kinds work in every step, also with the names of built-in ones") {
   const auto scenario = load_scenario(source_folder() + "/tests/simulation/scenarios/custom-kinds.yaml");
-  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message);
+  REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
   const auto report = run_in_virtual_time(*scenario, VirtualRunOptions());
   CHECK_MESSAGE(report.verdict == Verdict::kPassed, report.message);
 }
 
 TEST_CASE("the same seed gives the same report") {
-  for (const auto& scenario : all_virtual_scenarios()) {
+  for (const auto& scenario : sample_of(all_virtual_scenarios(), 6, 1)) {
     for (std::uint64_t seed = 1; seed <= seed_count(); ++seed) {
       VirtualRunOptions options;
       options.seed = seed;
@@ -87,6 +87,7 @@ TEST_CASE("other seeds give other histories") {
 }
 
 TEST_CASE("every scenario passes with tasks in shuffled order") {
+  int runs = 0;
   for (const auto& scenario : all_virtual_scenarios(true)) {
     for (std::uint64_t shuffle = 1; shuffle <= seed_count(); ++shuffle) {
       VirtualRunOptions options;
@@ -94,6 +95,7 @@ TEST_CASE("every scenario passes with tasks in shuffled order") {
       options.shuffle_seed = shuffle;
       RunReport report = run_in_virtual_time(scenario, options);
       CHECK_MESSAGE(report.verdict == Verdict::kPassed, repro(scenario, options), ": ", report.message);
+      if (runs++ % effort(6, 1) != 0) continue;
       bool is_same = run_in_virtual_time(scenario, options).history == report.history;
       CHECK_MESSAGE(is_same, repro(scenario, options), " --twice");
     }

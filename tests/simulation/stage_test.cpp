@@ -8,6 +8,7 @@
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scenario-runner/views/stage/printed_row.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/effort.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -47,7 +48,7 @@ void check_last_picture(const RunReport& report, const StoredObjects& stored) {
 TEST_CASE("the last picture of every scenario shows what the store holds") {
   const auto files = find_scenario_files({source_folder() + "/scenarios"});
   REQUIRE(files.has_value());
-  for (const auto& file : *files) {
+  for (const auto& file : sample_of(*files, 6, 3)) {
     const auto scenario = load_scenario(file.path);
     REQUIRE(scenario.has_value());
     if (!scenario->runs_in_virtual_time) continue;

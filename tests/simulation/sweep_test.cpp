@@ -32,7 +32,7 @@ Loaded all_combinations(bool has_lessons = is_thorough()) {
     std::string file = path.substr(source_folder().size() + 1);
     if (!has_lessons && file.starts_with("scenarios/lessons/")) continue;
     auto combinations = load_scenarios(path, {});
-    REQUIRE_MESSAGE(combinations.has_value(), combinations.error().message);
+    REQUIRE_MESSAGE(combinations.has_value(), combinations.error().message());
     for (auto& scenario : *combinations) {
       if (!scenario.runs_in_virtual_time) continue;
       loaded.files.push_back(file);
@@ -54,9 +54,11 @@ std::string repeating_command(const Loaded& loaded, const SweepOptions& options,
   return command;
 }
 
-void check_all_pass(const SweepOptions& options, bool has_lessons = is_thorough()) {
+// `turn` is from 0 to 5, and chooses the sample.
+void check_all_pass(const SweepOptions& options, std::size_t turn, bool has_lessons = is_thorough()) {
   auto loaded = all_combinations(has_lessons);
   REQUIRE(loaded.scenarios.size() >= 15);
+  loaded = {sample_of(loaded.files, 6, turn), sample_of(loaded.scenarios, 6, turn)};
   auto result = sweep(loaded.scenarios, options, nullptr);
   REQUIRE(result.has_value());
   CHECK(result->runs == loaded.scenarios.size() * options.seeds);
@@ -75,20 +77,20 @@ SweepOptions with_faults(std::uint64_t seeds) {
 }
 
 TEST_CASE("all scenarios pass with random faults") {
-  check_all_pass(with_faults(seed_count(1, 6)), true);
+  check_all_pass(with_faults(seed_count(1, 6)), 0, true);
 }
 
 TEST_CASE("all scenarios pass with random faults and a random order of tasks") {
   auto options = with_faults(seed_count(1, 6));
   options.shuffles = true;
-  check_all_pass(options);
+  check_all_pass(options, 2);
 }
 
 TEST_CASE("all scenarios pass with random faults over HTTP, and a repeated run gives the same report") {
   auto options = with_faults(seed_count(1, 2));
   options.fidelity = Fidelity::kWire;
   options.is_twice = true;
-  check_all_pass(options);
+  check_all_pass(options, 4);
 }
 
 // What a run has committed, in order, and its final state.

@@ -33,4 +33,14 @@ inline std::vector<int> some_or_all(int last, int some) {
   return out;
 }
 
+// Every `step`th of the cases, from the one at `first`; all of them in a thorough run. Tests of the same cases begin at
+// different ones.
+template <class T>
+std::vector<T> sample_of(std::vector<T> cases, std::size_t step, std::size_t first = 0) {
+  if (is_thorough()) return cases;
+  std::vector<T> sample;
+  for (std::size_t i = first; i < cases.size(); i += step) sample.push_back(std::move(cases[i]));
+  return sample;
+}
+
 }  // namespace kubeloop

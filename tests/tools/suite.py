@@ -1,14 +1,29 @@
 """Runs the tests of a Python file as one suite of ctest, and reports skipped tests as tests/support/skip.hpp does."""
+import os
 import pathlib
 import sys
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SKIPPED_EXIT_CODE = 77
+IS_THOROUGH = os.environ.get("KUBELOOP_THOROUGH") == "1"
+
+
+def sample_of(cases, step, first=0):
+    """Every `step`th of the cases, from the one at `first`; all of them in a thorough run."""
+    return cases if IS_THOROUGH else cases[first::step]
+
+
+class PartLoader(unittest.TestLoader):
+    """With SUITE_PART=2/3, loads the second of every three tests of a class, so that a long suite can use three cores."""
+
+    def getTestCaseNames(self, case):
+        part, parts = map(int, os.environ.get("SUITE_PART", "1/1").split("/"))
+        return super().getTestCaseNames(case)[part - 1::parts]
 
 
 def main():
-    result = unittest.main(exit=False).result
+    result = unittest.main(exit=False, testLoader=PartLoader()).result
     for test, reason in result.skipped:
         print(f"skipped: {test.id().removeprefix('__main__.')}: {reason}")
     if not result.wasSuccessful():
