@@ -15,7 +15,7 @@ project(kubeloop CXX C)
 
 option(KUBELOOP_TESTS "build the tests too" OFF)
 option(KUBELOOP_COVERAGE "count which lines run; needs clang" OFF)
-set(KUBELOOP_UNIT 72 CACHE STRING "how many source files are compiled at once, at most")
+set(KUBELOOP_UNIT 160 CACHE STRING "how many source files are compiled at once, at most")
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -26,7 +26,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
-# The optimisation is chosen for each target (cmake/compile.cmake).
+# The optimisation is chosen for each target (cmake/libraries.cmake).
 set(CMAKE_CXX_FLAGS_RELEASE "-DNDEBUG")
 if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
   set(has_sanitizers ON)
@@ -57,80 +57,20 @@ if(EMSCRIPTEN)
   include(cmake/wasm_dependencies.cmake)
 else()
   include(cmake/dependencies.cmake)
-  include(cmake/cold_code.cmake)
 endif()
-kubeloop_precompile(base libs/base/precompiled.hpp ${KUBELOOP_OPTIMISE})
-if(NOT EMSCRIPTEN)
-  kubeloop_precompile(unoptimised libs/client/precompiled.hpp)
-endif()
-if(KUBELOOP_OPTIMISE)
-  kubeloop_precompile(client libs/client/precompiled.hpp ${KUBELOOP_OPTIMISE})
-endif()
-
-# These two files are separate libraries, because tests of other libraries use them without the rest of clusters/.
-set(virtual_time clusters/sim_loop.cpp)
-set(power_loss clusters/faults/sqlite_power_loss_vfs.cpp)
-
-# kubeloop_library(name folder [dependencies...]): every .cpp file in the folder except main.cpp and the two above.
-function(kubeloop_library name folder)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp)
-  list(REMOVE_ITEM sources ${CMAKE_SOURCE_DIR}/${folder}/main.cpp ${CMAKE_SOURCE_DIR}/${virtual_time}
-       ${CMAKE_SOURCE_DIR}/${power_loss})
-  if(EMSCRIPTEN)
-    list(FILTER sources EXCLUDE REGEX "/(${KUBELOOP_NATIVE_ONLY})")
-  endif()
-  # Files with planted mistakes (libs/base/planted.hpp) are compiled separately from the others, because the tests
-  # compile them a second time.
-  set(planted "")
-  foreach(file IN LISTS sources)
-    file(STRINGS ${file} uses REGEX "is_planted\\(" LIMIT_COUNT 1)
-    if(uses)
-      list(APPEND planted ${file})
-    endif()
-  endforeach()
-  if(planted)
-    list(REMOVE_ITEM sources ${planted})
-  endif()
-  set(cold ${sources})
-  list(FILTER cold INCLUDE REGEX "${KUBELOOP_COLD}")
-  list(FILTER sources EXCLUDE REGEX "${KUBELOOP_COLD}")
-  kubeloop_units(units ${name} ${KUBELOOP_HOT_UNIT} ${sources})
-  kubeloop_units(planted_units ${name}_planted ${KUBELOOP_UNIT} ${planted})
-  set_property(GLOBAL APPEND PROPERTY KUBELOOP_PLANTED ${planted_units})
-  list(APPEND units ${planted_units})
-  if(cold)
-    kubeloop_units(cold_units ${name}_cold ${KUBELOOP_COLD_UNIT} ${cold})
-    add_library(${name}_cold OBJECT ${cold_units})
-    target_link_libraries(${name}_cold PRIVATE ${ARGN})
-    kubeloop_use_precompiled(${name}_cold unoptimised)
-    list(APPEND units $<TARGET_OBJECTS:${name}_cold>)
-  endif()
-  kubeloop_objects(${name} "${units}" ${ARGN})
-endfunction()
-
-# kubeloop_objects(name sources [dependencies...]): a library with exactly these sources.
-function(kubeloop_objects name sources)
-  add_library(${name} STATIC ${sources})
-  target_include_directories(${name} PUBLIC ${CMAKE_SOURCE_DIR})
-  target_link_libraries(${name} PUBLIC ${ARGN})
-  if("${ARGN}" MATCHES "kubeloop_(client|scheduler|clusters|scenario_runner|lab_runner)")
-    kubeloop_compile_optimised(${name} client)
-  else()
-    kubeloop_compile_optimised(${name} base)
-  endif()
-endfunction()
+include(cmake/precompile.cmake)
+include(cmake/libraries.cmake)
 
 # kubeloop_program(name library malloc): the program with name/main.cpp, linked with these libraries.
 function(kubeloop_program name library malloc)
   add_executable(${name} ${name}/main.cpp)
-  target_link_libraries(${name} PRIVATE ${library} ${malloc})
-  kubeloop_use_precompiled(${name} unoptimised)
-  kubeloop_link_optimised_first(${name} ${library})
+  kubeloop_link(${name} cold ${library} ${malloc})
 endfunction()
 
 kubeloop_library(kubeloop_base libs/base Threads::Threads fmt::fmt spdlog::spdlog OpenSSL::Crypto)
-kubeloop_objects(kubeloop_sim_loop ${virtual_time} kubeloop_base)
-kubeloop_objects(kubeloop_power_loss ${power_loss} kubeloop_base SQLite::SQLite3)
+# These two files are separate libraries, because tests of other libraries use them without the rest of clusters/.
+kubeloop_library(kubeloop_sim_loop clusters/sim_loop.cpp kubeloop_base)
+kubeloop_library(kubeloop_power_loss clusters/faults/sqlite_power_loss_vfs.cpp kubeloop_base SQLite::SQLite3)
 # A faster malloc, with large pages for virtual time and without for the daemons. The sanitizers bring their own.
 foreach(name malloc daemon_malloc)
   add_library(kubeloop_${name} INTERFACE)
@@ -152,8 +92,8 @@ kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_admission SQ
 kubeloop_library(kubeloop_scheduler scheduler kubeloop_client kubeloop_cel)
 kubeloop_library(kubeloop_controller_manager controller-manager kubeloop_client kubeloop_admission)
 kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client kubeloop_cel kubeloop_os)
-kubeloop_library(kubeloop_clusters clusters kubeloop_apiserver kubeloop_scheduler kubeloop_controller_manager
-                 kubeloop_kubelet_sim kubeloop_sim_loop kubeloop_power_loss kubeloop_cel)
+kubeloop_library(kubeloop_clusters clusters kubeloop_kubelet_sim kubeloop_apiserver kubeloop_scheduler
+                 kubeloop_controller_manager kubeloop_sim_loop kubeloop_power_loss kubeloop_cel)
 kubeloop_library(kubeloop_scenario_runner scenario-runner kubeloop_clusters)
 kubeloop_library(kubeloop_lab_runner lab-runner kubeloop_scenario_runner)
 
@@ -182,7 +122,6 @@ include(cmake/install.cmake)
 
 enable_testing()
 if(KUBELOOP_TESTS)
-  kubeloop_precompile(tests tests/support/precompiled.hpp -O0)
   add_subdirectory(tests)
 else()
   # Without any test, ctest would report success.

@@ -130,7 +130,7 @@ endif()
 target_link_libraries(kubeloop_re2 INTERFACE ${RE2_LIBRARY} ${re2_module_LINK_LIBRARIES})
 
 # Debian's static library, or else any. docs/decisions/0005-jemalloc.md says what it gains.
-find_library(JEMALLOC NAMES jemalloc_pic jemalloc)
+find_library(JEMALLOC NAMES jemalloc_pic jemalloc NAMES_PER_DIR)
 if(NOT JEMALLOC)
   message(STATUS "jemalloc was not found: runs in virtual time will be somewhat slower")
 endif()

@@ -10,7 +10,10 @@ endforeach()
 
 add_executable(engine $<TARGET_OBJECTS:kubeloop_playground>)
 target_link_libraries(engine PRIVATE kubeloop_lab_runner)
-kubeloop_link_optimised_first(engine kubeloop_apiserver WITHOUT kubeloop_cel)
+# The linker takes the first copy of a template, which should be a fast one.
+foreach(library base http api apiserver)
+  target_link_options(engine PRIVATE $<TARGET_OBJECTS:kubeloop_${library}>)
+endforeach()
 set_target_properties(engine PROPERTIES SUFFIX .mjs)
 # These passes remove what the conversion to 32-bit memory leaves. Binaryen's whole -Os would take much longer.
 set(passes duplicate-function-elimination,optimize-instructions,simplify-locals,vacuum,reorder-functions)

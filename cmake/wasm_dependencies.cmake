@@ -5,13 +5,14 @@ add_compile_definitions(BOOST_HAS_PTHREADS FMT_HEADER_ONLY SPDLOG_FMT_EXTERNAL)
 add_compile_options(-Wno-unused-command-line-argument -includeplayground/platform/libcxx_gaps.hpp)
 
 # Every byte is downloaded, so all code is optimised for size; some more so in playground.cmake.
-set(KUBELOOP_OPTIMISE -Os)
-set(KUBELOOP_COLD "^$")
+add_compile_options(-Os)
+set(KUBELOOP_OPTIMISE "")
+set(KUBELOOP_HOT_FILES "")
+set(KUBELOOP_COMPILER_PREFIX ${CMAKE_SOURCE_DIR}/cmake/wasm_compile)
 if(CCACHE)
-  list(INSERT CMAKE_CXX_COMPILER_LAUNCHER -1 CCACHE_COMPILERTYPE=clang
-       CCACHE_PREFIX=${CMAKE_SOURCE_DIR}/cmake/wasm_compile)
+  list(INSERT CMAKE_CXX_COMPILER_LAUNCHER -1 CCACHE_COMPILERTYPE=clang CCACHE_PREFIX=${KUBELOOP_COMPILER_PREFIX})
 else()
-  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_SOURCE_DIR}/cmake/wasm_compile)
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${KUBELOOP_COMPILER_PREFIX})
 endif()
 
 foreach(target Threads::Threads fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json)

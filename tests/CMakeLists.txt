@@ -1,17 +1,28 @@
 # The files tests/<component>/*_test.cpp form one program, test_<component>. It links the libraries that this component
 # may use, and virtual time.
+# Tests are cold code: they take little of the time when they run.
 
-# Tests are compiled without optimisation: they are a third of the code, but take little of the time when they run.
-function(kubeloop_compile_tests name)
-  target_compile_options(${name} PRIVATE -O0)
-  kubeloop_use_precompiled(${name} tests)
+# ./check leaves these suites to CI, which runs them if their inputs have changed: they take long, or need what
+# `tools/install_packages --ci` installs.
+set(left_to_ci e2e/html_page stage/live stage/recording tools/benchmark tools/coverage tools/lint
+               e2e/beside_kubectl e2e/kubectl_reading e2e/kubectl_writing
+               persistence/crash_life persistence/crash_snapshots persistence/crash_labs)
+
+# kubeloop_suite(name label command...)
+function(kubeloop_suite name labels)
+  if(name IN_LIST left_to_ci)
+    set(launcher ${CMAKE_SOURCE_DIR}/.ci/if_changed ${name})
+    list(APPEND labels ci)
+  endif()
+  add_test(NAME ${name} COMMAND ${launcher} ${ARGN})
+  set_tests_properties(${name} PROPERTIES LABELS "${labels}" COST 100)
 endfunction()
 
 add_library(kubeloop_test_main STATIC support/doctest_main.cpp support/command.cpp support/folders.cpp
             support/etcd_process.cpp)
 target_include_directories(kubeloop_test_main PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(kubeloop_test_main PUBLIC kubeloop_base)
-kubeloop_compile_tests(kubeloop_test_main)
+kubeloop_compile(kubeloop_test_main cold kubeloop_base)
 set_property(SOURCE support/folders.cpp PROPERTY COMPILE_DEFINITIONS KUBELOOP_SOURCE_DIR="${CMAKE_SOURCE_DIR}"
              KUBELOOP_BIN_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
@@ -19,13 +30,9 @@ function(kubeloop_test_program folder)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp)
   list(REMOVE_ITEM sources ${CMAKE_CURRENT_SOURCE_DIR}/storage/kill_writer.cpp)
   string(REPLACE "-" "_" name test_${folder})
-  kubeloop_units(units ${name} ${KUBELOOP_UNIT} ${sources})
+  kubeloop_units(units ${name} ${sources})
   add_executable(${name} ${units})
-  target_link_libraries(${name} PRIVATE kubeloop_test_main ${ARGN})
-  kubeloop_compile_tests(${name})
-  if(NOT folder STREQUAL simulation)
-    kubeloop_link_optimised_first(${name} "${ARGN}")
-  endif()
+  kubeloop_link(${name} cold ${ARGN} kubeloop_test_main)
 endfunction()
 
 # kubeloop_test(folder libraries...): one program, one suite.
@@ -43,23 +50,26 @@ function(kubeloop_long_test folder)
   foreach(file IN LISTS files)
     get_filename_component(suite ${file} NAME_WE)
     string(REPLACE "_test" "" suite ${suite})
-    add_test(NAME ${folder}/${suite} COMMAND ${name} "--source-file=*/${suite}_test.cpp")
-    set_tests_properties(${folder}/${suite} PROPERTIES LABELS ${folder} COST 100)
+    kubeloop_suite(${folder}/${suite} ${folder} $<TARGET_FILE:${name}> "--source-file=*/${suite}_test.cpp")
   endforeach()
 endfunction()
 
 # Compiles the files with planted mistakes a second time, now with the mistakes (support/planted.hpp).
-get_property(planted_units GLOBAL PROPERTY KUBELOOP_PLANTED)
-add_library(kubeloop_mistakes OBJECT ${planted_units} support/planted.cpp)
-target_compile_definitions(kubeloop_mistakes PRIVATE KUBELOOP_PLANTS_MISTAKES)
-target_link_libraries(kubeloop_mistakes PRIVATE kubeloop_apiserver kubeloop_client)
-kubeloop_compile_optimised(kubeloop_mistakes client)
-
-# Links these files instead of those of the libraries.
-function(kubeloop_link_with_mistakes name)
-  kubeloop_link_optimised_first(${name} kubeloop_scenario_runner WITHOUT _planted/)
-  target_link_libraries(${name} PRIVATE kubeloop_mistakes)
-endfunction()
+add_library(kubeloop_mistakes INTERFACE)
+add_library(mistake_switch OBJECT support/planted.cpp)
+target_include_directories(mistake_switch PRIVATE ${CMAKE_SOURCE_DIR})
+target_sources(kubeloop_mistakes INTERFACE $<TARGET_OBJECTS:mistake_switch>)
+kubeloop_libraries_below(libraries kubeloop_clusters)
+foreach(library IN LISTS libraries)
+  get_property(units TARGET ${library} PROPERTY PLANTED_UNITS)
+  if(units)
+    add_library(${library}_mistakes OBJECT ${units})
+    target_compile_definitions(${library}_mistakes PRIVATE KUBELOOP_PLANTS_MISTAKES)
+    target_link_libraries(${library}_mistakes PRIVATE ${library})
+    kubeloop_compile(${library}_mistakes cold ${library})
+    target_sources(kubeloop_mistakes INTERFACE $<TARGET_OBJECTS:${library}_mistakes>)
+  endif()
+endforeach()
 
 kubeloop_test(base kubeloop_sim_loop)
 kubeloop_test(http kubeloop_http kubeloop_sim_loop)
@@ -80,28 +90,22 @@ kubeloop_long_test(scenario-runner kubeloop_scenario_runner)
 kubeloop_test(lab-runner kubeloop_lab_runner)
 kubeloop_test(kubeloop kubeloop_cli)
 target_sources(test_kubeloop PRIVATE scenario-runner/json_schema.cpp)
-kubeloop_long_test(simulation kubeloop_scenario_runner kubeloop_malloc)
-kubeloop_link_with_mistakes(test_simulation)
+kubeloop_long_test(simulation kubeloop_scenario_runner kubeloop_malloc kubeloop_mistakes)
 kubeloop_long_test(e2e kubeloop_scenario_runner)
 add_executable(kubeloop-with-mistakes ${CMAKE_SOURCE_DIR}/kubeloop/main.cpp)
-target_link_libraries(kubeloop-with-mistakes PRIVATE kubeloop_cli kubeloop_malloc)
-kubeloop_use_precompiled(kubeloop-with-mistakes unoptimised)
-kubeloop_link_with_mistakes(kubeloop-with-mistakes)
+kubeloop_link(kubeloop-with-mistakes cold kubeloop_cli kubeloop_malloc kubeloop_mistakes)
 add_dependencies(test_e2e apiserver scheduler controller-manager kubelet-sim kubeloop kubeloop-with-mistakes)
 
 # The program that the storage tests kill.
 add_executable(kill_writer storage/kill_writer.cpp)
-target_link_libraries(kill_writer PRIVATE kubeloop_apiserver)
-kubeloop_compile_optimised(kill_writer base)
+kubeloop_link(kill_writer cold kubeloop_apiserver)
 add_dependencies(test_storage kill_writer)
 
 # Benchmarks: `ninja -C build benchmarks` builds them, nothing runs them by itself.
 add_custom_target(benchmarks)
 function(kubeloop_benchmark name)
   add_executable(${name} EXCLUDE_FROM_ALL bench/${name}.cpp)
-  target_link_libraries(${name} PRIVATE ${ARGN})
-  kubeloop_compile_optimised(${name} client)
-  kubeloop_link_optimised_first(${name} "${ARGN}")
+  kubeloop_link(${name} hot ${ARGN})
   add_dependencies(benchmarks ${name})
 endfunction()
 kubeloop_benchmark(store_bench kubeloop_apiserver)
@@ -116,40 +120,43 @@ kubeloop_benchmark(schedule_bench kubeloop_scheduler)
 file(GLOB fuzz_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/*.cpp)
 add_executable(fuzz_apiserver EXCLUDE_FROM_ALL ${fuzz_sources} support/command.cpp support/folders.cpp
                ${CMAKE_SOURCE_DIR}/clusters/launcher/process.cpp)
-target_link_libraries(fuzz_apiserver PRIVATE kubeloop_api kubeloop_malloc)
-kubeloop_compile_optimised(fuzz_apiserver base)
+kubeloop_link(fuzz_apiserver hot kubeloop_api kubeloop_malloc)
 add_dependencies(fuzz_apiserver apiserver)
 
 # The fuzzer of the simulated shell; .ci/run builds it, and .ci/nightly with the sanitizers.
 add_executable(fuzz_shell EXCLUDE_FROM_ALL fuzz-shell/main.cpp)
-target_link_libraries(fuzz_shell PRIVATE kubeloop_kubelet_sim kubeloop_sim_loop)
-kubeloop_compile_optimised(fuzz_shell base)
-kubeloop_link_optimised_first(fuzz_shell kubeloop_kubelet_sim)
+kubeloop_link(fuzz_shell cold kubeloop_kubelet_sim kubeloop_sim_loop)
 
 # The fuzzer of the schemas of custom kinds; .ci/nightly builds it with the sanitizers.
 add_executable(fuzz_schemas EXCLUDE_FROM_ALL fuzz-schemas/main.cpp fuzz/change_json.cpp apiserver/random_schemas.cpp)
-target_link_libraries(fuzz_schemas PRIVATE kubeloop_apiserver)
-kubeloop_compile_optimised(fuzz_schemas base)
+kubeloop_link(fuzz_schemas hot kubeloop_apiserver)
 
 # The fuzzer of the parsers, only with the preset `fuzz`.
 if(CMAKE_CXX_FLAGS_DEBUG MATCHES "fuzzer-no-link")
   add_executable(fuzz_parsers EXCLUDE_FROM_ALL fuzz-parsers/main.cpp cel/random_expressions.cpp)
-  target_link_libraries(fuzz_parsers PRIVATE kubeloop_apiserver kubeloop_sim_loop)
+  kubeloop_link(fuzz_parsers hot kubeloop_apiserver kubeloop_sim_loop)
   target_link_options(fuzz_parsers PRIVATE -fsanitize=fuzzer)
-  kubeloop_compile_optimised(fuzz_parsers base)
 endif()
 
 # kubeloop_script_test(suite [FILE file] [ARGS arguments...] [ENVIRONMENT variables...]): a suite in Python that runs the
-# programs. Its file is <suite>_test.py, unless another is named.
-set(python_tests Python3::Interpreter -B -W ignore)
+# programs. Its file is <suite>_test.py, unless another is named. A long suite runs in parts: SUITE, SUITE/2 and SUITE/3.
+set(long_suites diagnosis released/formats scheduling/whatif)
+set(python_tests ${Python3_EXECUTABLE} -B -W ignore)
 function(kubeloop_script_test suite)
   cmake_parse_arguments(PARSE_ARGV 1 "" "" FILE "ARGS;ENVIRONMENT")
   if(NOT _FILE)
     set(_FILE ${suite}_test.py)
   endif()
-  add_test(NAME ${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/${_FILE} ${_ARGS})
   list(APPEND _ENVIRONMENT KUBELOOP=$<TARGET_FILE:kubeloop> APISERVER=$<TARGET_FILE:apiserver>)
-  set_tests_properties(${suite} PROPERTIES LABELS e2e COST 100 ENVIRONMENT "${_ENVIRONMENT}")
+  set(parts 1)
+  if(suite IN_LIST long_suites)
+    set(parts 3)
+  endif()
+  foreach(part RANGE 1 ${parts})
+    string(REGEX REPLACE "/1$" "" name ${suite}/${part})
+    kubeloop_suite(${name} e2e ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/${_FILE} ${_ARGS})
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT "${_ENVIRONMENT};SUITE_PART=${part}/${parts}")
+  endforeach()
 endfunction()
 
 # `./check GROUP` builds the target test_GROUP.
@@ -163,7 +170,7 @@ endforeach()
 file(GLOB suites CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tools/*_test.py)
 list(TRANSFORM suites REPLACE _test.py "")
 foreach(suite IN LISTS suites)
-  add_test(NAME ${suite} COMMAND ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
+  kubeloop_suite(${suite} tools ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
 endforeach()
 
 file(GLOB suites CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} e2e/*_test.py etcd/*_test.py
@@ -175,8 +182,6 @@ foreach(suite IN LISTS suites)
 endforeach()
 kubeloop_script_test(scheduling/mutants ARGS Configurations)
 kubeloop_script_test(diagnosis FILE diagnosis/diagnosis_test.py)
-# These play hundreds of clusters, one after the other. Beside suites of many processes they get a fifth of a core.
-set_tests_properties(scheduling/verdicts scheduling/whatif diagnosis PROPERTIES COST 300 TIMEOUT 2400)
 
 add_test(NAME authentication COMMAND ${python_tests} -m unittest credentials_test hostile_test)
 set_tests_properties(authentication PROPERTIES LABELS e2e ENVIRONMENT
@@ -203,7 +208,9 @@ foreach(lab IN LISTS labs_on_daemons)
   add_test(NAME labs/daemons/${lab} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/lint_lab ${CMAKE_SOURCE_DIR}/labs/${lab})
   list(APPEND labs labs/daemons/${lab})
 endforeach()
-set_tests_properties(${labs} PROPERTIES LABELS e2e ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+set_tests_properties(${labs} PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
+# The sample for ./check.
+set_tests_properties(labs/back-up-etcd labs/services-do-not-answer PROPERTIES LABELS e2e)
 # It has the most solutions, and runs five clusters at once, so it needs a larger share of the CPU.
 set_tests_properties(labs/daemons/audit-log-shows-passwords PROPERTIES PROCESSORS 4)
 
@@ -216,12 +223,6 @@ foreach(cases Life Snapshots Labs)
   kubeloop_script_test(${suite} FILE persistence/crash_test.py ARGS ${cases} ENVIRONMENT ${faulty_disk})
 endforeach()
 
-# ./check leaves these to CI: the labs and the crash tests take long, and the others need what
-# `tools/install_packages --ci` installs.
-set_property(TEST ${labs} e2e/html_page stage/live stage/recording tools/benchmark tools/coverage tools/lint
-             e2e/beside_kubectl e2e/kubectl_reading e2e/kubectl_writing
-             persistence/crash_life persistence/crash_snapshots persistence/crash_labs APPEND PROPERTY LABELS ci)
-
 # These start clusters on the default port, which another one could take while their API server restarts.
 set_tests_properties(e2e/cluster_life e2e/commands e2e/kubeconfig e2e/ports e2e/restart etcd/cluster
                      e2e/tutorials PROPERTIES RESOURCE_LOCK port-6443)
@@ -230,12 +231,12 @@ set_tests_properties(e2e/cluster_life e2e/commands e2e/kubeconfig e2e/ports e2e/
 get_directory_property(suites TESTS)
 set_tests_properties(${suites} PROPERTIES SKIP_RETURN_CODE 77)
 
-# Where tools/install_packages puts the programs that the machine lacks.
+# Where tools/install_packages puts the programs that the machine lacks. With GOGC, kubectl needs less CPU.
 set(user_cache "$ENV{XDG_CACHE_HOME}")
 if(NOT user_cache)
   set(user_cache $ENV{HOME}/.cache)
 endif()
 set_tests_properties(${suites} PROPERTIES ENVIRONMENT_MODIFICATION
-                     PATH=path_list_prepend:${user_cache}/kubeloop/tools/bin)
+                     "PATH=path_list_prepend:${user_cache}/kubeloop/tools/bin;GOGC=set:400")
 # Each keeps a core busy for a minute in one command, which has a time limit.
 set_tests_properties(e2e/html_page e2e/kubectl_writing PROPERTIES RUN_SERIAL ON)

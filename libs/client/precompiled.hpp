@@ -1,26 +1,32 @@
 // The precompiled header of the components and of everything that is built on them. No file may rely on it: each file
 // includes what it uses.
 #pragma once
-#include "libs/api/views/apps.hpp"
-#include "libs/api/views/core.hpp"
-#include "libs/api/views/devices.hpp"
-#include "libs/api/views/network.hpp"
-#include "libs/api/views/node.hpp"
-#include "libs/api/views/pod.hpp"
-#include "libs/api/views/service.hpp"
-#include "libs/api/views/storage.hpp"
-#include "libs/api/views/workload.hpp"
-#include "libs/base/precompiled.hpp"
-#include "libs/base/task_group.hpp"
+#include "libs/api/precompiled.hpp"
 #include "libs/client/informer.hpp"
 
 namespace kubeloop::precompiled {
 
-// Never called. The templates that it uses are instantiated once, here, instead of in every unit.
-inline void use_views(std::pair<api::Pod, api::Node> views) {
-  auto copy = views;
-  views = copy;
-  views = std::move(copy);
+template <class View>
+void use_informer(const Env& env, const client::ApiClient& client) {
+  client::Informer<View> informer(env, client, api::kPods, {});
+  informer.add_handler({});
+  (void)informer.find("");
+}
+
+// Never called. Instantiates the informers that several components have once, here, instead of in many units.
+inline void use_informers(const Env& env, const client::ApiClient& client) {
+  use_informer<api::Namespace>(env, client);
+  use_informer<api::Node>(env, client);
+  use_informer<api::PersistentVolume>(env, client);
+  use_informer<api::PersistentVolumeClaim>(env, client);
+  use_informer<api::Pod>(env, client);
+  use_informer<api::PodDisruptionBudget>(env, client);
+  use_informer<api::ReplicaSet>(env, client);
+  use_informer<api::ResourceClaim>(env, client);
+  use_informer<api::ResourceSlice>(env, client);
+  use_informer<api::Service>(env, client);
+  use_informer<api::StatefulSet>(env, client);
+  use_informer<api::StorageClass>(env, client);
 }
 
 }  // namespace kubeloop::precompiled

@@ -1,5 +1,5 @@
 // Activates the mistakes that are planted in our own code (libs/base/planted.hpp). Only programs that are linked with
-// kubeloop_link_with_mistakes() in tests/CMakeLists.txt contain them: test_simulation, and kubeloop-with-mistakes, the
+// kubeloop_mistakes in tests/CMakeLists.txt contain them: test_simulation, and kubeloop-with-mistakes, the
 // same as `kubeloop` but for the mistake that the environment variable KUBELOOP_MISTAKE names.
 #pragma once
 #include <string>
