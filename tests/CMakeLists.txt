@@ -77,7 +77,8 @@ kubeloop_test(etcd kubeloop_etcd)
 kubeloop_long_test(api kubeloop_api)
 kubeloop_test(cel kubeloop_cel)
 kubeloop_test(os kubeloop_os kubeloop_sim_loop)
-target_link_options(test_os PRIVATE LINKER:--no-gc-sections)  # so that all of libs/os must link by itself
+# Keeps the unused functions of its namespace too, so that all of libs/os must link by itself.
+target_link_options(test_os PRIVATE "LINKER:--export-dynamic-symbol=_ZN*8kubeloop11kubelet_sim*")
 kubeloop_test(client kubeloop_client kubeloop_sim_loop)
 kubeloop_long_test(apiserver kubeloop_apiserver kubeloop_sim_loop)
 kubeloop_test(storage kubeloop_apiserver kubeloop_power_loss kubeloop_sim_loop)
