@@ -144,8 +144,8 @@ class TidyTest(unittest.TestCase):
         for first, second, is_found in [("int depth() {\n}", "bool depth(int x) {\n}", True),
                                         ("constexpr int kMost = 1;", "constexpr std::array<int, 2> kMost{1, 2};", True),
                                         ("struct Queue {\n};", "class Queue {\n};", True),
-                                        ("using Names = std::set<int>;", "using Names = std::set<int>;", False),
-                                        ("using Names = std::set<int>;", "using Names = std::set<char>;", True),
+                                        ("using Names = std::vector<int>;", "using Names = std::vector<int>;", False),
+                                        ("using Names = std::vector<int>;", "using Names = std::vector<char>;", True),
                                         ("int depth();", "int height();", False)]:
             with self.subTest(first=first, second=second):
                 lines = tidy({"scheduler/a.cpp": text.format(first), "scheduler/b.cpp": text.format(second)})
