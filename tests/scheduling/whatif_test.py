@@ -40,7 +40,7 @@ class Asking(Case):
     has_all_runs = IS_THOROUGH  # of the command's 16
 
     def ask(self, *words, code=0):
-        if not self.has_all_runs and "--plays=1" not in words:
+        if not self.has_all_runs and {"--plays=1", "--runs=1"}.isdisjoint(words):
             words += ("--plays=3",)
         answer = json.loads(kubeloop("whatif", self.dump(self.objects), *words, "-o", "json", codes=(code,)))
         self.assertEqual(answer["works"], code == 0)
