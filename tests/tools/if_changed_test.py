@@ -9,6 +9,12 @@ import unittest
 import suite
 
 SKIPPED = suite.SKIPPED_EXIT_CODE
+KUBELOOP = """#!/bin/sh
+case $6 in
+  right-*) echo "$*: ok, 100 % after solutions/$6" ;;
+  *) echo "$*: ok, 0 % before its solution, 100 % after it" ;;
+esac
+"""
 
 
 class IfChanged(unittest.TestCase):
@@ -20,7 +26,7 @@ class IfChanged(unittest.TestCase):
             self.write(path)
         for path in (".ci/if_changed", "tests/labs/lint_lab"):
             shutil.copy(suite.ROOT / path, self.root / path)
-        self.write("kubeloop", '#!/bin/sh\necho "$*: ok, 0 % before"\n').chmod(0o755)
+        self.write("kubeloop", KUBELOOP).chmod(0o755)
         self.environment = {**os.environ, "KUBELOOP_PASSED": str(self.root / "passed"), "KUBELOOP": "./kubeloop"}
 
     def write(self, path, text=""):
