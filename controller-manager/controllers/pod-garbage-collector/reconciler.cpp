@@ -29,14 +29,21 @@ class PodGarbageCollector final : public PlanController {
       : PlanController(context,
                        {.queue = "", .retry = {context.options.pod_gc_period, context.options.pod_gc_period}}) {
     read(informers_.nodes);
-    read(informers_.pods);
+    read(informers_.pods).add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      if (after && !after->spec.nodeName.empty()) used_nodes_.insert(after->spec.nodeName);
+      if (after && (after->is_terminal() || is_being_deleted(*after))) {
+        ending_[client::key_of(*after)] = after;
+      } else if (before && !ending_.empty()) {
+        ending_.erase(client::key_of(*before));
+      }
+    });
     queue_.add("pods", client::Cause());
   }
 
  private:
   awaitable<Result<Effects>> ask_and_plan(std::string, client::Cause cause) override {
     const Instant now = context_.env.clock.now();
-    missing_ = missing_nodes(missing_, informers_.pods.objects(), informers_.nodes.objects(), now);
+    missing_ = missing_nodes(missing_, pods_without_node(), informers_.nodes.objects(), now);
     std::set<std::string> gone;
     for (const auto& [node, since] : missing_) {
       if (now - since < context_.options.pod_gc_quarantine) continue;
@@ -44,6 +51,18 @@ class PodGarbageCollector final : public PlanController {
       if (!live && live.error().code() == 404) gone.insert(node);
     }
     co_return plan_collection_of_pods(gone);
+  }
+
+  // Without a look at each pod, which would be most of the work of a large cluster at rest.
+  PodMap pods_without_node() {
+    PodMap found;
+    std::erase_if(used_nodes_, [&](const std::string& node) {
+      if (informers_.nodes.find(node)) return false;
+      const auto& pods = informers_.pods_by_node.on(node);
+      found.insert(pods.begin(), pods.end());
+      return pods.empty();
+    });
+    return found;
   }
 
   Effects plan_collection_of_pods(const std::set<std::string>& gone_nodes) const {
@@ -59,15 +78,18 @@ class PodGarbageCollector final : public PlanController {
             Write::remove(api::kPods, any_revision(pod.metadata), {{"gracePeriodSeconds", 0}}).because(Reason(rule)));
       }
     };
-    collect(surplus_ended(pods, context_.options.terminated_pod_gc_threshold), "too-many-ended", false, std::nullopt);
-    collect(out_of_service(pods, informers_.nodes.objects()), "node-out-of-service", true, std::nullopt);
+    collect(surplus_ended(ending_, context_.options.terminated_pod_gc_threshold), "too-many-ended", false,
+            std::nullopt);
+    collect(out_of_service(ending_, informers_.nodes.objects()), "node-out-of-service", true, std::nullopt);
     const WantedCondition orphaned{"DisruptionTarget", "True", "DeletionByPodGC", "PodGC: node no longer exists"};
     if (!gone_nodes.empty()) collect(bound_to(pods, gone_nodes), "node-gone", true, orphaned);
-    collect(unbound_terminating(pods), "never-bound", false, std::nullopt);
+    collect(unbound_terminating(ending_), "never-bound", false, std::nullopt);
     return effects.again_within(context_.options.pod_gc_period);
   }
 
   MissingNodes missing_;
+  std::set<std::string> used_nodes_;  // that pods have been bound to
+  PodMap ending_;                     // those that have ended, or are being deleted
 };
 
 }  // namespace
