@@ -39,10 +39,11 @@ client::ParsedProgram parse_program(int argc, char** argv, const std::string& id
   options.secure_port = kSchedulerSecurePort;
   Configuration config;
   config.election = default_election();
-  std::string path;
+  std::string path, pools_text;
 
   CommandLine line("kubeloop's scheduler: assigns pods to nodes");
   line.add("--config", path, "a KubeSchedulerConfiguration (v1); the flags of leader election take precedence");
+  line.add("--node-pools", pools_text, "the pools of the node autoscaler, in JSON; `kubeloop up --config` sets this");
   client::add_component_flags(line, options);
   client::add_election_flags(line, config.election, config.is_elected, options);
   client::add_drop_in_flags(line, options);
@@ -65,9 +66,13 @@ client::ParsedProgram parse_program(int argc, char** argv, const std::string& id
   if (auto problem = client::check_election(config.election, config.is_elected); !problem.empty())
     return std::unexpected(line.refuse(problem));
 
+  const auto pools = parse_node_pools_text(pools_text);
+  if (!pools) return std::unexpected(line.refuse(pools.error().message()));
+
   config.election.identity = identity;
-  auto make = [config, kubeconfig = options.kubeconfig](Env env, http::Transport& hub) {
+  auto make = [config, pools = *pools, kubeconfig = options.kubeconfig](Env env, http::Transport& hub) {
     auto chosen = options_of(config, env.release);
+    chosen.node_pools = pools;
     const auto scheduler = std::make_shared<Scheduler>(std::move(env), hub, std::move(chosen));
     return scheduler_component(scheduler, hub, api::access_key(kubeconfig));
   };

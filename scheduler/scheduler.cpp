@@ -9,6 +9,7 @@
 
 #include "libs/base/planted.hpp"
 #include "libs/client/health_service.hpp"
+#include "scheduler/autoscaling/autoscaler.hpp"
 #include "scheduler/explain.hpp"
 #include "scheduler/extenders/extender_round.hpp"
 #include "scheduler/run_plugins.hpp"
@@ -22,10 +23,11 @@ client::ClientIdentity identity() {
   return who;
 }
 
-client::ListOptions live_pods() {
+// The autoscaler needs their emptyDir volumes.
+client::ListOptions live_pods(bool is_for_autoscaler) {
   client::ListOptions options;
   options.field_selector = "status.phase!=Succeeded,status.phase!=Failed";
-  options.depth = api::Depth::kOutline;
+  options.depth = is_for_autoscaler ? api::Depth::kWhole : api::Depth::kOutline;
   return options;
 }
 
@@ -57,7 +59,7 @@ Scheduler::Scheduler(Env env, http::Transport& hub, SchedulerOptions options)
       options_(std::move(options)),
       fence_(hub, [this] { return is_leading(); }),
       client_(fence_, identity()),
-      pods_(env_, client_, api::kPods, live_pods()),
+      pods_(env_, client_, api::kPods, live_pods(!options_.node_pools.empty())),
       nodes_(env_, client_, api::kNodes, client::ListOptions()),
       queue_(options_.profiles, options_.queue, env_.clock.now(), &cache_.objects()),
       changes_(cache_, queue_),
@@ -76,6 +78,9 @@ Scheduler::Scheduler(Env env, http::Transport& hub, SchedulerOptions options)
   rules = DeviceRules(env_.release);
   rules.awaits_drivers = !options_.steering.review;
   watch_changes();
+  if (options_.node_pools.empty()) return;
+  autoscaler_ =
+      std::make_unique<Autoscaler>(env_, client_, tasks_, cache_, options_.profiles, pods_, options_.node_pools);
 }
 
 Scheduler::~Scheduler() = default;
@@ -153,6 +158,7 @@ awaitable<void> Scheduler::schedule_pods() {
   co_await objects_.wait_until_synced();
   env_.log.info("scheduling: {} nodes, {} pods placed, {} waiting", nodes_.objects().size(), cache_.pod_count(),
                 queue_.active_count());
+  if (autoscaler_) tasks_.spawn("autoscaler", autoscaler_->run());
   while (true) {
     queue_.flush(env_.clock.now());
     if (is_full()) {

@@ -12,6 +12,7 @@
 #include "libs/base/task_group.hpp"
 #include "libs/client/informer.hpp"
 #include "libs/client/leader_election.hpp"
+#include "scheduler/autoscaling/scaling_pool.hpp"
 #include "scheduler/cache.hpp"
 #include "scheduler/event_writer.hpp"
 #include "scheduler/explain.hpp"
@@ -26,6 +27,8 @@
 
 namespace kubeloop::scheduler {
 
+class Autoscaler;
+
 struct SchedulerOptions {
   std::string host = "kubeloop";  // part of the events' reportingInstance
   QueueOptions queue;
@@ -39,6 +42,7 @@ struct SchedulerOptions {
   std::size_t max_writes = 500;
   std::size_t max_notes = 500;
   Steering steering;
+  std::vector<ScalingPool> node_pools;  // with any, the autoscaler runs too
 };
 
 // Uses the same lease name as kube-scheduler. The caller must set `identity`.
@@ -64,6 +68,8 @@ class Scheduler {
   std::string metrics() const;
 
   const Cache& cache() const { return cache_; }
+  Autoscaler* autoscaler() { return autoscaler_.get(); }  // null without node pools
+  const std::vector<Profile>& profiles() const { return options_.profiles; }
   const SchedulingQueue& queue() const { return queue_; }
   Explainer explainer() {
     return {env_, options_.profiles, cache_, queue_.nominator(), decisions_, is_ready(), is_leading()};
@@ -124,6 +130,7 @@ class Scheduler {
   std::size_t writes_ = 0, notes_ = 0;                                     // requests in progress
   std::size_t idle_bindings_ = 0;  // those of writes_ that wait for a PreBind plugin
   std::optional<client::LeaderElector> elector_;
+  std::unique_ptr<Autoscaler> autoscaler_;
   TaskGroup tasks_;
 };
 

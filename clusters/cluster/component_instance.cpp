@@ -30,6 +30,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
     chosen.connect_extender = connect_real_extender;
     if (chosen.election) chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
     apply_scheduler_flags(options.flags_of(name), chosen.election);
+    chosen.node_pools = scheduler::parse_node_pools_text(options.node_pools_text()).value();
     scheduler = std::make_unique<scheduler::Scheduler>(std::move(component_env), hub, std::move(chosen));
     return scheduler->run();
   }

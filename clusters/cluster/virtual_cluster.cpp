@@ -8,6 +8,7 @@
 #include "clusters/faults/planted_decorators.hpp"
 #include "clusters/observe/observed_transport.hpp"
 #include "clusters/spec/component_options.hpp"
+#include "clusters/spec/scaling_pools.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/persistence.hpp"
@@ -37,6 +38,12 @@ std::unexpected<Status> run_by_static_pod(const std::string& name) {
 }
 
 }  // namespace
+
+std::string VirtualClusterOptions::node_pools_text() const {
+  const auto flags = flags_of("scheduler");
+  const auto found = std::ranges::find(flags, scheduler::kNodePoolsFlag, &Flag::first);
+  return found == flags.end() ? "" : found->second;
+}
 
 VirtualCluster::State::State(SimLoop& l, Env e, VirtualClusterOptions o)
     : loop(l),
@@ -225,6 +232,10 @@ awaitable<Result<void>> VirtualCluster::start() {
   for (auto& slot : state_->hubs) {
     auto started = co_await state_->start_hub(&slot);
     if (!started) co_return started;
+  }
+  if (!state_->options.node_pools_text().empty()) {
+    const auto authorized = co_await authorize_autoscaler(admin());
+    if (!authorized) co_return authorized;
   }
   for (const char* name : {"scheduler", "controller-manager", "kubelet-sim"}) {
     if (state_->options.is_off(name)) {

@@ -75,6 +75,7 @@ struct VirtualClusterOptions {
     auto it = components.find(component);
     return it == components.end() ? std::vector<Flag>() : it->second.flags;
   }
+  std::string node_pools_text() const;  // the flag of the scheduler; "" if no pool scales
 };
 
 class VirtualCluster final : public Cluster {

@@ -82,6 +82,11 @@ inline constexpr std::pair<std::string_view, std::string_view> kReasonSentences[
     {"taint-not-tolerated", "it does not tolerate the taint {taint}:NoExecute of {node}"},
     {"toleration-ended", "it tolerates the taint {taint} of {node} for only {seconds}s, which have passed"},
     {"preempted", "{by} with priority {priority} needs room on {node}, and this pod has priority {own}"},
+    {"pods-need-nodes",
+     "{pods:Pending pod fits|Pending pods fit} on {nodes:new node|new nodes} of the pool {pool}, whose nodes take "
+     "{boot} to boot{lower?; its priority is above that of }{looser?; more CPU and memory would stay unused in }"},
+    {"node-unneeded", "it has not been needed for 10m: {percent}% of it is requested, and its pods fit elsewhere"},
+    {"node-leaves", "its node {node} is not needed"},
     // Garbage collection
     {"owner-gone", "its owner, the {kind} {owner}, is gone"},
     {"owner-waits", "its owner, the {kind} {owner}, is being deleted in the foreground"},

@@ -21,6 +21,7 @@
 #include "clusters/launcher/several_hubs.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/program_launch.hpp"
+#include "clusters/spec/scaling_pools.hpp"
 #include "kubelet-sim/programs/control-plane/release_mark.hpp"
 
 namespace kubeloop::simulator {
@@ -235,6 +236,7 @@ class ClusterStarter {
       progress_(has_balancer(record) ? "Starting the balancer" : "Starting the API server");
       up = co_await start_front();
     }
+    if (up && has_flag(record, scheduler::kNodePoolsFlag)) up = co_await authorize_autoscaler(*hub_);
     if (!up) co_return up;
     bool is_complete = true;
     for (const auto& name : daemon_names(record)) {

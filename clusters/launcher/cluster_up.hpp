@@ -114,6 +114,8 @@ std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const
                                         const UpOptions& options, int port);
 std::vector<std::string> component_argv(const ClusterDirectory& directory, const std::string& name,
                                         const ClusterRecord& record, const UpOptions& options, int port);
+// Whether the user has given any daemon this flag.
+bool has_flag(const ClusterRecord& record, const std::string& name);
 // Applies UpOptions::apiserver_flags to the recorded `flags`. 400 for a flag that only `up` may set.
 Result<void> change_apiserver_flags(std::vector<std::string>& flags, const UpOptions& options);
 

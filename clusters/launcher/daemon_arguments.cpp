@@ -26,16 +26,6 @@ std::string timing_of(const UpOptions& options, const std::string& name) {
   return "";
 }
 
-// A flag that the scenario sets takes precedence over a shortened timing.
-bool has_flag(const ClusterRecord& record, const std::string& name) {
-  for (const auto& [component, flags] : record.flags) {
-    for (const auto& flag : flags) {
-      if (flag.starts_with("--" + name + "=")) return true;
-    }
-  }
-  return false;
-}
-
 // Each of `flags` replaces those of the same name in `argv`.
 void replace_flags(std::vector<std::string>& argv, const std::vector<std::string>& flags) {
   for (const auto& flag : flags) {
@@ -64,6 +54,7 @@ void add_flags(std::vector<std::string>& argv, const ClusterRecord& record, cons
 void add_timing(std::vector<std::string>& argv, const ClusterRecord& record, const UpOptions& options,
                 const std::string& name) {
   std::string value = timing_of(options, name);
+  // A flag that the scenario sets takes precedence over a shortened timing.
   if (!value.empty() && !has_flag(record, name)) argv.push_back("--" + name + "=" + value);
 }
 
@@ -102,6 +93,15 @@ void add_front_proxy_flags(std::vector<std::string>& argv, const ClusterDirector
 }
 
 }  // namespace
+
+bool has_flag(const ClusterRecord& record, const std::string& name) {
+  for (const auto& [component, flags] : record.flags) {
+    for (const auto& flag : flags) {
+      if (flag.starts_with("--" + name + "=")) return true;
+    }
+  }
+  return false;
+}
 
 std::vector<std::string> apiserver_argv(const ClusterDirectory& directory, const ClusterRecord& record,
                                         const UpOptions& options, int port) {

@@ -19,6 +19,14 @@
 
 namespace kubeloop::simulator {
 
+// Within which limits the autoscaler changes a pool.
+struct PoolScaling {
+  int min = 0, max = 0;
+  int priority = 0;
+  Duration boot_time = std::chrono::minutes(2);
+  std::optional<double> price;  // of a node for an hour
+};
+
 // `count` equal nodes, named NAME-1 to NAME-count.
 struct NodePool {
   std::string name;
@@ -29,6 +37,7 @@ struct NodePool {
   api::StringMap labels;
   std::vector<api::Taint> taints;
   api::StringMap devices;  // of each node, by driver: the JSON list of them, as in a ResourceSlice
+  std::optional<PoolScaling> scaling;
 };
 
 // Name without leading dashes, and value: {"node-monitor-period", "1s"}.

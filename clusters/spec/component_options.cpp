@@ -6,6 +6,7 @@
 #include <map>
 
 #include "apiserver/admission/options.hpp"
+#include "clusters/spec/scaling_pools.hpp"
 #include "controller-manager/framework/options.hpp"
 #include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "libs/base/text.hpp"
@@ -21,20 +22,6 @@ using Election = std::optional<client::LeaderElectionOptions>;
 
 constexpr const char* kZoneLabel = "topology.kubernetes.io/zone";
 constexpr const char* kRegionLabel = "topology.kubernetes.io/region";
-
-kubelet_sim::NodeProfile profile_of(const NodePool& pool, int number) {
-  kubelet_sim::NodeProfile profile;
-  profile.name = pool.name + "-" + std::to_string(number);
-  for (const auto& [name, quantity] : pool.capacity) profile.capacity[name] = quantity;
-  profile.labels = pool.labels;
-  if (!pool.zones.empty()) {
-    profile.labels[kZoneLabel] = pool.zones[static_cast<std::size_t>(number - 1) % pool.zones.size()];
-  }
-  if (!pool.region.empty()) profile.labels[kRegionLabel] = pool.region;
-  profile.taints = pool.taints;
-  profile.devices = pool.devices;
-  return profile;
-}
 
 // Sets an option from its text. Returns why the text is invalid, or "".
 template <class Options>
@@ -134,6 +121,21 @@ void add_names(const Setters<Options>& setters, std::set<std::string>& names) {
 }
 
 }  // namespace
+
+kubelet_sim::NodeProfile profile_of(const NodePool& pool, int number) {
+  kubelet_sim::NodeProfile profile;
+  profile.name = pool.name + "-" + std::to_string(number);
+  for (const auto& [name, quantity] : pool.capacity) profile.capacity[name] = quantity;
+  profile.labels = pool.labels;
+  if (!pool.zones.empty()) {
+    profile.labels[kZoneLabel] = pool.zones[static_cast<std::size_t>(number - 1) % pool.zones.size()];
+  }
+  if (!pool.region.empty()) profile.labels[kRegionLabel] = pool.region;
+  if (pool.scaling) profile.labels[kNodePoolLabel] = pool.name;
+  profile.taints = pool.taints;
+  profile.devices = pool.devices;
+  return profile;
+}
 
 kubelet_sim::Options machines_of(const ClusterSpec& spec) {
   auto options = kubelet_sim::Options::with_nodes(spec.nodes);

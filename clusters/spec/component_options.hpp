@@ -15,6 +15,9 @@
 
 namespace kubeloop::simulator {
 
+// The node with this number, counted from 1.
+kubelet_sim::NodeProfile profile_of(const NodePool& pool, int number);
+
 // The nodes and images of the scenario as options of kubelet-sim. The plain nodes come first, then those of the pools
 // in the order of the file, named POOL-1, POOL-2, ... The nodes of a pool are spread over its zones in turn. Timings
 // are the defaults.

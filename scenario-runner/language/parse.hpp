@@ -35,6 +35,8 @@ void parse_pod_ports(Source& source, const nlohmann::json& list, const std::stri
 void parse_devices(Source& source, const nlohmann::json& list, const std::string& pointer, KubernetesRelease release,
                    NodePool& pool);
 void parse_node_pools(Source& source, const nlohmann::json& list, const std::string& pointer, Scenario& scenario);
+// Gives the scheduler the pools that scale, if there are any. Its other flags must have been read.
+void add_autoscaler(Source& source, const std::string& pointer, Scenario& scenario);
 
 // parse_control_plane.cpp: the keys "store", "etcdMembers" and "apiservers" of spec.cluster.
 ControlPlane parse_control_plane(Fields& cluster);

@@ -235,6 +235,7 @@ void parse_cluster(Source& source, const json& value, const std::string& pointer
   if (const json* components = cluster.get("components")) {
     parse_components(source, *components, cluster.pointer("components"), scenario);
   }
+  if (pools) add_autoscaler(source, cluster.pointer("nodePools"), scenario);
   if (const json* behaviours = cluster.get("behaviours")) {
     parse_behaviours(source, *behaviours, cluster.pointer("behaviours"), scenario);
   }

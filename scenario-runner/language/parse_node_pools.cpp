@@ -1,10 +1,12 @@
-// Parses the node pools of a cluster: their zones, labels, capacity and taints; parse_devices.cpp has their devices.
+// Parses the node pools of a cluster: their zones, labels, capacity, taints and limits. parse_devices.cpp has devices.
 #include "scenario-runner/language/parse.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
+#include "clusters/spec/scaling_pools.hpp"
 #include "libs/api/names.hpp"
 #include "libs/api/quantity.hpp"
 
@@ -103,13 +105,35 @@ void check_name(Source& source, Fields& fields, const NodePool& pool, const Scen
   }
 }
 
+// Only a pool with "max" scales. It begins with its minimum, unless it has a "count".
+void parse_size(Source& source, Fields& fields, NodePool& pool) {
+  constexpr Duration kLongestBoot = 10min;
+  constexpr std::int64_t kHighestPriority = 1000;
+  constexpr double kHighestPrice = 1e9;
+  const bool scales = std::ranges::count_if(std::array{"min", "max", "bootTime", "price", "priority"},
+                                            [&fields](const char* key) { return fields.has(key); }) > 0;
+  fields.require(scales ? "max" : "count");
+  PoolScaling scaling;
+  scaling.max = static_cast<int>(fields.integer("max", 0, kMaxNodes).value_or(kMaxNodes));
+  scaling.min = static_cast<int>(fields.integer("min", 0, scaling.max).value_or(0));
+  pool.count = static_cast<int>(fields.integer("count", scaling.min, scaling.max).value_or(scaling.min));
+  scaling.priority = static_cast<int>(fields.integer("priority", 0, kHighestPriority).value_or(0));
+  scaling.boot_time = fields.duration("bootTime").value_or(scaling.boot_time);
+  scaling.price = fields.number("price");
+  if (scaling.boot_time > kLongestBoot) source.fail("KL105", fields.pointer("bootTime"), "\"bootTime\" is at most 10m");
+  if (const double price = scaling.price.value_or(0); !(price >= 0 && price <= kHighestPrice))
+    source.fail("KL105", fields.pointer("price"), "\"price\" is a number from 0 to 1000000000");
+  if (scales && fields.has("devices"))
+    source.fail("KL103", fields.pointer("devices"), "the autoscaler does not simulate DRA devices; remove \"max\"");
+  if (scales) pool.scaling = scaling;
+}
+
 NodePool parse_pool(Source& source, const json& value, const std::string& pointer, const Scenario& scenario) {
   Fields fields(source, value, pointer, "a node pool");
   NodePool pool;
   pool.name = fields.required_text("name");
   check_name(source, fields, pool, scenario);
-  fields.require("count");
-  pool.count = static_cast<int>(fields.integer("count", 0, kMaxNodes).value_or(0));
+  parse_size(source, fields, pool);
   parse_zones(source, fields, pool);
   pool.region = fields.text("region");
   if (!api::check_label_value(pool.region).empty()) {
@@ -138,6 +162,23 @@ void parse_node_pools(Source& source, const json& list, const std::string& point
     total += scenario.node_pools.back().count;
   }
   if (total > kMaxNodes) source.fail("KL105", pointer, fmt::format("more than {} nodes together", kMaxNodes));
+}
+
+void add_autoscaler(Source& source, const std::string& pointer, Scenario& scenario) {
+  constexpr std::size_t kLongestFlag = 100'000;  // Linux allows an argument 128 KiB
+  std::vector<scheduler::ScalingPool> pools;
+  int most = scenario.nodes;
+  for (const auto& pool : scenario.node_pools) {
+    if (pool.scaling) pools.push_back(scaling_pool_of(pool));
+    most += pool.scaling ? pool.scaling->max : pool.count;
+  }
+  if (pools.empty()) return;
+  std::string text = scheduler::node_pools_text(pools);
+  if (scenario.is_kubeadm) source.fail("KL103", pointer, "with \"kubeadm\", no pool can have a \"max\"");
+  if (most > kMaxNodes) source.fail("KL105", pointer, fmt::format("the pools can grow beyond {} nodes", kMaxNodes));
+  if (text.size() > kLongestFlag)
+    source.fail("KL105", pointer, "the pools with a \"max\" have too many zones or labels");
+  scenario.components["scheduler"].flags.emplace_back(scheduler::kNodePoolsFlag, std::move(text));
 }
 
 }  // namespace kubeloop::simulator

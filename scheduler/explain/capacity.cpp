@@ -21,7 +21,7 @@ class CapacityCount {
         limit_(limit) {
     profile_.post_filter.clear();
     // Their claims would be created with the pods.
-    std::erase_if(model_.spec.volumes, [](const api::Volume& volume) { return volume.ephemeral.has_value(); });
+    has_own_claims_ = std::erase_if(model_.spec.volumes, [](const auto& one) { return one.ephemeral.has_value(); }) > 0;
   }
 
   awaitable<void> count() { return looks_at_other_nodes() ? place_copies() : fill_nodes(); }
@@ -36,6 +36,8 @@ class CapacityCount {
     for (const auto& [pods, nodes] : alike) document["placements"].push_back({{"pods", pods}, {"nodes", nodes}});
     if (next_) document["refused"] = group_refusals(*next_copy(), *next_, &snapshot());
     if (next_ && document["refused"].empty()) document["notes"].push_back(next_->message);
+    if (has_own_claims_)
+      document["notes"].push_back("Each pod would get a PVC of its own. Whether they get volumes was not checked.");
     return document;
   }
 
@@ -108,6 +110,7 @@ class CapacityCount {
   const Nominator nominator_;
   api::Pod model_;
   int limit_, count_ = 0;
+  bool has_own_claims_ = false;
   const Instant deadline_ = env_.clock.now() + kMaxCountingTime;
   std::map<std::string, int> by_node_;
   std::optional<DecisionRecord> next_;  // about the first copy that does not fit

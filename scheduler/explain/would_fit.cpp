@@ -5,6 +5,7 @@
 #include "libs/api/node_rules.hpp"
 #include "scheduler/explain/explanation.hpp"
 #include "scheduler/run_plugins.hpp"
+#include "scheduler/trial_cluster.hpp"
 
 namespace kubeloop::scheduler {
 namespace {
@@ -228,7 +229,8 @@ class ChangeSearch {
     offer("remove the pod's resourceClaims", with_pod([](auto& spec) { spec.resourceClaims.clear(); }));
   }
 
-  // Offers the least important pod whose place is enough, and of equals the smallest.
+  // Offers the least important pod whose place is enough, and of equals the smallest. That of a DaemonSet would
+  // come back.
   void try_deletions() {
     PodInfoPtr best;
     auto loss = [](const PodInfo& of) {
@@ -238,7 +240,7 @@ class ChangeSearch {
       if (filters.filter(node).code != PluginStatus::Code::kUnschedulable) return;
       NodeInfo without = node;
       for (const auto& other : node.pods) {
-        if (best && loss(*other) >= loss(*best)) continue;
+        if (is_tied_to_node(*other->pod) || (best && loss(*other) >= loss(*best))) continue;
         without.suppose(other, -1);
         if (filters.filter(without).is_success()) best = other;
         without.suppose(other, 1);
@@ -263,6 +265,7 @@ class ChangeSearch {
                                           [&](auto n) { return preemption_at(n).chosen() != nullptr; });
     if (!priority) return;
     const auto chosen = *preemption_at(*priority).chosen();
+    if (std::ranges::any_of(chosen.victims, [](const auto& victim) { return is_tied_to_node(*victim->pod); })) return;
     Names victims;
     for (const auto& victim : chosen.victims) victims.push_back(victim->key);
     offer(fmt::format("give the pod a preempting PriorityClass of at least {}, which evicts {}", *priority,
@@ -272,11 +275,11 @@ class ChangeSearch {
 
   void try_new_node() {
     for (const auto& model : crowded_) {
-      auto added = std::make_shared<api::Node>(*model);
-      added->metadata.name = added->metadata.labels["kubernetes.io/hostname"] = "the new node";
-      trial_.add_node(added);
+      auto daemons = trial_.nodes().at(model->metadata.name)->pods;
+      std::erase_if(daemons, [](const PodInfoPtr& pod) { return !is_tied_to_node(*pod->pod); });
+      add_trial_node(trial_, *model, "the new node", daemons);
       const auto names = nodes_for(pod_);
-      trial_.remove_node(*added);
+      remove_trial_node(trial_, "the new node");
       if (offer("add a node like " + model->metadata.name, names)) return;
     }
   }

@@ -269,6 +269,8 @@ class Narrator {
         say(event, fmt::format("skips a run of {}: {}", api::text_at(member_of(skipped, "involvedObject"), "name"),
                                api::text_at(skipped, "message")));
       }
+      if (change->type == "ADDED" && change->object.contains(R"("NotTriggerScaleUp")"))
+        tell_no_scale_up(event, *change);
       return;
     }
     about_ = object;
@@ -329,6 +331,14 @@ class Narrator {
     if (!warned_.emplace(api::text_at(about, "uid"), api::text_at(warning, "reason")).second) return;
     about_ = {.resource = api::text_at(about, "kind") == "Pod" ? "pods" : "", .name = api::text_at(about, "name")};
     say(event, fmt::format("warns about {}: {}", api::text_at(about, "name"), api::text_at(warning, "message")));
+  }
+
+  void tell_no_scale_up(const FlowEvent& event, const RecordedChange& change) {
+    const json note = change.parsed();
+    const std::string& message = api::text_at(note, "message");
+    about_ = {.resource = "pods", .name = api::text_at(member_of(note, "involvedObject"), "name")};
+    say(event,
+        fmt::format("adds no node for {}{}", about_.name, message.substr(std::min(message.find(':'), message.size()))));
   }
 
   // --- The scheduler.

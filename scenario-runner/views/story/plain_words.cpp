@@ -142,7 +142,7 @@ std::string actor_in_words(std::string_view actor) {
   const std::string part(slash == std::string_view::npos ? "" : actor.substr(slash + 1));
   if (component == kScenarioActor) return "the user";
   if (component == "apiserver") return "the API server";
-  if (component == "scheduler") return "the scheduler";
+  if (component == "scheduler") return part == "cluster-autoscaler" ? "the cluster autoscaler" : "the scheduler";
   if (component == "kubelet-sim") return part.empty() ? "a kubelet" : "the kubelet of " + part;
   if (component != "controller-manager") return "the client " + std::string(actor);
   if (part.empty()) return "the controller manager";

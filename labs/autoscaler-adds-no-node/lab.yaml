@@ -1,0 +1,9 @@
+title: The cluster autoscaler adds no node
+level: intermediate
+minutes: 8
+points: 10
+tracks:
+- {exam: cka, domain: workloads, objective: scheduling}
+variables:
+  ns: [reports, billing, studio]
+  app: [render, encode, index]

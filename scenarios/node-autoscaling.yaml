@@ -1,0 +1,36 @@
+# yaml-language-server: $schema=../docs/scenario.schema.json
+# Pods find no room, so the cluster autoscaler adds nodes to the pool that wastes least. When the pods are gone and the
+# nodes have not been needed for ten minutes, it removes them.
+apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata:
+  name: node-autoscaling
+  description: Pending pods get new nodes from the pool that suits them best, and the nodes go when they are not needed.
+  labels: {suite: nodes}
+spec:
+  applyMode: kubectl
+  seed: 1
+  times: [virtual]
+  cluster:
+    nodePools:
+    - {name: system, count: 1, capacity: {cpu: 2}}
+    - {name: small, max: 5, bootTime: 90s, capacity: {cpu: 2, memory: 4Gi}}
+    - {name: large, max: 5, bootTime: 90s, capacity: {cpu: 16, memory: 64Gi}}
+  steps:
+  - apply:
+      inline:
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: web}
+        spec:
+          replicas: 3
+          selector: {matchLabels: {app: web}}
+          template:
+            metadata: {labels: {app: web}}
+            spec:
+              containers: [{name: nginx, image: "nginx:1.27", resources: {requests: {cpu: 1500m, memory: 2Gi}}}]
+  - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 3m}
+  - underFaults: false  # a pod of a failed node needs one more
+    assert: {objects: nodes, selector: kubeloop.dev/node-pool=small, count: 2}
+  - scale: {object: deployment/default/web, replicas: 0}
+  - wait: {objects: nodes, count: 1, within: 12m}
