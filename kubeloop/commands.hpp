@@ -116,6 +116,7 @@ struct RunCommand {
   bool has_sqlite = false;               // virtual time: use SQLite on a simulated disk that loses unsynced data
   bool plays_all_heartbeats = false;     // virtual time: also those that nothing can see
   int workers = 0;                       // of a sweep; 0 = one per core
+  std::string shard;                     // of its seeds: "2/5"
   std::string shrink_to;                 // file for the smallest scenario that still fails; "" = do not shrink
   std::string speed;                     // "10x": show the run live at this speed; "" = do not show it
   bool is_paused = false;
@@ -143,8 +144,17 @@ struct CopyCommand {
 };
 int run_copy(const CopyCommand& command);
 
+// A real cluster, as files or as a context of the kubeconfig.
+struct DumpSource {
+  std::vector<std::string> paths;  // dumps, or directories of `kubeloop import`
+  std::string context;
+  std::vector<std::string> texts, gaps;  // what kubectl has listed of that context, and what it could not
+
+  [[nodiscard]] bool is_given() const { return !paths.empty() || !context.empty(); }
+};
+
 struct ImportCommand {
-  std::vector<std::string> files;
+  DumpSource source;
   std::string folder = "imported";
   bool redacts = false, follows_watch = false;
   std::vector<std::string> configs, kept_annotations;
@@ -164,6 +174,7 @@ int run_sched_generate(const GenerateCommand& command);
 struct SchedCommand {
   GenerateCommand generate;
   RunCommand selection;  // its files, selector, settings and seed
+  DumpSource source;     // its replay is one more scenario
   std::vector<std::string> schedulers, scheduler_names;
   Duration scheduler_timeout = std::chrono::seconds(30);
   int own_queue = 20;
@@ -176,21 +187,22 @@ struct SchedCommand {
   bool lists_all = false, is_lockstep = false;
 };
 // Both return 4 when a scenario fails or tests nothing; diff also when the two sides differ.
-int run_sched_record(const SchedCommand& command);
+int run_sched_record(SchedCommand command);
 int run_sched_diff(SchedCommand command);
 
 struct WhatIfCommand {
   std::string removal, namespace_;
   bool tries_each_node = false, tries_each_zone = false, shows_page = false;
-  int plays = 0;
+  int plays = 0, workers = 0;
   PageOptions page;
-  std::vector<std::string> dumps, removed_nodes, removed_zones, additions, manifests;
-  bool wants_fewest_nodes = false, lists_all = false;
-  std::string config, output = "text";
+  DumpSource source;
+  std::vector<std::string> removed_nodes, removed_zones, additions, manifests, limits, reports;
+  bool wants_fewest_nodes = false, lists_all = false, autoscales = false;
+  std::string shard, pools_file, config, output = "text";
   std::optional<KubernetesRelease> release;
 };
 // Returns 4 when a workload does not survive the change, or a drain does not finish.
-int run_what_if(const WhatIfCommand& command);
+int run_what_if(WhatIfCommand command);
 
 struct LintCommand {
   std::vector<std::string> files;
@@ -247,8 +259,10 @@ struct ExplainCommand {
   std::string name;
   std::string file;
   scheduler::Question question;
+  DumpSource source;  // `capacity` counts there, instead of on a running cluster
 };
 int run_explain(const ExplainCommand& command);
+int run_capacity_of_dump(const ExplainCommand& command);
 
 struct SshCommand {
   std::string name;

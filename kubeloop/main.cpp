@@ -104,6 +104,7 @@ int main(int argc, char** argv) {
   if (line.has_command("reach")) return reach_from_typed_pod(asking(commands.reach), typed_object);
   if (line.has_command("why")) return unless_in_exam(run_why, asking(commands.why));
   if (line.has_command("explain")) return explain_typed_object(asking(commands.explain), typed_object);
+  if (commands.explain.source.is_given()) return run_capacity_of_dump(commands.explain);
   if (line.has_command("capacity")) return unless_in_exam(run_explain, asking(commands.explain));
   if (line.has_command("ssh")) return run_ssh(asking(commands.ssh));
   if (line.has_command("logs")) return run_logs(asking(commands.logs));

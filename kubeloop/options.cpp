@@ -154,6 +154,7 @@ void define_virtual_time(CommandLine& command, RunCommand& run) {
   command.add("--all-heartbeats", run.plays_all_heartbeats,
               "virtual time: also send the node heartbeats that no step or check can see");
   command.add("--workers", run.workers, "number of processes for --seeds (default: one per core)").in_range(1, 256);
+  add_shard_option(command, run.shard, "seeds");
   command
       .add("--shrink", run.shrink_to,
            "when a run in virtual time fails: write the smallest scenario that still fails to this file")
@@ -324,7 +325,8 @@ void define_explain(CommandLine& line, ExplainCommand& command) {
   explain.add("--all-filters", question.wants_all_filters, "show every filter that rejects a node, not only the first");
   explain.add("--would-fit", question.wants_changes, "list single changes that would make a Pending pod schedulable");
   auto capacity = line.add_command("capacity", "count how many more replicas fit, and show what stops the next one");
-  capacity.set_examples("kubeloop capacity web.yaml");
+  capacity.set_examples("kubeloop capacity web.yaml\nkubeloop capacity web.yaml --context prod");
+  add_dump_options(capacity, command.source, "count in");
   capacity.add("FILE", command.file, "the manifest of a pod, or of a workload such as a Deployment").required();
   capacity.add("--max", question.max_pods, "stop counting at this number")
       .in_range(1, scheduler::kMaxCapacity)

@@ -64,6 +64,9 @@ std::string markdown_page(const CommandHelp& program);
 CommandOption define_selection(CommandLine& command, RunCommand& run, const std::string& more_help = "");
 
 // scheduling_options.cpp: import, sched and whatif.
+// `use` begins their help: "count in".
+void add_dump_options(CommandLine& command, DumpSource& source, const std::string& use);
+void add_shard_option(CommandLine& command, std::string& shard, const std::string& items);
 void define_scheduling_commands(CommandLine& line, Commands& commands);
 
 // lab_options.cpp. `line` must have parsed a verb of `lab`, `exam` or `quiz` before it is run.

@@ -15,12 +15,13 @@ namespace kubeloop::simulator {
 
 using nlohmann::json;
 
+constexpr std::size_t kDigestDigits = 6;  // too few to single out a password among many guesses
+
 bool has_rollouts(std::string_view kind) {
   return kind == "Deployment" || kind == "StatefulSet" || kind == "DaemonSet";
 }
 
 std::string template_digest(json workload) {
-  constexpr std::size_t kDigits = 6;  // too few to single out a password among many guesses
   const api::KindInfo& kind = *find_served_kind(dump_kind(workload));
   auto decoded = api::decode_document(api::Schema::builtin(), kind, std::move(workload));
   if (!decoded) return "";
@@ -34,7 +35,21 @@ std::string template_digest(json workload) {
   // A change of these lets a rollout go on that they have held back.
   json& strategy = decoded->object["spec"]["updateStrategy"];
   pod["held"] = json::array({strategy["type"], std::max(strategy["rollingUpdate"]["partition"], json(0))});
-  return crypto::sha256_hex(api::json_text(pod)).substr(0, kDigits);
+  return crypto::sha256_hex(api::json_text(pod)).substr(0, kDigestDigits);
+}
+
+std::string claim_templates_digest(const json& workload) {
+  using api::member_of;
+  json parts;
+  for (const json& claim : member_of(member_of(workload, "spec"), "volumeClaimTemplates")) {
+    for (const char* map : {"labels", "annotations"}) {
+      const json& entries = member_of(member_of(claim, "metadata"), map);
+      parts.push_back(entries.empty() ? json() : entries);
+    }
+    for (const char* source : {"dataSource", "dataSourceRef"})
+      parts.push_back(api::text_at(member_of(member_of(claim, "spec"), source), "name"));
+  }
+  return parts.empty() ? "" : kClaimsDigestPrefix + crypto::sha256_hex(api::json_text(parts)).substr(0, kDigestDigits);
 }
 
 void note_applied_version(json& workload, const KeptFields& kept) {
@@ -52,6 +67,7 @@ void note_applied_version(json& workload, const KeptFields& kept) {
     workload["spec"]["template"]["metadata"]["annotations"].erase(kRestarted);
     digests += " " + template_digest(workload);
   }
+  if (const std::string claims = claim_templates_digest(workload); !claims.empty()) digests += " " + claims;
   workload["metadata"]["annotations"][kDigestsAnnotation] = digests;
 }
 

@@ -28,6 +28,7 @@ inline constexpr int kStateFormat = 3;
 // Marks the pods of DaemonSets and static pods, which are never scheduled again.
 inline constexpr const char* kPinnedAnnotation = "kubeloop.dev/pinned";
 // "Job/backup": the pod's controller, if that does not run here. The stand-in controller replaces such a pod.
+// On a PDB: its owner, if that is a custom object.
 inline constexpr const char* kStandInAnnotation = "kubeloop.dev/stand-in-for";
 // The node from which `reschedule` has taken the pod.
 inline constexpr const char* kWasOnAnnotation = "kubeloop.dev/was-on";
@@ -101,6 +102,9 @@ const api::KindInfo* kind_in_release(std::string_view name, KubernetesRelease re
 Result<void> settle_dump(Dump& dump);
 // "Pod", or for a custom object "Widget.example.com". Also takes an owner reference.
 std::string dump_kind(const nlohmann::json& object);
+inline bool is_webhook_configuration(std::string_view kind) {
+  return kind == "MutatingWebhookConfiguration" || kind == "ValidatingWebhookConfiguration";
+}
 // "Pod/shop/web", "Node//big-1"
 std::string dump_key(const nlohmann::json& object);
 std::string owner_key(const nlohmann::json& object, const nlohmann::json& reference, const Definitions& definitions);
@@ -128,6 +132,9 @@ void complete_spec(nlohmann::json& object);
 bool has_rollouts(std::string_view kind);
 // Six hex digits for the whole pod template, with its defaults.
 std::string template_digest(nlohmann::json workload);
+// The same for the parts of a StatefulSet's claim templates that are not imported; "" if it has no such template.
+inline constexpr const char* kClaimsDigestPrefix = "claims-";
+std::string claim_templates_digest(const nlohmann::json& workload);
 // Sets kDigestsAnnotation and kAppliedAnnotation. The workload must still have all its fields.
 struct KeptFields;
 void note_applied_version(nlohmann::json& workload, const KeptFields& kept);
@@ -168,6 +175,7 @@ struct StateOptions {
   // need. `key` is that of the store.
   std::function<void(const api::KindInfo& kind, std::string key, nlohmann::json object)> take;
   std::uint64_t uid_seed = 1;
+  bool has_webhooks = false;  // the caller has completed their configurations, and answers their calls
   // Of the cluster that gets the state. load_start_state() refuses one that lacks fields of the objects.
   KubernetesRelease release = kNewestRelease;
 };

@@ -37,6 +37,9 @@ $pod {
     name persistentVolumeClaim $disk iscsi { iqn lun readOnly } rbd { monitors pool image readOnly }
     image { reference } ephemeral { volumeClaimTemplate { spec { $claim } } } } }
 $workload { replicas selector minReadySeconds template { metadata { labels } spec { $pod } } }
+$webhooks { webhooks {
+  name failurePolicy rules matchPolicy namespaceSelector objectSelector matchConditions { name }
+  clientConfig { service { namespace name } } } }
 
 Namespace { $object }
 Node { $object metadata { resourceVersion } spec { taints unschedulable } status {
@@ -53,6 +56,7 @@ ReplicationController { $object spec { $workload } }
 DaemonSet { $object spec { $workload } }
 StatefulSet { $object spec {
   $workload serviceName podManagementPolicy ordinals volumeClaimTemplates { metadata { name } spec { $claim } } } }
+CronJob { $object spec { suspend jobTemplate { spec { template { metadata { labels } spec { $pod } } } } } }
 HorizontalPodAutoscaler { $object spec { scaleTargetRef minReplicas maxReplicas } }
 Service { $object spec { selector } }
 PriorityClass { $object value globalDefault preemptionPolicy }
@@ -78,6 +82,8 @@ ResourceClaim { $object spec { $devices } status {
   reservedFor { apiGroup resource name }
   allocation { nodeSelector devices { results {
     request driver pool device adminAccess tolerations shareID consumedCapacity } } } } }
+MutatingWebhookConfiguration { $object $webhooks }
+ValidatingWebhookConfiguration { $object $webhooks }
 CustomResourceDefinition { $object spec { group names scope versions conversion { strategy } } }
 )";
 

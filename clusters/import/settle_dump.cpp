@@ -69,6 +69,14 @@ void settle_node(json& node) {
   });
 }
 
+// The reference goes if the dump lacks the owner, but an operator's PDB must still be known as that.
+void settle_budget(json& budget) {
+  for (const json& owner : member(budget["metadata"], "ownerReferences")) {
+    if (is_custom_object(owner))
+      budget["metadata"]["annotations"][kStandInAnnotation] = text_at(owner, "kind") + "/" + text_at(owner, "name");
+  }
+}
+
 // False when the dump has no definition for it.
 bool settle_custom_object(json& object, const Definitions& definitions) {
   const auto kind = kind_in_dump(object, definitions);
@@ -152,6 +160,8 @@ Result<void> settle_dump(Dump& dump) {
     if (dump_kind(object) == "Pod") drop_plain_parts(object);
     if (dump_kind(object) == "Pod") settle_pod(object, index);
     if (dump_kind(object) == "Node") settle_node(object);
+    if (dump_kind(object) == "PodDisruptionBudget") settle_budget(object);
+    if (dump_kind(object) == "CronJob") drop_plain_parts(object["spec"]["jobTemplate"]["spec"]["template"]);
     if (!is_custom_object(object) && member(object, "spec").contains("template"))
       drop_plain_parts(object["spec"]["template"]);
     json& metadata = object["metadata"];

@@ -69,6 +69,9 @@ void StateMaker::learn_kinds(const json& object) {
 }
 
 Result<void> StateMaker::add(json object) {
+  // Only `whatif` has a use for these: the Jobs would never end, and nothing would answer the calls.
+  const std::string kind = dump_kind(object);
+  if (kind == "CronJob" || (is_webhook_configuration(kind) && !options_.has_webhooks)) return {};
   auto added = is_custom_object(object) ? add_custom(std::move(object)) : add_built_in(std::move(object), validates_);
   for (json& addition : std::exchange(additions_, {})) {
     if (added) added = add_built_in(std::move(addition), false);

@@ -201,6 +201,10 @@ int run_run(const RunCommand& command) {
     terminal.error("--ui shows a single run; select one of the seeds with --seed");
     return static_cast<int>(Verdict::kUsage);
   }
+  if (!command.shard.empty() && command.seeds == 0) {
+    terminal.error("--shard divides the seeds of --seeds");
+    return static_cast<int>(Verdict::kUsage);
+  }
   const PageOptions& page = command.page;
   if (!command.shows_page && (page.port != 0 || page.opens_nothing || page.listens_everywhere)) {
     terminal.error("--port, --no-browser and --all-interfaces need --ui");

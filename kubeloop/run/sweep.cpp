@@ -41,6 +41,7 @@ SweepOptions sweep_options(const RunCommand& command) {
   options.medium = command.has_sqlite ? Medium::kSqlite : Medium::kMemory;
   options.plays_all_heartbeats = command.plays_all_heartbeats;
   options.workers = command.workers;
+  options.shard = parse_shard(command.shard).value_or(Shard());
   return options;
 }
 
@@ -168,15 +169,16 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
   std::vector<Scenario> scenarios;
   for (const auto& run : runs) scenarios.push_back(run.scenario);
   auto options = sweep_options(command);
+  const std::uint64_t seeds = options.shard.size_of(options.seeds);
   std::optional<Interruption> interruption(std::in_place);
   options.has_quit = Interruption::is_requested;
   std::signal(SIGPIPE, SIG_IGN);
   if (reports.has_other_than_junit())
     terminal.line("note: --seeds writes only --report junit=FILE; -o json prints its result for programs");
   terminal.begin(fmt::format("{} {} with {} seeds each{}{}", scenarios.size(),
-                             scenarios.size() == 1 ? "scenario" : "scenarios", options.seeds,
+                             scenarios.size() == 1 ? "scenario" : "scenarios", seeds,
                              options.draws_faults ? ", with faults" : "", options.shuffles ? ", shuffled" : ""));
-  terminal.progress(fmt::format("0 of {} runs", options.seeds * scenarios.size()));
+  terminal.progress(fmt::format("0 of {} runs", seeds * scenarios.size()));
   auto progress = [&terminal](std::uint64_t done, std::uint64_t all, std::size_t failed) {
     const std::string what = failed > 0 ? fmt::format("runs ({} failed)", failed) : "runs";
     terminal.count(static_cast<std::int64_t>(done), static_cast<std::int64_t>(all), what);
@@ -193,7 +195,7 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
   const auto written = reports.write_junit(sweep_junit(command, runs, *result));
   if (!written) terminal.error(written.error().message());
   if (Interruption::is_requested()) {
-    terminal.line(fmt::format("interrupted after {} of {} runs", result->runs, options.seeds * scenarios.size()));
+    terminal.line(fmt::format("interrupted after {} of {} runs", result->runs, seeds * scenarios.size()));
     return kInterrupted;
   }
   if (!command.shrink_to.empty() && !result->failures.empty()) {

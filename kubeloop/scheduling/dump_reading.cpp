@@ -38,15 +38,26 @@ Result<void> check_dumped_objects(simulator::Dump& dump, Terminal& terminal) {
 
 }  // namespace
 
+int refuse_missing_dump(const char* command, Terminal& terminal) {
+  terminal.error(fmt::format("{} needs a dump (`kubectl get nodes,pods,... -A -o yaml`), or --context NAME", command));
+  return static_cast<int>(simulator::Verdict::kUsage);
+}
+
 Status interrupted_after(std::size_t objects) {
   return {500, kInterruptedReason, fmt::format("interrupted after reading {} objects; nothing was written", objects)};
 }
 
-Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch,
-                        std::optional<KubernetesRelease> release, simulator::Dump& dump, Terminal& terminal) {
+Result<void> read_dumps(DumpSource source, bool follows_watch, std::optional<KubernetesRelease> release,
+                        simulator::Dump& dump, Terminal& terminal) {
   constexpr std::size_t kMegabyte = 1'000'000;
   simulator::WatchHistory history;
-  for (const auto& path : paths) {
+  for (const auto& text : std::exchange(source.texts, {})) {
+    begin_dump_phase(dump, terminal, "Reading " + source.context, kMegabyte, "MB");
+    if (auto read = simulator::parse_dump(text, "--context " + source.context, dump); !read) return read;
+  }
+  dump.header.gaps = std::move(source.gaps);
+  for (auto& path : source.paths) {
+    if (std::error_code ignored; std::filesystem::exists(path + "/state.json", ignored)) path += "/state.json";
     begin_dump_phase(dump, terminal, "Reading " + path, kMegabyte, "MB");
     history.begin_watch();
     dump.history = follows_watch ? &history : nullptr;

@@ -1,4 +1,4 @@
-// Reads the dumps that `kubeloop import` and `kubeloop whatif` are given, and shows how far it is.
+// Reads the dumps that a command is given, and shows how far it is.
 #pragma once
 #include <filesystem>
 #include <string>
@@ -6,14 +6,20 @@
 
 #include "clusters/import/import.hpp"
 #include "kubeloop/command_runtime.hpp"
+#include "kubeloop/commands.hpp"
 
 namespace kubeloop::cli {
 
+// context_dump.cpp. Fills in the texts of the context, if there is one. No Interruption may be alive.
+Result<void> fetch_context(DumpSource& source, Terminal& terminal);
+
 // Leaves the dump settled, and with its gaps. `release` replaces that of the dump. An Interruption must be
 // alive, and `terminal` must outlive the dump.
-Result<void> read_dumps(const std::vector<std::string>& paths, bool follows_watch,
-                        std::optional<KubernetesRelease> release, simulator::Dump& dump, Terminal& terminal);
+Result<void> read_dumps(DumpSource source, bool follows_watch, std::optional<KubernetesRelease> release,
+                        simulator::Dump& dump, Terminal& terminal);
 
+// Returns the exit code.
+int refuse_missing_dump(const char* command, Terminal& terminal);
 Status interrupted_after(std::size_t objects);
 
 // import.cpp. Writes state.json, and beside it the scenario and the cluster file unless they exist.

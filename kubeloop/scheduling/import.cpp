@@ -98,12 +98,15 @@ void print_import(const ImportCommand& command, const std::map<std::string, std:
 
 int run_import(const ImportCommand& command) {
   Terminal terminal;
+  DumpSource source = command.source;
+  if (!source.is_given()) return refuse_missing_dump("import", terminal);
+  if (auto fetched = fetch_context(source, terminal); !fetched) return terminal.fail(fetched.error());
   const Interruption interruption;
   auto configurations = read_configurations(command);
   if (!configurations) return terminal.fail(configurations.error());
   Dump dump;
   dump.header.kept_annotations.insert(command.kept_annotations.begin(), command.kept_annotations.end());
-  const auto read = read_dumps(command.files, command.follows_watch, command.release, dump, terminal);
+  const auto read = read_dumps(std::move(source), command.follows_watch, command.release, dump, terminal);
   if (!read) return terminal.fail(read.error());
   if (command.redacts) redact(dump, *configurations);
   // The codes sort differently.

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "kubeloop/built_in_files.hpp"
+#include "kubeloop/long_work.hpp"
 #include "kubeloop/scheduling/dump_reading.hpp"
 #include "kubeloop/scheduling/sched_sides.hpp"
 #include "scenario-runner/scheduling/cases/cases.hpp"
@@ -30,6 +31,34 @@ std::expected<std::vector<SelectedRun>, int> select_recorded(RunCommand selectio
   }
   return runs;
 }
+
+// The import of --dump or --context, for as long as the command runs. Its scenario has the name dump-replay.
+class PassingImport {
+ public:
+  PassingImport() = default;
+  PassingImport(const PassingImport&) = delete;
+  PassingImport& operator=(const PassingImport&) = delete;
+  ~PassingImport() {
+    if (std::error_code ignored; !directory_.empty()) std::filesystem::remove_all(directory_, ignored);
+  }
+
+  Result<void> add_to(SchedCommand& command, Terminal& terminal) {
+    if (!command.source.is_given()) return {};
+    if (auto fetched = fetch_context(command.source, terminal); !fetched) return fetched;
+    const Interruption interruption;
+    Dump dump;
+    if (auto read = read_dumps(std::move(command.source), false, {}, dump, terminal); !read) return read;
+    terminal.done();
+    auto made = make_temporary_directory();
+    if (!made) return failure(made.error());
+    directory_ = std::move(*made);
+    command.selection.files.push_back(directory_ + "/dump/replay.yaml");
+    return write_imported(directory_ + "/dump", state_text(dump));
+  }
+
+ private:
+  std::string directory_;
+};
 
 bool has_estimates(const std::vector<RunDifference>& runs) {
   return std::ranges::any_of(
@@ -198,9 +227,13 @@ bool print_recorded(const RecordedRun& run, const SchedRecording& all, Terminal&
 
 }  // namespace
 
-int run_sched_record(const SchedCommand& command) {
+int run_sched_record(SchedCommand command) {
   Terminal terminal;
   if (command.schedulers.size() > 1) return refuse_usage(terminal, "sched record takes one --scheduler");
+  PassingImport imported;
+  if (auto added = imported.add_to(command, terminal); !added) return terminal.fail(added.error());
+  if (command.selection.files.empty())
+    return refuse_usage(terminal, "sched record needs a SCENARIO, --dump or --context");
   const auto runs = select_recorded(command.selection, terminal);
   if (!runs) return runs.error();
   const Side side =
@@ -218,6 +251,8 @@ int run_sched_record(const SchedCommand& command) {
 
 int run_sched_diff(SchedCommand command) {
   Terminal terminal;
+  PassingImport imported;
+  if (auto added = imported.add_to(command, terminal); !added) return terminal.fail(added.error());
   const auto sides = choose_sides(command);
   if (!sides) {
     return refuse_usage(
@@ -225,7 +260,8 @@ int run_sched_diff(SchedCommand command) {
         "sched diff needs exactly two things to compare. Use one of these forms:\n"
         "  kubeloop sched diff RECORDING RECORDING\n"
         "  kubeloop sched diff RECORDING SCENARIO...\n"
-        "  kubeloop sched diff SCENARIO... with --config, --build, --scheduler or --kubernetes-version");
+        "  kubeloop sched diff SCENARIO... with --config, --build, --scheduler or --kubernetes-version\n"
+        "--dump or --context can take the place of a SCENARIO.");
   }
   if (command.is_lockstep && !(*sides)[1].recording.empty()) {
     return refuse_usage(terminal, "--lockstep runs the scheduler for B, so it needs scenarios, not a second recording");

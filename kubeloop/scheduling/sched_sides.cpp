@@ -182,11 +182,18 @@ Result<SchedRecording> record_here(std::vector<SelectedRun> runs, const Side& si
   return recording;
 }
 
-Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& side, const SchedRecording& other) {
+Result<std::string> make_temporary_directory() {
   std::error_code error;
-  std::string folder = std::filesystem::temp_directory_path(error) / "kubeloop-diff-XXXXXX";
-  if (mkdtemp(folder.data()) == nullptr)
-    return failure(500, "InternalError", folder + ": " + std::generic_category().message(errno));
+  std::string path = std::filesystem::temp_directory_path(error) / "kubeloop-diff-XXXXXX";
+  if (mkdtemp(path.data()) != nullptr) return path;
+  return failure(500, "InternalError", path + ": " + std::generic_category().message(errno));
+}
+
+Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& side, const SchedRecording& other) {
+  const auto made = make_temporary_directory();
+  if (!made) return failure(made.error());
+  const std::string& folder = *made;
+  std::error_code error;
   Result<simulator::ProgramEnd> end = failure(500, kInterruptedReason, "interrupted");
   if (auto written = write_output(folder + "/other.json", recording_text(other)); !written) {
     end = failure(written.error());

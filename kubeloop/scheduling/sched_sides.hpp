@@ -51,4 +51,7 @@ std::string placement_line(const simulator::RecordedRun& run);
 // "-" is stdout.
 Result<void> write_output(const std::string& path, const std::string& text);
 
+// The caller removes it.
+Result<std::string> make_temporary_directory();
+
 }  // namespace kubeloop::cli

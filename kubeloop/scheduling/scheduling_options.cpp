@@ -22,11 +22,19 @@ std::string problem_in(const Result<T>& parsed) {
   return parsed ? "" : parsed.error().message();
 }
 
+void add_context_option(CommandLine& command, DumpSource& source, const std::string& use) {
+  command
+      .add("--context", source.context,
+           use + " a copy of the cluster of this kubeconfig context; kubectl only lists its objects")
+      .named("NAME");
+}
+
 void define_import(CommandLine& line, ImportCommand& import) {
   auto command =
       line.add_command("import", "convert a dump of a real cluster for scheduling tests; Secrets are left out");
   command.set_examples("kubectl get nodes,pods,rs,svc,pv,pvc -A -o yaml | kubeloop import - --out prod");
-  command.add("FILE", import.files, kDumpArgument).required().named("FILE...");
+  command.add("FILE", import.source.paths, kDumpArgument).named("FILE...");
+  add_context_option(command, import.source, "import");
   command.add("-o,--out", import.folder, "directory for state.json, cluster.yaml and replay.yaml")
       .named("DIR")
       .shows_default();
@@ -49,6 +57,12 @@ std::string check_diff_report(const std::string& text) {
   constexpr std::array kFormats = {"text=", "json=", "junit=", "html="};
   const bool is_known = std::ranges::any_of(kFormats, [&text](const char* format) { return text.starts_with(format); });
   return is_known && !text.ends_with('=') ? "" : "use text=FILE, json=FILE, junit=FILE or html=FILE";
+}
+
+void add_report_option(CommandLine& command, std::vector<std::string>& reports) {
+  command.add("--report", reports, "also write text=FILE, json=FILE, junit=FILE or html=FILE")
+      .checked(check_diff_report, "FORMAT=FILE")
+      .repeatable();
 }
 
 void add_program_options(CommandLine& command, SchedCommand& sched, const std::string& help) {
@@ -74,7 +88,8 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
       "kubeloop sched diff golden.json preemption\n"
       "kubeloop sched diff prod/replay.yaml --lockstep --kubernetes-version 1.36\n"
       "kubeloop sched diff prod/replay.yaml --lockstep --scheduler \"./my-scheduler --config c.yaml\"");
-  define_selection(diff, sched.selection).required();
+  define_selection(diff, sched.selection);
+  add_dump_options(diff, sched.source, "schedule all pods of");
   diff.add("--config", sched.configs, "KubeSchedulerConfiguration for B; give two to set A and B").repeatable();
   diff.add("--build", sched.builds, "another build of kubeloop for B; give two to set A and B")
       .named("PATH")
@@ -94,9 +109,7 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
       .repeatable()
       .excludes(lockstep);
   diff.add("-o,--output", sched.format, "output format").one_of({"text", "json", "junit"}).shows_default();
-  diff.add("--report", sched.reports, "also write text=FILE, json=FILE, junit=FILE or html=FILE")
-      .checked(check_diff_report, "FORMAT=FILE")
-      .repeatable();
+  add_report_option(diff, sched.reports);
   diff.add("--shrink", sched.shrunk,
            "reduce a replay to a few nodes and pods that still differ, and write it to this directory")
       .named("DIR");
@@ -110,7 +123,8 @@ void define_sched(CommandLine& line, SchedCommand& sched) {
       "kubeloop sched record preemption --out golden.json\nkubeloop sched diff golden.json preemption");
   auto record = command.add_command("record", "run scenarios in virtual time, and record each pod's node and scores");
   record.set_examples("kubeloop sched record preemption --out golden.json");
-  define_selection(record, sched.selection).required();
+  define_selection(record, sched.selection);
+  add_dump_options(record, sched.source, "schedule all pods of");
   record.add("-o,--out", sched.file, "file for the recording (default: stdout)").named("FILE");
   record.add("--config", sched.config, "a KubeSchedulerConfiguration");
   add_version_option(record, sched.release, "override the Kubernetes version of the scenario");
@@ -134,10 +148,11 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
   auto command =
       line.add_command("whatif", "simulate a change on a copy of a cluster (exit code 4 if a workload loses pods)");
   command.set_examples(
-      "kubeloop whatif dump.yaml --remove-zone east\nkubeloop whatif prod --apply web.yaml --add-nodes 2");
-  command.add("DUMP", what_if.dumps, "`kubectl get -o yaml` output, or a directory created by `kubeloop import`")
-      .required()
+      "kubeloop whatif dump.yaml --remove-zone east\nkubeloop whatif prod --apply web.yaml --add-nodes 2\n"
+      "kubeloop whatif --context prod --each-node --autoscale --fail-if 'downtime>0'");
+  command.add("DUMP", what_if.source.paths, "`kubectl get -o yaml` output, or a directory created by `kubeloop import`")
       .named("DUMP...");
+  add_context_option(command, what_if.source, "simulate on");
   command.add("--remove-node", what_if.removed_nodes, "drain and delete this node").named("NAME").repeatable();
   command.add("--remove-zone", what_if.removed_zones, "simulate an outage of this zone").named("NAME").repeatable();
   command
@@ -164,6 +179,24 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
       .excludes(fewest)
       .excludes(page);
   command
+      .add("--autoscale", what_if.autoscales,
+           "let the node pools that the labels of the nodes show grow, as with Cluster Autoscaler")
+      .excludes(fewest);
+  command
+      .add("--node-pools", what_if.pools_file,
+           "let the nodePools of this file grow, with their max, bootTime and price")
+      .named("FILE")
+      .excludes(fewest);
+  command
+      .add("--fail-if", what_if.limits,
+           "fail at this limit, not because pods are lost: 'downtime>0', 'below-pdb[shop/*]>1m', 'ready<2', "
+           "'pending>0', 'missing>0', 'added-nodes>2', 'wait>3m' or 'cost>1.5'")
+      .checked([](const std::string& text) { return problem_in(simulator::parse_what_if_limit(text)); }, "LIMIT")
+      .repeatable();
+  add_shard_option(command, what_if.shard, "failures of --each-node and --each-zone");
+  command.add("--workers", what_if.workers, "number of processes (default: one per core)").in_range(1, 256);
+  add_report_option(command, what_if.reports);
+  command
       .add("--runs,--plays", what_if.plays,
            "number of runs with different tie-breaks and timing (default: 16, fewer for large clusters)")
       .in_range(1, 1000);
@@ -174,6 +207,23 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
 }
 
 }  // namespace
+
+void add_dump_options(CommandLine& command, DumpSource& source, const std::string& use) {
+  command.add("--dump", source.paths, use + " this output of `kubectl get -o yaml`, or directory of `kubeloop import`")
+      .named("PATH")
+      .repeatable();
+  add_context_option(command, source, use);
+}
+
+void add_shard_option(CommandLine& command, std::string& shard, const std::string& items) {
+  const auto check = [](const std::string& text) {
+    return simulator::parse_shard(text)
+               ? ""
+               : fmt::format("write it like 2/5: the second of five parts, at most {}", simulator::kMaxShards);
+  };
+  command.add("--shard", shard, "take only this part of the " + items + ", for one job of a CI matrix")
+      .checked(check, "I/N");
+}
 
 void define_scheduling_commands(CommandLine& line, Commands& commands) {
   define_import(line, commands.import);

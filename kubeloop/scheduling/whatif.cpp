@@ -1,15 +1,17 @@
 // `kubeloop whatif`: reads a dump and the question, and prints the answer.
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 
-#include <filesystem>
+#include <csignal>
 
 #include "clusters/spec/component_options.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/run/ui.hpp"
 #include "kubeloop/scheduling/dump_reading.hpp"
-#include "libs/base/user_file.hpp"
+#include "kubeloop/scheduling/sched_sides.hpp"
+#include "libs/base/real_clock.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
+#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -32,6 +34,46 @@ Result<void> read_manifests(const std::string& path, std::vector<nlohmann::json>
   return {};
 }
 
+Result<std::vector<simulator::NodePool>> read_node_pools(const std::string& path) {
+  if (path.empty()) return {};
+  auto cluster = simulator::load_cluster_file(path);
+  if (!cluster) return failure(cluster.error());
+  std::erase_if(cluster->node_pools, [](const simulator::NodePool& pool) { return !pool.scaling; });
+  if (cluster->node_pools.empty())
+    return failure(400, "BadRequest", path + ": \"nodePools\" has no pool with a \"max\"");
+  return std::move(cluster->node_pools);
+}
+
+// A log of CI gets a line now and then.
+simulator::Spectator what_if_spectator(Terminal& terminal) {
+  static constexpr Duration kLinePeriod = 30s;
+  simulator::Spectator spectator{.has_quit = Interruption::is_requested};
+  terminal.begin_briefly("Simulating");
+  spectator.on_progress = [&terminal, began = monotonic_time(), told = Duration()](std::int64_t done,
+                                                                                   std::int64_t all) mutable {
+    terminal.count(done, all, "runs");
+    const Duration elapsed = monotonic_time() - began;
+    if (terminal.is_interactive() || elapsed - told < kLinePeriod) return;
+    told = elapsed;
+    terminal.line(fmt::format("{} of {} runs{}", done, all, time_left_text(done, all, elapsed)));
+  };
+  return spectator;
+}
+
+// `report` is like "json=FILE".
+std::string what_if_report(const std::string& report, const WhatIfCommand& command,
+                           const simulator::WhatIfAnswer& answer, KubernetesRelease release) {
+  if (report.starts_with("junit=")) return simulator::what_if_junit(answer);
+  if (report.starts_with("html=")) return simulator::page_of_lead("whatif", simulator::what_if_lead(answer));
+  if (report.starts_with("json=")) {
+    auto document = simulator::what_if_json(answer);
+    document["kubernetesVersion"] = release.text();
+    return document.dump(2, ' ', true, nlohmann::json::error_handler_t::replace) + "\n";
+  }
+  return (release == KubernetesRelease() ? "" : "Kubernetes: " + release.text() + "\n") +
+         simulator::what_if_text(answer, command.lists_all ? SIZE_MAX : kListedFates);
+}
+
 Result<simulator::WhatIfQuestion> read_question(const WhatIfCommand& command) {
   simulator::WhatIfQuestion question;
   question.removed_nodes.insert(command.removed_nodes.begin(), command.removed_nodes.end());
@@ -42,6 +84,13 @@ Result<simulator::WhatIfQuestion> read_question(const WhatIfCommand& command) {
   question.wants_page = command.shows_page;
   question.namespace_ = command.namespace_;
   question.plays = command.plays;
+  question.workers = command.workers;
+  question.shard = simulator::parse_shard(command.shard).value_or(simulator::Shard());
+  question.autoscales = command.autoscales;
+  for (const auto& text : command.limits) question.limits.push_back(simulator::parse_what_if_limit(text).value());
+  auto pools = read_node_pools(command.pools_file);
+  if (!pools) return failure(pools.error());
+  question.node_pools = std::move(*pools);
   for (std::size_t i = 0; i < simulator::kRemovalNames.size(); ++i) {
     if (command.removal == simulator::kRemovalNames.at(i)) question.removal = static_cast<simulator::Removal>(i);
   }
@@ -59,8 +108,9 @@ Result<simulator::WhatIfQuestion> read_question(const WhatIfCommand& command) {
 
 }  // namespace
 
-int run_what_if(const WhatIfCommand& command) {
+int run_what_if(WhatIfCommand command) {
   Terminal terminal;
+  if (!command.source.is_given()) return refuse_missing_dump("whatif", terminal);
   if (command.removed_nodes.empty() && command.removed_zones.empty() && command.additions.empty() &&
       command.manifests.empty() && !command.wants_fewest_nodes && !command.tries_each_node &&
       !command.tries_each_zone) {
@@ -69,32 +119,33 @@ int run_what_if(const WhatIfCommand& command) {
         "--each-zone");
     return static_cast<int>(simulator::Verdict::kUsage);
   }
+  if (!command.shard.empty() && !command.tries_each_node && !command.tries_each_zone) {
+    terminal.error("--shard divides the failures of --each-node and --each-zone");
+    return static_cast<int>(simulator::Verdict::kUsage);
+  }
   const auto question = read_question(command);
   if (!question) return terminal.fail(question.error());
-  auto paths = command.dumps;
-  for (auto& path : paths) {
-    if (std::error_code ignored; std::filesystem::exists(path + "/state.json", ignored)) path += "/state.json";
-  }
+  if (auto fetched = fetch_context(command.source, terminal); !fetched) return terminal.fail(fetched.error());
   const Interruption interruption;
+  std::signal(SIGPIPE, SIG_IGN);  // a worker may have died
   simulator::Dump dump;
-  if (auto read = read_dumps(paths, false, command.release, dump, terminal); !read) {
+  if (auto read = read_dumps(std::move(command.source), false, command.release, dump, terminal); !read) {
     return terminal.fail(read.error());
   }
+  dump.goes_on = [](std::size_t, std::size_t) { return !Interruption::is_requested(); };  // workers show nothing
   const KubernetesRelease release = dump.header.release;
-  const auto answer = simulator::answer_what_if(std::move(dump), *question, progress_spectator(terminal, "Playing", 1));
+  const auto answer = simulator::answer_what_if(std::move(dump), *question, what_if_spectator(terminal));
   terminal.done();
   if (Interruption::is_requested()) return terminal.fail({500, kInterruptedReason, "interrupted"});
   if (!answer) return terminal.fail(answer.error());
-  if (command.output == "json") {
-    auto document = simulator::what_if_json(*answer);
-    document["kubernetesVersion"] = release.text();
-    print_json(document);
-  } else {
-    if (release != KubernetesRelease()) print_text("Kubernetes: " + release.text() + "\n");
-    print_text(simulator::what_if_text(*answer, command.lists_all ? SIZE_MAX : kListedFates));
+  command.reports.insert(command.reports.begin(), command.output + "=-");
+  for (const auto& report : command.reports) {
+    const auto written =
+        write_output(report.substr(report.find('=') + 1), what_if_report(report, command, *answer, release));
+    if (!written) return terminal.fail(written.error());
   }
   if (const int code = command.shows_page ? serve_recording(answer->page, command.page) : 0; code != 0) return code;
-  return answer->is_fine() ? 0 : static_cast<int>(simulator::Verdict::kAssertion);
+  return answer->passes() ? 0 : static_cast<int>(simulator::Verdict::kAssertion);
 }
 
 }  // namespace kubeloop::cli

@@ -1,5 +1,5 @@
 // Sets up a cluster in virtual time, runs a scenario on it and reports the result. virtual_run.cpp has the phases of
-// the run. Declared in run_scenario.hpp.
+// the run. Declared in run_scenario.hpp and pausable_run.hpp.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,6 +14,7 @@
 #include "libs/base/printable.hpp"
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/heartbeat_plan.hpp"
+#include "scenario-runner/run/pausable_run.hpp"
 #include "scenario-runner/run/size_guard.hpp"
 #include "scenario-runner/run/virtual_run.hpp"
 #include "scheduler/config/configuration.hpp"
@@ -36,6 +37,10 @@ VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRun
   out.components = scenario.components;
   out.plane = scenario.control_plane;
   out.steering = options.steering;
+  out.adjust_hub = [dialer = options.webhook_dialer](apiserver::HubOptions& hub) {
+    if (dialer) hub.webhook_dialer = dialer;
+    return Result<void>();
+  };
   out.kill = options.kill;
   out.hold_first_binding = options.hold_first_binding;
   out.throws_at = options.throws_at;
@@ -102,6 +107,7 @@ void start_from(StartState& start, const Spectator& spectator, VirtualClusterOpt
 // `cluster` has the objects of the start.
 bool may_skip_heartbeats(const Scenario& scenario, const VirtualRunOptions& options,
                          const VirtualClusterOptions& cluster) {
+  if (options.skips_all_heartbeats) return true;
   const bool is_shown = options.detail == Detail::kObjects || options.spectator.on_event;
   const bool is_inspected = options.observer || options.commit_observer || options.before_jump || options.begins_at;
   const auto touches_them = [](const apiserver::Change& one) { return may_touch_heartbeats(one.header->resource); };
@@ -132,81 +138,135 @@ RunReport beyond_horizon(RunReport report, const Scenario& scenario, Duration ho
   return report;
 }
 
-RunReport run_with_own_scheduler(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
-  RunReport report = empty_report(scenario, options);
-  const KubernetesRelease release = release_of(scenario);
-  auto start = start_state_of(scenario, options.start, release);
-  if (!start) return with_error(std::move(report), start.error());
-  Timeline timeline(std::move(start->timeline));
-  const auto limit = scenario.horizon.value_or(options.horizon) * options.patience + options.lasts + timeline.length();
-  if (least_duration(scenario) >= limit) return beyond_horizon(std::move(report), scenario, limit);
-  SimLoop loop(options.shuffle_seed);
-  if (start->taken_at > loop.wall() || timeline.length() > Duration::zero()) loop.begin_at(start->taken_at);
-  if (options.begins_at) loop.begin_at(*options.begins_at);
-  NoFaults no_faults;
-  note_seed(options.seed);
-  Rng rng(options.seed);
-  Env env(loop.executor(), loop, rng, Log(), no_faults, release);
-  report.began = loop.wall();
-  report.release = env.release;
-  Checkers checkers(loop.wall(), scenario.control_plane.has_etcd);
-  Recording recording;
-  SizeGuard size(kMaxRunPods, kMaxRunObjects);
-  Observers observers;
-  observers.add(size);
-  // The checkers judge a history from its beginning, and a real cluster may well break their rules.
-  if (options.has_checkers && scenario.state.path.empty()) observers.add(checkers);
-  if (options.detail != Detail::kSteps) observers.add(recording);
-  for (Observer* observer : std::initializer_list<Observer*>{options.observer, options.commit_observer, &timeline}) {
-    if (observer) observers.add(*observer);
+}  // namespace
+
+struct PausableRun::Running {
+  Running(const Scenario& played, const VirtualRunOptions& chosen, StartState& start)
+      : scenario(played),
+        options(chosen),
+        timeline(std::move(start.timeline)),
+        limit(scenario.horizon.value_or(options.horizon) * options.patience + options.lasts + timeline.length()),
+        loop(options.shuffle_seed),
+        env(loop.executor(), loop, Rng(options.seed), Log(), no_faults, release_of(scenario)),
+        checkers(set_clock(start), scenario.control_plane.has_etcd) {}
+
+  WallTime set_clock(const StartState& start) {
+    if (start.taken_at > loop.wall() || timeline.length() > Duration::zero()) loop.begin_at(start.taken_at);
+    if (options.begins_at) loop.begin_at(*options.begins_at);
+    return loop.wall();
   }
-  {
+
+  void begin(StartState& start, RunReport& report, AtEnd at_end) {
+    note_seed(options.seed);
+    report.began = loop.wall();
+    report.release = env.release;
+    observers.add(size);
+    // The checkers judge a history from its beginning, and a real cluster may well break their rules.
+    if (options.has_checkers && scenario.state.path.empty()) observers.add(checkers);
+    if (options.detail != Detail::kSteps) observers.add(recording);
+    for (Observer* observer : std::initializer_list<Observer*>{options.observer, options.commit_observer, &timeline}) {
+      if (observer != nullptr) observers.add(*observer);
+    }
     auto chosen = cluster_options(scenario, options);
-    start_from(*start, options.spectator, chosen);
-    chosen.is_one_by_one = start->header.is_one_by_one && !options.keeps_old_order;
+    start_from(start, options.spectator, chosen);
+    chosen.is_one_by_one = start.header.is_one_by_one && !options.keeps_old_order;
     if (may_skip_heartbeats(scenario, options, chosen))
       chosen.skipped_heartbeats = std::make_shared<client::SkippedHeartbeats>();
     chosen.observer = &observers;
-    chosen.observes_requests = options.observer || options.has_checkers || options.detail != Detail::kSteps;
-    VirtualCluster cluster(loop, env.child("cluster"), std::move(chosen));
-    TaskGroup driver(env);
-    VirtualRun run(loop, env, cluster, checkers, recording.objects, scenario, options, report, std::move(at_end));
-    run.set_timeline(timeline);
-    driver.spawn("scenario", run.drive());
-    const Instant horizon = Instant{} + limit;
+    chosen.observes_requests = options.observer != nullptr || options.has_checkers || options.detail != Detail::kSteps;
+    cluster = std::make_unique<VirtualCluster>(loop, env.child("cluster"), std::move(chosen));
+    if (options.skips_all_heartbeats) cluster->skip_heartbeats_until(Instant{} + limit);
+    driver = std::make_unique<TaskGroup>(env);
+    run = std::make_unique<VirtualRun>(loop, env, *cluster, checkers, recording.objects, scenario, options, report,
+                                       std::move(at_end));
+    run->set_timeline(timeline);
+    driver->spawn("scenario", run->drive());
     if (options.spectator.on_jump) loop.on_jump(options.spectator.on_jump);
     if (options.before_jump)
-      loop.on_jump([&](Duration jump) { options.before_jump(cluster, loop.now(), loop.now() + jump); });
-    auto is_over = [&] {
-      if (options.spectator.has_quit && options.spectator.has_quit()) return true;
-      if (size.is_exceeded()) return true;
-      return run.is_done() || driver.live() == 0 || !cluster.defect().empty() || checkers.count() > 0;
-    };
-    bool is_done = loop.run_until(horizon, is_over);
+      loop.on_jump([this](Duration jump) { options.before_jump(*cluster, loop.now(), loop.now() + jump); });
+  }
+
+  [[nodiscard]] bool has_quit() const { return options.spectator.has_quit && options.spectator.has_quit(); }
+  [[nodiscard]] bool is_over() const {
+    return has_quit() || size.is_exceeded() || run->is_done() || driver->live() == 0 || !cluster->defect().empty() ||
+           checkers.count() > 0;
+  }
+
+  [[nodiscard]] std::string why_aborted() const {
+    if (has_quit()) return kInterruptedMessage;
+    if (size.is_exceeded()) return size.message();
+    if (!cluster->defect().empty()) return cluster->defect();
+    return is_over() ? "the scenario's driver failed" : "the virtual clock reached its horizon";
+  }
+
+  void end(RunReport& report) {
     report.virtual_time = loop.now() - Instant{};
-    if (!run.is_done()) {
-      report.verdict = is_done ? Verdict::kError : Verdict::kTimeout;
-      report.message = is_done ? "the scenario's driver failed" : "the virtual clock reached its horizon";
-      if (!cluster.defect().empty()) report.message = cluster.defect();
-      if (size.is_exceeded()) report.message = size.message();
-      if (options.spectator.has_quit && options.spectator.has_quit()) report.message = kInterruptedMessage;
+    if (!run->is_done()) {
+      report.verdict = is_over() ? Verdict::kError : Verdict::kTimeout;
+      report.message = why_aborted();
       loop.on_jump(nullptr);
-      driver.stop();
-      loop.run_until(horizon + kStopTime, [&] { return driver.live() == 0; });
+      driver->stop();
+      loop.run_until(Instant{} + limit + kStopTime, [this] { return driver->live() == 0; });
     }
     loop.run_ready();
     report.loop_steps = loop.steps();
+    run.reset();
+    driver.reset();
+    cluster.reset();
+    add_violations(checkers, loop, report);
+    note_unrun_steps(report, scenario);
   }
-  add_violations(checkers, loop, report);
-  note_unrun_steps(report, scenario);
-  return report;
+
+  const Scenario& scenario;
+  const VirtualRunOptions& options;
+  Timeline timeline;
+  Duration limit;
+  SimLoop loop;
+  NoFaults no_faults;
+  Env env;
+  Checkers checkers;
+  Recording recording;
+  SizeGuard size{kMaxRunPods, kMaxRunObjects};
+  Observers observers;
+  std::unique_ptr<VirtualCluster> cluster;
+  std::unique_ptr<TaskGroup> driver;
+  std::unique_ptr<VirtualRun> run;
+};
+
+PausableRun::PausableRun(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end)
+    : report_(empty_report(scenario, options)) {
+  auto start = start_state_of(scenario, options.start, release_of(scenario));
+  if (!start) {
+    report_ = with_error(std::move(report_), start.error());
+    return;
+  }
+  auto running = std::make_unique<Running>(scenario, options, *start);
+  if (least_duration(scenario) >= running->limit) {
+    report_ = beyond_horizon(std::move(report_), scenario, running->limit);
+    return;
+  }
+  running->begin(*start, report_, std::move(at_end));
+  running_ = std::move(running);
 }
 
-}  // namespace
+PausableRun::~PausableRun() {
+  if (running_) running_->end(report_);
+}
+
+bool PausableRun::run_until(const bool& is_paused) {
+  if (running_) running_->loop.run_until(Instant{} + running_->limit, [&] { return is_paused || running_->is_over(); });
+  return is_paused;
+}
+
+RunReport PausableRun::finish() {
+  run_until(false);
+  if (const auto running = std::move(running_)) running->end(report_);
+  return std::move(report_);
+}
 
 RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
   const ComponentSetup setup = scheduler_setup(scenario.components);
-  if (setup.program.line.empty()) return run_with_own_scheduler(scenario, options, std::move(at_end));
+  if (setup.program.line.empty()) return PausableRun(scenario, options, std::move(at_end)).finish();
   auto launch = read_launch(setup);
   if (!launch) return with_error(empty_report(scenario, options), launch.error());
   launch->release = release_of(scenario);
@@ -224,7 +284,7 @@ RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions&
   };
   const auto has_quit = options.spectator.has_quit;
   steered.spectator.has_quit = [&] { return program.error() || (has_quit && has_quit()); };
-  RunReport report = run_with_own_scheduler(driven, steered, std::move(at_end));
+  RunReport report = PausableRun(driven, steered, std::move(at_end)).finish();
   const auto& error = program.error();
   return error ? with_error(std::move(report), *error) : report;
 }

@@ -15,6 +15,10 @@
 #include "scenario-runner/views/report/run_report.hpp"
 #include "scheduler/review.hpp"
 
+namespace kubeloop::apiserver {
+class WebhookDialer;
+}
+
 namespace kubeloop::simulator {
 
 // How much a report contains. The run records only what the report needs.
@@ -62,9 +66,11 @@ struct VirtualRunOptions {
   Spectator spectator;
   scheduler::Steering steering;
   Observer* commit_observer = nullptr;               // like `observer`, but cheaper: it gets only the changes
+  std::shared_ptr<apiserver::WebhookDialer> webhook_dialer;  // reaches webhooks by their URLs; may be null
   std::function<void(VirtualCluster&)> after_steps;  // may be null
   std::function<void(VirtualCluster&, Instant, Instant)> before_jump;  // from and to; replaces spectator.on_jump
   bool plays_all_heartbeats = false;  // also those that nothing can see (heartbeat_plan.hpp)
+  bool skips_all_heartbeats = false;  // the caller promises that no step reads them
   // false: runs without the checkers of clusters/observe/; for benchmarks.
   bool has_checkers = true;
   // The run is aborted as timed out when the virtual clock reaches this.

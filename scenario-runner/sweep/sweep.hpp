@@ -8,12 +8,14 @@
 #include <vector>
 
 #include "scenario-runner/run/run_scenario.hpp"
+#include "scenario-runner/sweep/shard.hpp"
 
 namespace kubeloop::simulator {
 
 struct SweepOptions {
   std::uint64_t first_seed = 1;
   std::uint64_t seeds = 20;  // per scenario
+  Shard shard;               // of the seeds
   bool shuffles = false;     // the order of ready tasks is drawn from the seed too
   bool draws_faults = false;
   std::set<FaultArea> fault_areas;

@@ -71,8 +71,8 @@ class Releases(Asking):
         self.web = deployment("web", 0, "1")
         del self.web["spec"]["replicas"], self.web["metadata"]["namespace"]
         for _ in range(3):
-            self.assertEqual(self.apply(self.web)[0]["workloads"],
-                             [{"workload": "Deployment default/web", "before": 2, "lowest": 2, "after": 2, "wanted": 2}])
+            self.assertEqual([[one[key] for key in ("workload", "before", "lowest", "after", "wanted")]
+                              for one in self.apply(self.web)[0]["workloads"]], [["Deployment default/web", 2, 2, 2, 2]])
             del self.objects[2]
         self.assertEqual(self.apply(self.web, "-n", "new")[0]["workloads"][0]["workload"], "Deployment new/web")
 

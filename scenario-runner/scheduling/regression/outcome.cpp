@@ -18,13 +18,18 @@
 namespace kubeloop::simulator {
 namespace {
 
-constexpr std::array<OutcomeFigure, 15> kOutcomeFigures = {{{"pending", "Pending pods", ""},
+constexpr std::array<OutcomeFigure, 20> kOutcomeFigures = {{{"pending", "Pending pods", ""},
                                                             {"evictions", "evictions", ""},
                                                             {"nodes", "nodes in use", ""},
                                                             {"cpu", "CPU requested on them", "%"},
                                                             {"memory", "memory requested on them", "%"},
                                                             {"stranded-gpus", "stranded GPUs", ""},
                                                             {"skew", "largest skew over zones", ""},
+                                                            {"same-node", "replicas that share a node", ""},
+                                                            {"same-zone", "replicas that share a zone", ""},
+                                                            {"imbalance", "imbalance among nodes", "%"},
+                                                            {"largest-cpu", "largest pod that fits, CPUs", ""},
+                                                            {"largest-memory", "largest pod that fits, GiB", ""},
                                                             {"wait", "longest wait for a node", "s"},
                                                             {"wait-average", "average wait", "s"},
                                                             {"pending-peak", "most Pending pods", ""},
@@ -86,14 +91,15 @@ bool OutcomeLimit::is_broken(double a, double b) const {
   return is_above == (value > allowed);
 }
 
-Result<OutcomeLimit> parse_outcome_limit(std::string_view text) {
+Result<OutcomeLimit> parse_outcome_limit(std::string_view text, std::span<const OutcomeFigure> figures,
+                                         std::string_view examples) {
   OutcomeLimit limit{std::string(text)};
   std::erase_if(limit.text, is_space);
   std::string_view rest = limit.text;
   const std::string_view name = rest.substr(0, rest.find_first_of("<>=!"));
   rest.remove_prefix(name.size());
   std::string known;
-  for (const auto& figure : kOutcomeFigures) {
+  for (const auto& figure : figures) {
     if (name == figure.name) limit.figure = &figure;
     known += concatenated({before_any(", ", known), figure.name});
   }
@@ -102,9 +108,8 @@ Result<OutcomeLimit> parse_outcome_limit(std::string_view text) {
   if (limit.figure == nullptr)
     return failure(400, "BadRequest", fmt::format("unknown metric \"{}\"; use one of: {}", name, known));
   if ((!limit.is_above && !rest.starts_with('<')) || !read_bound(rest.substr(limit.includes_equal ? 2 : 1), limit)) {
-    return failure(
-        400, "BadRequest",
-        fmt::format("\"{}\" is not a limit like 'pending>+0', 'nodes>+10%' or 'cpu<60'; quote it in a shell", text));
+    return failure(400, "BadRequest",
+                   fmt::format("\"{}\" is not a limit like {}; quote it in a shell", text, examples));
   }
   return limit;
 }

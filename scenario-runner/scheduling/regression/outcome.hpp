@@ -54,7 +54,9 @@ struct OutcomeLimit {
 
   bool is_broken(double a, double b) const;
 };
-// 400 with what is wrong.
-Result<OutcomeLimit> parse_outcome_limit(std::string_view text);
+// 400 with what is wrong, and the examples.
+Result<OutcomeLimit> parse_outcome_limit(std::string_view text,
+                                         std::span<const OutcomeFigure> figures = outcome_figures(),
+                                         std::string_view examples = "'pending>+0', 'nodes>+10%' or 'cpu<60'");
 
 }  // namespace kubeloop::simulator

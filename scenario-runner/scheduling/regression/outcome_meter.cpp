@@ -6,8 +6,10 @@
 #include <ranges>
 #include <set>
 
+#include "libs/api/node_rules.hpp"
 #include "libs/base/text.hpp"
 #include "scheduler/devices/extended_resources.hpp"
+#include "scheduler/trial_cluster.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -24,12 +26,6 @@ double percent_of_amount(std::int64_t part, std::int64_t whole) {
 
 bool is_gpu_resource(const std::string& name) {
   return to_lower(name).contains("gpu");
-}
-
-bool is_tied_to_node(const scheduler::PodInfoPtr& pod) {
-  const auto* owner = api::controller_of(pod->pod->metadata);
-  return pod->pod->metadata.annotations.contains(kPinnedAnnotation) ||
-         (owner != nullptr && (owner->kind == "DaemonSet" || owner->kind == "Node"));
 }
 
 std::string zone_of_node(const NodeInfo& node) {
@@ -90,6 +86,45 @@ bool wants_gpus(const ResourceAmounts& requests) {
   return std::ranges::any_of(requests.scalars, [](const auto& one) { return is_gpu_resource(one.first); });
 }
 
+// Of the present placement: the replicas that are not alone, and what the nodes that take any pod have left.
+std::map<std::string, double> figures_of_placement(const scheduler::Cache& cache) {
+  constexpr double kMilli = 1000, kGibi = 1 << 30;
+  std::map<std::string, double> figures = {
+      {"same-node", 0}, {"same-zone", 0}, {"largest-cpu", 0}, {"largest-memory", 0}};
+  std::map<std::string, std::unordered_map<std::string_view, int>> zones;  // their pods, by the uid of the owner
+  const auto count_shared = [&figures](const char* figure, const auto& by_owner) {
+    for (const auto& [owner, pods] : by_owner) figures[figure] += pods > 1 ? pods : 0;
+  };
+  double open = 0, sum = 0, squares = 0;
+  for (const auto& [name, node] : cache.nodes()) {
+    if (!node->node) continue;
+    std::unordered_map<std::string_view, int> here;
+    for (const auto& pod : node->pods) {
+      const auto* owner = api::controller_of(pod->pod->metadata);
+      if (owner != nullptr && !scheduler::is_tied_to_node(*pod->pod)) ++here[owner->uid];
+    }
+    count_shared("same-node", here);
+    if (const std::string zone = zone_of_node(*node); !zone.empty()) {
+      for (const auto& [owner, pods] : here) zones[zone][owner] += pods;
+    }
+    if (node->is_cordoned || api::find_untolerated(node->node->spec.taints, {}) != nullptr) continue;
+    const double share = std::max(percent_of_amount(node->requested.milli_cpu, node->allocatable.milli_cpu),
+                                  percent_of_amount(node->requested.memory, node->allocatable.memory));
+    open += 1;
+    sum += share;
+    squares += share * share;
+    if (std::ssize(node->pods) >= node->allocatable.pods) continue;
+    const ResourceAmounts unused = unused_amounts_of(*node);
+    figures["largest-cpu"] = std::max(figures["largest-cpu"], static_cast<double>(unused.milli_cpu) / kMilli);
+    figures["largest-memory"] =
+        std::max(figures["largest-memory"], to_thousandths(static_cast<double>(unused.memory) / kGibi));
+  }
+  for (const auto& [zone, by_owner] : zones) count_shared("same-zone", by_owner);
+  figures["imbalance"] =
+      open == 0 ? 0 : to_tenths(std::sqrt(std::max((squares / open) - std::pow(sum / open, 2), 0.0)));
+  return figures;
+}
+
 // Points that lie close together become their peak, followed by the last of them.
 std::vector<RunOutcome::Point> thinned_series(const std::vector<RunOutcome::Point>& all) {
   std::vector<RunOutcome::Point> kept;
@@ -134,7 +169,7 @@ void OutcomeMeter::count(const SeenNode& node, int sign) {
   if (zones_[node.zone] == 0) zones_.erase(node.zone);
   for (const auto& pod : node.pods) {
     const auto* owner = api::controller_of(pod->pod->metadata);
-    if (owner == nullptr || is_tied_to_node(pod)) continue;
+    if (owner == nullptr || scheduler::is_tied_to_node(*pod->pod)) continue;
     ByZone& pods = by_owner_[owner->uid];
     pods[node.zone] += sign;
     changed_owners_.insert(&pods);
@@ -147,7 +182,7 @@ void OutcomeMeter::look_at(const NodeInfo& node, SeenNode& seen) {
   seen = {node.node, node.pods};
   if (!node.node) return;
   seen.zone = zone_of_node(node);
-  if (!std::ranges::all_of(node.pods, is_tied_to_node))
+  if (!std::ranges::all_of(node.pods, [](const auto& pod) { return scheduler::is_tied_to_node(*pod->pod); }))
     seen.use = {
         1, 0, node.requested.milli_cpu, node.allocatable.milli_cpu, node.requested.memory, node.allocatable.memory};
   seen.use.stranded = stranded_among(unused_amounts_of(node), gpu_pods_);
@@ -218,7 +253,10 @@ RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, cons
                   {"skew", 0}});
   for (const auto& [owner, its] : by_owner_) figures["skew"] = std::max(figures["skew"], skew_of(its));
   const double length = series_.back().front();
-  if (length == 0) return outcome;
+  if (length == 0) {
+    figures.merge(figures_of_placement(cache));
+    return outcome;
+  }
   outcome.series = thinned_series(series_);
   if (!is_old_way) figures["wait"] = peaks_["wait"];
   if (outcome.is_period) {
@@ -231,6 +269,7 @@ RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, cons
   figures.insert(peaks_.begin(), peaks_.end());
   figures["wait-average"] = sums_["wait"] / std::max(static_cast<double>(pods.size()), 1.0);
   for (auto& [name, value] : figures) value = to_tenths(value);
+  figures.merge(figures_of_placement(cache));
   figures["nodes-average"] = to_thousandths(sums_["nodes"] / length);
   figures["node-hours"] = to_thousandths(std::chrono::duration<double>(sums_["nodes"]) / 1h);
   return outcome;

@@ -11,6 +11,7 @@
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 #include "scenario-runner/steps/installation.hpp"
+#include "scenario-runner/views/questions/explain.hpp"
 #include "scheduler/framework/pod_index.hpp"
 
 namespace kubeloop::simulator {
@@ -44,16 +45,33 @@ void keep_volumes_of(const json& live, json& manifest) {
   drop_plain_parts(manifest["spec"]["template"]);
 }
 
+// Whether a part of a custom object looks as if its operator made pods from it.
+bool tells_of_pods(const json& value) {
+  static const std::set<std::string> kSigns = {
+      "containers",  "replicas",    "replicaCount", "minReplicaCount", "instances", "image",  "imageName",
+      "workloadRef", "podTemplate", "chart",        "chartRef",        "sourceRef", "repoURL"};
+  if (!value.is_structured()) return false;
+  return std::ranges::any_of(value.items(),
+                             [](const auto& one) { return kSigns.contains(one.key()) || tells_of_pods(one.value()); });
+}
+
+std::string errand_name(const json& manifest) {
+  return dump_kind(manifest) + " " + names_in_dump(manifest);
+}
+
 class Releases {
  public:
-  Releases(Dump& dump, std::vector<std::string>& notes) : dump_(dump), notes_(notes) {
-    for (json& object : dump.objects) live_[dump_key(object)] = &object;
+  Releases(Dump& dump, WhatIfAnswer& answer) : dump_(dump), notes_(answer.notes), unknowns_(answer.unknowns) {
+    for (json& object : dump.objects) {
+      live_[dump_key(object)] = &object;
+      if (dump_kind(object) == "CronJob") add_errand(object, false);
+    }
+    prepared_.errands_before = prepared_.errands_after;
   }
 
   void add(const json& manifest) {
     const std::string kind = dump_kind(manifest);
-    if (is_custom_object(manifest) || kind == "CronJob")
-      notes_.push_back(fmt::format("the pods, if any, of the {} {}", kind, Part(manifest).name()));
+    if (is_custom_object(manifest)) return note_custom_object(manifest);
     if (kind.contains("Admission") || kind.contains("Webhook"))
       notes_.push_back(fmt::format("the effect of the {} {}", kind, Part(manifest).name()));
     if (kind != "Job" && (kept_.find(kind) == nullptr || is_definition(manifest))) return;
@@ -65,30 +83,71 @@ class Releases {
         notes_.push_back("whether the namespace " + space + " exists: the dump lacks it");
     }
     Release release{manifest, reduced(manifest)};
+    if (kind == "CronJob" || is_hook(manifest)) return add_errand(release.reduced, kind != "CronJob");
     const auto found = live_.find(dump_key(manifest));
     json* live = found == live_.end() ? make_missing_owner(release.reduced) : found->second;
     if (live != nullptr && (kind.starts_with("PersistentVolume") || kind == "ResourceClaim")) {
       json merged = (*live)["spec"];
       merged.merge_patch(release.reduced["spec"]);
-      if (merged != (*live)["spec"]) note("the change of", manifest, "it stays as it is");
+      if (merged == (*live)["spec"]) return;
+      note("the change of", manifest, "it stays as it is");
+      release.is_dry = true;
+      if (kind == "PersistentVolumeClaim") prepared_.releases.push_back(std::move(release));
       return;
     }
+    if (live != nullptr && kind == "StatefulSet") compare_claim_templates(release, *live);
     release.rolls_out =
         has_rollouts(kind) && (live == nullptr || changes_template(release, *live) || has_two_revisions(*live));
     if (has_rollouts(kind) && !release.rolls_out) keep_volumes_of(*live, release.reduced);
     if (release.rolls_out && live != nullptr) note_rollout_gaps(release, *live);
     if (live != nullptr && kind != "Pod" && kind != "Node") note_last_manifest(*live);
     complete(release);
-    releases_.push_back(std::move(release));
+    prepared_.releases.push_back(std::move(release));
   }
 
-  std::vector<Release> finish() {
+  PreparedManifests finish() {
     for (auto& [key, object] : made_) dump_.objects.push_back(std::move(object));
-    std::ranges::stable_sort(releases_, {}, [](const Release& one) { return install_phase(one.written); });
-    return std::move(releases_);
+    std::ranges::stable_sort(prepared_.releases, {}, [](const Release& one) { return install_phase(one.written); });
+    return std::move(prepared_);
   }
 
  private:
+  static bool is_hook(const json& manifest) {
+    return (dump_kind(manifest) == "Job" || dump_kind(manifest) == "Pod") &&
+           !annotation_of(manifest, "helm.sh/hook").empty();
+  }
+
+  void add_errand(const json& manifest, bool is_hook) {
+    prepared_.errands_after.erase(errand_name(manifest));
+    if (*Part(manifest)["spec"]["suspend"] == true) return;
+    prepared_.errands_after[errand_name(manifest)] = {manifest, is_hook};
+    if (pod_like(manifest).dump().contains(R"("resourceClaims")"))
+      note("the devices of", manifest, "it gets no claims");
+  }
+
+  void note_custom_object(const json& manifest) {
+    const auto live = live_.find(dump_key(manifest));
+    if (live != live_.end() && *Part(*live->second)["spec"] == *Part(manifest)["spec"]) return;
+    const std::string what = fmt::format("{} {}", dump_kind(manifest), names_in_dump(manifest));
+    if (tells_of_pods(*Part(manifest)["spec"])) {
+      unknowns_.push_back(what + ": its controller does not run here");
+    } else {
+      notes_.push_back(fmt::format("the pods, if any, of the {} {}", dump_kind(manifest), Part(manifest).name()));
+    }
+  }
+
+  // The import has lost parts of them. If those have changed, a mark makes the API server refuse that.
+  void compare_claim_templates(Release& release, const json& live) {
+    const std::string wanted = claim_templates_digest(release.written),
+                      &digests = annotation_of(live, kDigestsAnnotation);
+    if (wanted.empty() || digests.contains(wanted)) return;
+    if (digests.contains(kClaimsDigestPrefix)) {
+      release.reduced["spec"]["volumeClaimTemplates"][0]["metadata"]["annotations"]["kubeloop.dev/changed"] = "true";
+    } else if (Part(live)["spec"]["volumeClaimTemplates"]) {
+      note("a change of labels or annotations in the claim templates of", live, "this import cannot tell one");
+    }
+  }
+
   [[nodiscard]] json reduced(json manifest) const {
     const std::string kind = dump_kind(manifest);
     const api::KindInfo& info = *kind_in_release(kind, dump_.header.release);
@@ -107,6 +166,7 @@ class Releases {
       manifest["metadata"].erase(field);
     if (kind != "Node") manifest.erase("status");
     if (kind == "Pod") drop_plain_parts(manifest);
+    if (kind == "CronJob") drop_plain_parts(manifest["spec"]["jobTemplate"]["spec"]["template"]);
     if (Part(manifest)["spec"]["template"]) drop_plain_parts(manifest["spec"]["template"]);
     return manifest;
   }
@@ -131,9 +191,12 @@ class Releases {
     const auto is_its = [&one](const json* pod) {
       return annotation_of(*pod, kStandInAnnotation) == one.kind() + "/" + one.name();
     };
-    const bool is_hook = !annotation_of(manifest, "helm.sh/hook").empty();
-    if (!is_hook && std::ranges::none_of(pods_beside(manifest), is_its)) return false;
-    note("the manifest of", manifest, is_hook ? "it is a Helm hook, which ends soon" : "it runs already");
+    const std::string& hook = annotation_of(manifest, "helm.sh/hook");
+    if (hook.empty() ? std::ranges::none_of(pods_beside(manifest), is_its)
+                     : hook.contains("install") || hook.contains("upgrade"))
+      return false;
+    note("the manifest of", manifest,
+         hook.empty() ? "it runs already" : "it is a Helm hook that an upgrade does not run");
     return true;
   }
 
@@ -234,22 +297,20 @@ class Releases {
   }
 
   Dump& dump_;
-  std::vector<std::string>& notes_;
+  std::vector<std::string>&notes_, &unknowns_;
   KeptFields kept_ = kept_fields_with(dump_.header.kept_annotations);
   std::map<std::string, json*> live_;  // by dump_key()
   DumpIndex made_;
   std::set<std::string> namespaces_ = {"", "default"};  // that need no note
-  std::vector<Release> releases_;
+  PreparedManifests prepared_;
 };
 
 }  // namespace
 
-Result<std::vector<Release>> prepare_releases(Dump& dump, const WhatIfQuestion& question,
-                                              std::vector<std::string>& notes) {
-  if (question.manifests.empty()) return {};
-  if (dump.header.is_redacted)
-    notes.emplace_back("updates of existing objects: the import is redacted, so their names differ");
-  Releases releases(dump, notes);
+Result<PreparedManifests> prepare_manifests(Dump& dump, const WhatIfQuestion& question, WhatIfAnswer& answer) {
+  if (dump.header.is_redacted && !question.manifests.empty())
+    answer.notes.emplace_back("updates of existing objects: the import is redacted, so their names differ");
+  Releases releases(dump, answer);
   for (json manifest : question.manifests) {
     std::string mistake = misspelling_in(manifest, dump.header.release);
     const std::string &given = question.namespace_, own = Part(manifest).space();

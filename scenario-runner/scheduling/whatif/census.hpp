@@ -10,6 +10,7 @@
 #include "clusters/observe/observer.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
+#include "scenario-runner/scheduling/whatif/availability.hpp"
 #include "scenario-runner/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::simulator {
@@ -18,15 +19,18 @@ class Census final : public Observer {
  public:
   struct Workload {
     api::ObjectPtr object;  // null if no controller of Kubernetes runs it; then it wants a pod for each name
-    std::string plural;
+    std::string name, plural;
     std::set<std::string> names;
     std::int64_t ready = 0, running = 0, running_before = 0, missing_before = 0;
     std::int64_t created = 0, most_pods = 0, pods = 0;
     std::int64_t stranded = 0;  // pods on failed nodes that are still in the cluster
-    Availability availability;
+    std::int64_t unbound = 0, unbound_before = 0;
+    ReadyTimeline timeline;
     bool is_touched = false, must_roll_out = false;
+    bool has_rolled_out = false;    // and only a later stage can have undone that
     bool awaited_eviction = false;  // one of its pods did so before the change
     std::string refusal;            // of its last pod
+    std::optional<std::int64_t> replicas;  // what `object` wants, if its spec says so
     [[nodiscard]] std::int64_t wanted() const;
     [[nodiscard]] bool is_short() const {
       return wanted() - running > missing_before || running < std::min(wanted(), running_before);
@@ -36,11 +40,18 @@ class Census final : public Observer {
     std::shared_ptr<const api::Pod> view;
     Workload* workload = nullptr;
     PodFate fate;
-    bool is_deleted = false, is_displaced = false, is_victim = false;
-    bool counts = false, is_ready = false, is_running = false, is_stranded = false;
+    bool is_deleted = false, is_displaced = false, is_victim = false, was_on_dead_node = false;
+    bool counts = false, is_ready = false, is_running = false, is_stranded = false, is_unbound = false;
+    SelectedPods::PeersEntry* peers = nullptr;  // while it is Ready
+    Instant created, bound;
     [[nodiscard]] std::string key() const { return view->metadata.namespace_ + "/" + view->metadata.name; }
     [[nodiscard]] bool is_pinned() const;
     [[nodiscard]] bool has_controller() const;
+  };
+
+  struct Problem {
+    std::string text;
+    bool is_loss = false;  // of pods; otherwise the change cannot be carried out
   };
 
   // Changes up to this revision are the imported objects.
@@ -48,11 +59,12 @@ class Census final : public Observer {
   void committed(const apiserver::Change& change, Instant at) override;
 
   // What is wrong now is not the fault of the change.
-  void begin_change();
+  void begin_change(Instant now);
+  void note_rollouts_finished();
   void note_release(const Release& release);
   // The pods on these nodes will have to leave. With `are_dead` they no longer count. With `stay` the nodes are
   // not deleted.
-  void note_removal(const std::set<std::string>& nodes, bool are_dead, bool stay = false);
+  void note_removal(const std::set<std::string>& nodes, Instant now, bool are_dead, bool stay = false);
   void note_preemption(const std::string& uid, const std::string& victim);
 
   [[nodiscard]] Instant last_change() const { return last_change_; }
@@ -61,29 +73,41 @@ class Census final : public Observer {
   [[nodiscard]] bool has_runaway() const { return !runaway_.empty(); }
   [[nodiscard]] bool is_dead(const std::string& node) const { return dead_.contains(node); }
   [[nodiscard]] const std::deque<Pod>& pods() const { return pods_; }
+  // Those that have been on a failed node.
+  [[nodiscard]] const std::vector<const Pod*>& stranded_pods() const { return stranded_; }
   // Of a resource other than pods, by "namespace/name".
   std::map<std::string, api::ObjectPtr>& objects(const std::string& plural) { return objects_[plural]; }
   // The PVCs and VolumeAttachments that have changed since the last call, as plural and key.
   std::set<std::pair<std::string, std::string>> take_storage_changes() { return std::exchange(storage_changes_, {}); }
 
   // census_verdict.cpp.
-  [[nodiscard]] std::vector<std::string> problems() const;
-  void describe(WhatIfAnswer& answer) const;
+  [[nodiscard]] std::vector<Problem> problems() const;
+  void describe(WhatIfAnswer& answer, Instant now) const;
+  // The names of all workloads and Services.
+  [[nodiscard]] std::vector<std::string> subjects() const;
+  [[nodiscard]] bool has_lost_endpoints(const std::string& service) const;
+  // A new Service without endpoints is no problem, because its pods may be those that are not simulated.
+  bool excuses_new_services = false;
 
  private:
   void take_pod(const apiserver::Change& change);
   void take_node(const apiserver::Change& change);
   void take_workload(const apiserver::Change& change, const std::string& plural);
+  void take_selector(const apiserver::Change& change, bool is_budget);
   Workload& workload_named(const std::string& name);
   void count(Pod& pod);
+  void count_ready(Pod& pod, const std::string& workload);
+  [[nodiscard]] double seconds_at(Instant at) const { return std::chrono::duration<double>(at - began_).count(); }
   // The pods that tolerate a NoExecute taint of their live node only for a while, each with those seconds.
   [[nodiscard]] std::vector<std::pair<const Pod*, std::int64_t>> pods_before_eviction() const;
   [[nodiscard]] std::string why_not_replaced(const Pod& pod) const;
   void describe_pods(const std::vector<const Pod*>& pods, WhatIfAnswer& answer) const;
+  void describe_selections(WhatIfAnswer& answer) const;
 
   apiserver::Revision imported_;
   bool has_counted_ = false, has_begun_ = false;
   std::deque<Pod> pods_;
+  std::vector<const Pod*> stranded_;
   std::unordered_map<std::string, Pod*> by_uid_;
   std::map<std::string, Workload> workloads_;   // by "Deployment shop/web"
   std::map<std::string, std::string> parents_;  // of ReplicaSets, by the same names
@@ -92,7 +116,9 @@ class Census final : public Observer {
   std::map<std::string, std::vector<api::Taint>> evicting_taints_;  // by node, for those that have any
   std::set<std::string> leaving_, dead_, deleted_;                  // nodes
   std::int64_t min_ready_seconds_ = 0;
-  Instant last_change_;
+  SelectedPods selected_;
+  std::vector<ScaledNode> scaled_;  // without their prices
+  Instant began_, now_, last_change_;
   std::string runaway_;
 };
 

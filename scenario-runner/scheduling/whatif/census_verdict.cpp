@@ -19,11 +19,22 @@ std::string why_not_running(const api::Pod& pod) {
                      pod.spec.schedulerName);
 }
 
+Availability availability_of_workload(const Census::Workload& workload, double end) {
+  Availability one = availability_of(workload.timeline, end);
+  one.wanted = workload.wanted();
+  one.pending = std::max<std::int64_t>(workload.unbound - workload.unbound_before, 0);
+  one.missing = std::max<std::int64_t>({one.wanted - workload.running - workload.missing_before,
+                                        std::min(one.wanted, workload.running_before) - workload.running, 0});
+  // Nobody waits for the pods of a Job, or for those that are no longer wanted.
+  if (workload.name.starts_with("Job ") || one.wanted == 0) one.down = {};
+  return one;
+}
+
 }  // namespace
 
-std::vector<std::string> Census::problems() const {
-  std::vector<std::string> found;
-  if (has_runaway()) found.push_back(runaway_ + " creates pods that fail or are evicted, without end");
+std::vector<Census::Problem> Census::problems() const {
+  std::vector<Problem> found;
+  if (has_runaway()) found.push_back({runaway_ + " creates pods that fail or are evicted, without end"});
   for (const auto& [name, workload] : workloads_) {
     // The status of a DaemonSet can count a failed node for ever.
     const bool has_stale_status = workload.plural == "daemonsets" && workload.stranded > 0 && !leaving_.empty();
@@ -31,19 +42,41 @@ std::vector<std::string> Census::problems() const {
                              ? workload_state(workload.plural, workload.object->document())
                              : WorkloadState{"", true};
     if (!rollout.is_complete) {
-      found.push_back(fmt::format("the rollout of {} does not finish: it {}", name, rollout.text));
+      found.push_back(
+          {fmt::format("the rollout of {} does not finish: it {}", name, rollout.text), workload.has_rolled_out});
     } else if (workload.is_short()) {
-      found.push_back(name.starts_with("Pod ")
-                          ? name + " does not run"
-                          : fmt::format("{} runs only {} of {} pods", name, workload.running, workload.wanted()));
+      found.push_back({name.starts_with("Pod ")
+                           ? name + " does not run"
+                           : fmt::format("{} runs only {} of {} pods", name, workload.running, workload.wanted()),
+                       true});
     }
+  }
+  for (const auto& [name, service] : selected_.all()) {
+    const bool is_expected = service.before > 0 || (service.is_new && !excuses_new_services);
+    if (service.ready == 0 && is_expected && !service.is_budget) found.push_back({name + " has no endpoint", true});
   }
   for (const auto& [pod, seconds] : pods_before_eviction()) {
     if (has_begun_ && !pod->workload->awaited_eviction)
-      found.push_back(fmt::format("the pod {} tolerates a taint of {} for only {}s", pod->key(),
-                                  pod->view->spec.nodeName, seconds));
+      found.push_back({fmt::format("the pod {} tolerates a taint of {} for only {}s", pod->key(),
+                                   pod->view->spec.nodeName, seconds)});
   }
   return found;
+}
+
+std::vector<std::string> Census::subjects() const {
+  std::vector<std::string> names;
+  for (const auto& [name, workload] : workloads_) {
+    if (!parents_.contains(name)) names.push_back(name);
+  }
+  for (const auto& [name, selection] : selected_.all()) {
+    if (!selection.is_budget) names.push_back(name);
+  }
+  return names;
+}
+
+bool Census::has_lost_endpoints(const std::string& service) const {
+  const auto found = selected_.all().find(service);
+  return found != selected_.all().end() && found->second.was_ready && found->second.ready == 0;
 }
 
 std::string Census::why_not_replaced(const Pod& pod) const {
@@ -85,13 +118,24 @@ void Census::describe_pods(const std::vector<const Pod*>& pods, WhatIfAnswer& an
   for (const auto& [key, pod] : successors) answer.pods[key] = fate_of(*pod, pod);
 }
 
-void Census::describe(WhatIfAnswer& answer) const {
+void Census::describe(WhatIfAnswer& answer, Instant now) const {
+  answer.length = seconds_at(now);
+  answer.scaled = scaled_;
+  std::set<std::string_view> scaled;
+  for (const auto& node : scaled_) scaled.insert(node.name);
   std::unordered_map<const Workload*, std::vector<const Pod*>> members;
-  for (const Pod& pod : pods_) members[pod.workload].push_back(&pod);
+  for (const Pod& pod : pods_) {
+    const bool has_stayed = pod.counts && !pod.workload->is_touched && !pod.fate.from.empty();
+    if (has_stayed) continue;
+    members[pod.workload].push_back(&pod);
+    if (scaled.contains(pod.view->spec.nodeName) && !pod.is_pinned())
+      answer.longest_wait = std::max(answer.longest_wait, seconds_at(pod.bound) - seconds_at(pod.created));
+  }
   for (const auto& [name, workload] : workloads_) {
-    describe_pods(members[&workload], answer);
+    if (members.contains(&workload)) describe_pods(members[&workload], answer);
     const auto is_about_it = [&name](const std::string& problem) { return problem.contains(name + " "); };
-    if (!workload.refusal.empty() && std::ranges::any_of(answer.problems, is_about_it))
+    if (!workload.refusal.empty() &&
+        (std::ranges::any_of(answer.problems, is_about_it) || std::ranges::any_of(answer.accepted, is_about_it)))
       answer.refusals.push_back(name + ": " + workload.refusal);
     const bool is_foreign = !workload.object && !name.starts_with("Pod ") && !name.starts_with("Replica") &&
                             !name.starts_with("StatefulSet ");
@@ -99,9 +143,36 @@ void Census::describe(WhatIfAnswer& answer) const {
       answer.notes.push_back("whether " + name + " replaces its pods: a placeholder controller does that here");
     if (workload.must_roll_out && workload.plural == "daemonsets" && workload.wanted() == 0)
       answer.notes.push_back("the pods of " + name + ": it fits on no node");
-    if (workload.is_touched || workload.must_roll_out)
-      answer.workloads[name] = {workload.availability.before, workload.availability.lowest, workload.ready,
-                                workload.wanted()};
+    if (workload.is_touched || workload.must_roll_out || workload.is_short())
+      answer.workloads[name] = availability_of_workload(workload, answer.length);
+  }
+  describe_selections(answer);
+}
+
+void Census::describe_selections(WhatIfAnswer& answer) const {
+  constexpr double kBudgetDelay = 0.5;  // until the status of a PDB follows a scale-down
+  const auto keep_worse = [](Availability& one, const Shortage& below, const std::string& budget) {
+    if (below.weight() > one.below_budget.weight()) std::tie(one.below_budget, one.budget) = std::tie(below, budget);
+  };
+  for (const auto& [name, selection] : selected_.all()) {  // the PDBs sort before the Services
+    if (selection.timeline.size() <= 1 && !selection.is_new) continue;
+    const Shortage below =
+        selection.is_budget ? time_below(selection.timeline, 0, answer.length, kBudgetDelay) : Shortage();
+    if (selection.is_budget && !below) continue;
+    Availability service = selection.is_budget ? Availability() : availability_of(selection.timeline, answer.length);
+    for (const auto& member : selected_.workloads_in(selection)) {
+      if (!workloads_.contains(member) || parents_.contains(member)) continue;
+      if (below && !answer.workloads.contains(member) && workloads_.at(member).timeline.size() > 1)
+        answer.workloads[member] = availability_of_workload(workloads_.at(member), answer.length);
+      const auto workload = answer.workloads.find(member);
+      if (workload == answer.workloads.end()) continue;
+      keep_worse(workload->second, below, name.substr(name.find(' ') + 1));
+      keep_worse(service, workload->second.below_budget, workload->second.budget);
+    }
+    if (selection.is_budget) continue;
+    const bool stays_empty = selection.is_new && !selection.was_ready && !excuses_new_services;
+    if (stays_empty) service.down = {{{selection.timeline.front().first, answer.length}}, true};
+    answer.services[name] = std::move(service);
   }
 }
 

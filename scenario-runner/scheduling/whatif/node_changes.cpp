@@ -60,12 +60,25 @@ std::set<std::string> names_of_nodes(const auto& nodes) {
   return names;
 }
 
+// Those of its type. The others tell of its state, such as a cordon.
+json lasting_taints(const json& node) {
+  json taints = json::array();
+  for (json taint : member(member(node, "spec"), "taints")) {
+    const std::string key = apiserver::text_at(taint, "key");
+    if (key.starts_with("node.kubernetes.io/") || key.starts_with("node.cloudprovider.kubernetes.io/") ||
+        key.starts_with("karpenter.sh/") || key.ends_with("ClusterAutoscaler"))
+      continue;
+    taint.erase("timeAdded");
+    taints.push_back(std::move(taint));
+  }
+  return taints;
+}
+
 // The nodes to copy, in turn: of the largest group with the same CPUs and taints, the first of each zone.
 std::vector<const json*> usual_nodes(const std::map<std::string, const json*>& nodes, const WhatIfQuestion& question) {
   std::map<json, std::vector<const json*>> sorts;
   for (const auto& [name, node] : nodes) {
-    const json& taints = member(member(*node, "spec"), "taints");
-    sorts[{taints, member(member(member(*node, "status"), "allocatable"), "cpu")}].push_back(node);
+    sorts[{lasting_taints(*node), member(member(member(*node, "status"), "allocatable"), "cpu")}].push_back(node);
   }
   const auto rank = [](const auto& sort) { return std::pair(sort.first[0].empty(), sort.second.size()); };
   std::map<std::string, const json*> by_zone;
@@ -76,54 +89,6 @@ std::vector<const json*> usual_nodes(const std::map<std::string, const json*>& n
   }
   if (models.empty()) models.push_back(by_zone.begin()->second);
   return models;
-}
-
-// The labels by which a volume is tied to one machine: storage selects by them, and no two nodes share the value.
-using OwnLabels = std::set<std::pair<std::string, json>>;
-OwnLabels labels_of_local_disks(const Dump& dump) {
-  std::set<std::string> keys;
-  std::map<OwnLabels::value_type, int> uses;
-  for (const json& object : dump.objects) {
-    const diagnosis::Part one(object);
-    for (const auto& driver : one["spec"]["drivers"].items()) {
-      for (const auto& key : driver["topologyKeys"].items()) keys.insert(key.text());
-    }
-    for (const auto& term : one["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"].items()) {
-      for (const auto& expression : term["matchExpressions"].items()) keys.insert(expression["key"].text());
-    }
-    if (one.kind() != "Node") continue;
-    for (const auto& label : one["metadata"]["labels"].items()) ++uses[{label.key(), *label}];
-  }
-  OwnLabels own;
-  for (const auto& [label, count] : uses) {
-    const bool is_wide = label.first.contains("zone") || label.first.contains("region") || label.first.ends_with("/os");
-    if (count == 1 && keys.contains(label.first) && !is_wide) own.insert(label);
-  }
-  return own;
-}
-
-// A new node is healthy, and has neither images nor the disks of its model.
-void make_new_node(json& node, const std::string& name, const NodeAddition& addition, const OwnLabels& own) {
-  const json old_zone = zone_in_dump(node);
-  json& metadata = node["metadata"];
-  metadata.erase("annotations");
-  metadata["labels"]["kubernetes.io/hostname"] = name;
-  for (const auto& label : metadata["labels"].items()) {
-    if (own.contains({label.key(), label.value()})) label.value() = name;
-    if (!addition.zone.empty() && label.key().contains("zone") && label.value() == old_zone)
-      label.value() = addition.zone;
-  }
-  if (!addition.zone.empty()) metadata["labels"][kNodeZoneLabel] = addition.zone;
-  json taints = json::array();
-  for (const json& taint : member(member(node, "spec"), "taints")) {
-    if (!apiserver::text_at(taint, "key").starts_with("node.kubernetes.io/")) taints.push_back(taint);
-  }
-  node["spec"] = taints.empty() ? json::object() : json{{"taints", taints}};
-  json& status = node["status"];
-  for (const char* part : {"images", "conditions"}) status.erase(part);
-  if (!status.contains("allocatable")) status["allocatable"] = status.value("capacity", json::object());
-  for (const auto& [resource, amount] : addition.allocatable) status["allocatable"][resource] = amount;
-  status["capacity"] = status["allocatable"];
 }
 
 // By the names of the nodes. A ResourceClaim is among them if it was made for a pod that is tied to its node.
@@ -237,6 +202,48 @@ bool read_node_setting(std::string_view setting, NodeAddition& addition) {
 
 }  // namespace
 
+OwnLabels labels_of_local_disks(const Dump& dump) {
+  std::set<std::string> keys;
+  std::map<OwnLabels::value_type, int> uses;
+  for (const json& object : dump.objects) {
+    const diagnosis::Part one(object);
+    for (const auto& driver : one["spec"]["drivers"].items()) {
+      for (const auto& key : driver["topologyKeys"].items()) keys.insert(key.text());
+    }
+    for (const auto& term : one["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"].items()) {
+      for (const auto& expression : term["matchExpressions"].items()) keys.insert(expression["key"].text());
+    }
+    if (one.kind() != "Node") continue;
+    for (const auto& label : one["metadata"]["labels"].items()) ++uses[{label.key(), *label}];
+  }
+  OwnLabels own;
+  for (const auto& [label, count] : uses) {
+    const bool is_wide = label.first.contains("zone") || label.first.contains("region") || label.first.ends_with("/os");
+    if (count == 1 && keys.contains(label.first) && !is_wide) own.insert(label);
+  }
+  return own;
+}
+
+void make_new_node(json& node, const std::string& name, const NodeAddition& addition, const OwnLabels& own) {
+  const json old_zone = zone_in_dump(node);
+  json& metadata = node["metadata"];
+  metadata.erase("annotations");
+  metadata["labels"]["kubernetes.io/hostname"] = name;
+  for (const auto& label : metadata["labels"].items()) {
+    if (own.contains({label.key(), label.value()})) label.value() = name;
+    if (!addition.zone.empty() && label.key().contains("zone") && label.value() == old_zone)
+      label.value() = addition.zone;
+  }
+  if (!addition.zone.empty()) metadata["labels"][kNodeZoneLabel] = addition.zone;
+  const json taints = lasting_taints(node);
+  node["spec"] = taints.empty() ? json::object() : json{{"taints", taints}};
+  json& status = node["status"];
+  for (const char* part : {"images", "conditions"}) status.erase(part);
+  if (!status.contains("allocatable")) status["allocatable"] = status.value("capacity", json::object());
+  for (const auto& [resource, amount] : addition.allocatable) status["allocatable"][resource] = amount;
+  status["capacity"] = status["allocatable"];
+}
+
 Result<NodeAddition> parse_node_addition(std::string_view text) {
   NodeAddition addition;
   const std::string_view count = text.substr(0, text.find(':'));
@@ -254,13 +261,12 @@ Result<NodeAddition> parse_node_addition(std::string_view text) {
                   kMaxAddedNodes));
 }
 
-Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuestion& question) {
+Result<void> add_copied_nodes(Dump& dump, const WhatIfQuestion& question, WhatIfAnswer& answer) {
   if (question.additions.empty()) return {};
   const auto nodes = nodes_in_dump(dump);
   const OwnLabels own_labels = labels_of_local_disks(dump);
   const auto belongings = belongings_by_node(dump);
   std::set<std::string> copied;
-  std::vector<std::string> names;
   std::vector<json> made;
   std::size_t number = 0;
   for (const auto& addition : question.additions) {
@@ -279,11 +285,12 @@ Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuesti
         if (copy && dump_kind(*copy) == "Node") make_new_node(*copy, name, addition, own_labels);
         if (copy) made.push_back(std::move(*copy));
       }
-      names.push_back(std::move(name));
+      answer.models[name] = model;
+      answer.added.push_back(std::move(name));
     }
   }
   std::ranges::move(made, std::back_inserter(dump.objects));
-  return names;
+  return {};
 }
 
 api::StringMap zones_by_node(const Dump& dump) {

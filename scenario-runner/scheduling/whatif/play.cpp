@@ -1,4 +1,5 @@
-// Applies the release, and drains, deletes or stops nodes. After each stage the cluster settles and is judged.
+// Applies the release, and drains, deletes or stops nodes. After each stage the cluster settles and is judged. For the
+// single failures, the run pauses after the last stage, and the process is forked.
 #include "scenario-runner/scheduling/whatif/play.hpp"
 
 #include <fmt/format.h>
@@ -10,13 +11,14 @@
 #include "controller-manager/framework/effects.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/run/run_scenario.hpp"
+#include "scenario-runner/run/pausable_run.hpp"
 #include "scenario-runner/scheduling/whatif/hidden_usage.hpp"
+#include "scenario-runner/scheduling/whatif/webhooks.hpp"
 #include "scenario-runner/steps/apply.hpp"
 #include "scenario-runner/steps/step_actions.hpp"
-#include "scenario-runner/views/report/formats.hpp"
+#include "scenario-runner/sweep/worker_pool.hpp"
 #include "scenario-runner/views/story/plain_words.hpp"
-#include "scheduler/framework/pod_index.hpp"
+#include "scheduler/autoscaling/autoscaler.hpp"
 #include "scheduler/scheduler.hpp"
 
 namespace kubeloop::simulator {
@@ -29,6 +31,24 @@ constexpr Duration kCalm = 20s;  // without a change of a pod, a healthy cluster
 constexpr Duration kStuck = 6min + 30s;  // the scheduler retries after 5m, and a volume is detached by force after 6m
 constexpr Duration kLongestPlay = std::chrono::days(7);
 
+std::string removal_text(Removal removal, const Nodes& nodes) {
+  constexpr std::array kWords = {"drain and deletion", "deletion, without a drain,", "outage"};
+  const std::string which =
+      nodes.size() <= 3 ? fmt::format("{}", fmt::join(nodes, ", ")) : fmt::format("{} nodes", nodes.size());
+  return fmt::format("{} of {}", kWords.at(std::to_underlying(removal)), which);
+}
+
+// What is known of a single failure before it is played, after the change with the answer `change`.
+WhatIfAnswer answer_before(const SingleFailure& failure, Removal removal, const WhatIfAnswer& change) {
+  WhatIfAnswer answer{.played = change.played, .nodes_before = change.nodes_before + change.scaled.size()};
+  std::tie(answer.added, answer.models, answer.removed) = std::tie(change.added, change.models, change.removed);
+  for (const auto& node : failure.nodes) answer.removed[node] = removal;
+  answer.has_limits = change.has_limits;
+  answer.failed_kind = failure.kind;
+  answer.failed_name = failure.name;
+  return answer;
+}
+
 class Play {
  public:
   Play(const PlayedCluster& cluster, WhatIfAnswer answer, const PlayOptions& options)
@@ -37,7 +57,7 @@ class Play {
         answer_(std::move(answer)),
         census_(cluster.start.objects.size()),
         rng_(options.number) {
-    for (const auto& [name, removal] : answer_.removed) removed_[removal].insert(name);
+    census_.excuses_new_services = !answer_.unknowns.empty();
   }
 
   Result<WhatIfAnswer> run() {
@@ -46,83 +66,181 @@ class Play {
     if (options_.number > 1) options.shuffle_seed = options.seed;
     options.spectator.has_quit = cluster_.spectator.has_quit;
     options.steering.review = std::bind_front(&Play::review, this);
-    options.steering.keeps_notes = options_.makes_page;
+    options.steering.keeps_notes = options_.report != nullptr;
     options.commit_observer = &census_;
+    options.webhook_dialer = dialer_by_endpoints(std::bind_front(&Census::has_lost_endpoints, &census_));
+    options.skips_all_heartbeats = true;
     options.has_checkers = false;
     options.horizon = kLongestPlay;
-    options.detail = options_.makes_page ? Detail::kObjects : Detail::kSteps;
-    options.after_steps = [this](VirtualCluster& cluster) {
-      check_added_nodes(cluster.scheduler()->cache());
-      census_.describe(answer_);
-      if (options_.spare != nullptr && answer_.is_fine())
-        *options_.spare = guess_spare_nodes(*cluster.scheduler()->cache().copy(), cluster_.question.config,
-                                            cluster_.start.header.release, drainable_nodes(), answer_.added);
-    };
-    const RunReport report = run_in_virtual_time(scenario_, options);
-    if (report.verdict != Verdict::kPassed && answer_.is_fine())
-      return failure(400, "BadRequest", report.steps.empty() ? report.message : report.steps.back().message);
-    if (options_.makes_page) answer_.page = to_html({report});
-    return std::move(answer_);
+    options.detail = options_.report != nullptr ? Detail::kObjects : Detail::kSteps;
+    PausableRun run(scenario_, options);
+    if (run.run_until(is_paused_) && !error_ && answer_.is_fine()) branch(run);
+    is_paused_ = false;
+    RunReport report = run.finish();
+    if (!is_concluded_ && !error_) error_ = Status(400, "BadRequest", report.message);
+    if (options_.report != nullptr) *options_.report = std::move(report);
+    return result();
   }
 
  private:
   using Act = std::function<awaitable<Result<void>>()>;
-  struct Budget {
-    BudgetObjection objection;
-    std::vector<const Census::Pod*> pods;
-  };
+
+  Result<WhatIfAnswer> result() { return error_ ? failure(*error_) : Result<WhatIfAnswer>(std::move(answer_)); }
+
+  void branch(PausableRun& run) {
+    std::vector<WhatIfAnswer> answers(options_.failures.size());
+    WorkerJobs jobs{.count = answers.size(), .workers = cluster_.question.workers, .forks_each = true};
+    jobs.has_quit = cluster_.spectator.has_quit;
+    jobs.work = [&](std::size_t job) {
+      failure_ = &options_.failures[job];
+      is_paused_ = false;
+      if (!run.run_until(is_paused_)) error_ = Status(400, "BadRequest", run.finish().message);
+      return answer_line(result());
+    };
+    std::map<std::size_t, Status> errors;
+    jobs.on_result = [&](std::size_t job, const Result<std::string>& line) {
+      auto answer = answer_in_line(line);
+      answer ? void(answers[job] = std::move(*answer)) : void(errors.emplace(job, answer.error()));
+      options_.on_failure_played();
+    };
+    jobs.skips = [&errors](std::size_t) { return !errors.empty(); };
+    if (const auto done = run_in_workers(jobs); !done) error_ = done.error();
+    if (!errors.empty()) error_ = errors.begin()->second;
+    answer_.failures = std::move(answers);
+  }
 
   void add_stages() {
     scenario_.name = "whatif";
     scenario_.nodes = 0;
     scenario_.release = cluster_.start.header.release;
-    scenario_.components["scheduler"] = {.flags = {{"leader-elect", "false"}}, .config = cluster_.question.config};
+    auto& scheduler =
+        scenario_.components["scheduler"] = {.flags = {{"leader-elect", "false"}}, .config = cluster_.question.config};
+    if (!cluster_.pools.empty())
+      scheduler.flags.emplace_back(scheduler::kNodePoolsFlag, scheduler::node_pools_text(cluster_.pools));
     // Kubernetes taints a node every 10 seconds. That would only stretch the outage of a large zone over hours.
-    const std::string rate = fmt::format("{}", std::max(0.1, static_cast<double>(answer_.removed.size()) / 100));
-    auto& flags = scenario_.components["controller-manager"].flags = {
+    const std::string rate = fmt::format("{}", std::max(0.1, static_cast<double>(cluster_.most_failed_nodes) / 100));
+    scenario_.components["controller-manager"].flags = {
         {"controllers", "*,-default-storage-class,-endpoint,-endpointslice,-ttl"},
         {"leader-elect", "false"},
         {"node-eviction-rate", rate},
         {"secondary-node-eviction-rate", rate}};
-    if (!removed_.contains(Removal::kOutage)) {  // then heartbeats tell nothing
-      flags.emplace_back("node-monitor-grace-period", "1h");
-      scenario_.components["kubelet-sim"].flags = {{"node-lease-renew-interval", "10m"}};
-    }
     add_stage("the imported cluster settles", nullptr);
-    if (!cluster_.releases.empty()) add_stage("kubectl apply, and its rollouts", std::bind_front(&Play::apply, this));
+    if (!cluster_.question.manifests.empty())
+      add_stage("kubectl apply, and its rollouts", std::bind_front(&Play::apply, this));
+    std::map<Removal, Nodes> removed;
+    for (const auto& [name, removal] : answer_.removed) removed[removal].insert(name);
     const auto add_removal = [this](Removal removal, const Nodes& nodes) {
-      constexpr std::array kWords = {"drain and deletion", "deletion, without a drain,", "outage"};
-      const std::string which =
-          nodes.size() <= 3 ? fmt::format("{}", fmt::join(nodes, ", ")) : fmt::format("{} nodes", nodes.size());
-      add_stage(fmt::format("{} of {}", kWords.at(std::to_underlying(removal)), which),
-                std::bind_front(&Play::remove, this, removal, nodes));
+      add_stage(removal_text(removal, nodes), std::bind_front(&Play::remove, this, removal, nodes));
     };
-    for (const auto& [removal, nodes] : removed_) add_removal(removal, nodes);
+    for (const auto& [removal, nodes] : removed) add_removal(removal, nodes);
     if (!answer_.spare.empty()) add_removal(Removal::kDrain, Nodes(answer_.spare.begin(), answer_.spare.end()));
   }
 
   void add_stage(const std::string& text, const Act& act) {
-    const StepCode code{std::bind_front(&Play::run_stage, this, text, act)};
+    const StepCode code{std::bind_front(&Play::run_stage, this, scenario_.steps.size() + 1, text, act)};
     scenario_.steps.push_back({.text = text, .action = CodeStep{std::make_shared<StepCode>(code)}});
   }
 
-  awaitable<Result<void>> run_stage(std::string text, Act act, const StepContext& context) {
+  awaitable<Result<void>> run_stage(std::size_t number, std::string text, Act act, const StepContext& context) {
     client::ApiClient client(context.cluster.admin(), {.actor = std::string(kScenarioActor)});
     context_ = &context;
     client_ = &client;
+    co_await play_stage(std::move(text), std::move(act));
+    if (!error_ && answer_.is_fine() && number < scenario_.steps.size()) co_return Result<void>();
+    conclude();
+    if (!error_ && answer_.is_fine() && !options_.failures.empty()) co_await play_single_failure();
+    if (error_) co_return failure(*error_);
+    if (!answer_.is_fine()) co_return failure(409, "Conflict", answer_.problems.front());
+    co_return Result<void>();
+  }
+
+  // Each forked process continues here with its own failure, and the first process with none.
+  awaitable<void> play_single_failure() {
+    census_.begin_change(now());
+    for (const auto& [name, why] : std::exchange(failed_errands_, {})) excused_errands_.insert(name);
+    co_await pause();
+    if (failure_ == nullptr) co_return;
+    const Removal removal = cluster_.question.removal.value_or(Removal::kOutage);
+    answer_ = answer_before(*failure_, removal, answer_);
+    if (failure_->kind == "zone") close_zone(failure_->name);
+    const Act act = std::bind_front(&Play::remove, this, removal, failure_->nodes);
+    co_await play_stage(removal_text(removal, failure_->nodes), act);
+    conclude();
+    co_await pause();
+  }
+
+  awaitable<void> pause() {
+    is_paused_ = true;
+    co_await sleep_for(context_->env, 1ms);
+  }
+
+  awaitable<void> play_stage(std::string text, Act act) {
     if (act) {
-      answer_.played.push_back(text);
+      answer_.played.push_back(std::move(text));
       const auto done = co_await act();
-      if (!done) co_return done;
+      if (!done) error_ = done.error();
+      if (!done) co_return;
     }
     co_await settle();
     if (!act) {
       co_await lower_quotas();
-      census_.begin_change();
+      begin_change();
     }
-    std::ranges::move(census_.problems(), std::back_inserter(answer_.problems));
-    if (!answer_.is_fine()) co_return failure(409, "Conflict", answer_.problems.front());
-    co_return Result<void>();
+    answer_.accepted.clear();
+    auto problems = census_.problems();
+    co_await try_errands(act != nullptr);
+    for (const auto& [name, why] : failed_errands_) problems.push_back({"a pod of " + name + " " + why, true});
+    for (auto& [problem, is_loss] : problems)
+      (is_loss && answer_.has_limits ? answer_.accepted : answer_.problems).push_back(std::move(problem));
+    if (act) census_.note_rollouts_finished();
+  }
+
+  void begin_change() {
+    WhatIfAnswer before;
+    if (!cluster_.pools.empty()) census_.describe(before, now());
+    if (const std::size_t added = before.scaled.size(); added > 0) {
+      answer_.nodes_before += added;
+      answer_.notes.push_back(
+          fmt::format("why pods of the dump had no node: the autoscaler first adds {} here", added));
+    }
+    census_.begin_change(now());
+  }
+
+  // One that could not start before the change is not its fault. A hook runs only once.
+  awaitable<void> try_errands(bool is_after_change) {
+    const auto& all = is_after_change ? cluster_.manifests.errands_after : cluster_.manifests.errands_before;
+    for (const auto& [name, errand] : all) {
+      if (excused_errands_.contains(name)) continue;
+      const std::string why = co_await try_errand(errand, *client_, scheduler());
+      if (errand.is_hook || (!is_after_change && !why.empty())) excused_errands_.insert(name);
+      if (is_after_change && !why.empty()) failed_errands_[name] = why;
+    }
+  }
+
+  void conclude() {
+    is_concluded_ = true;
+    if (error_) return;
+    check_added_nodes(scheduler().cache());
+    census_.describe(answer_, now());
+    for (const auto& [name, why] : failed_errands_) answer_.workloads[name] = {.wanted = 1, .pending = 1, .missing = 1};
+    for (auto& node : answer_.scaled)
+      node.price = std::ranges::find(cluster_.pools, node.pool, &scheduler::ScalingPool::name)->price.value_or(-1);
+    const auto& limits = cluster_.question.limits;
+    if (!limits.empty() && failure_ == nullptr) {
+      auto subjects = census_.subjects();
+      for (const auto& [name, errand] : cluster_.manifests.errands_after) subjects.push_back(name);
+      if (const auto known = check_patterns(limits, subjects); !known) error_ = known.error();
+    }
+    std::ranges::move(broken_limits(answer_, limits), std::back_inserter(answer_.problems));
+    if (!options_.guesses_spare_nodes || !answer_.is_fine()) return;
+    answer_.guess = guess_spare_nodes(*scheduler().cache().copy(), scheduler().profiles(),
+                                      drainable_nodes(census_, answer_.needed), answer_.added);
+  }
+
+  scheduler::Scheduler& scheduler() { return *dynamic_cast<VirtualCluster&>(context_->cluster).scheduler(); }
+
+  void close_zone(const std::string& zone) {
+    if (auto* autoscaler = scheduler().autoscaler()) autoscaler->close_zone(zone);
   }
 
   awaitable<void> lower_quotas() {
@@ -169,8 +287,12 @@ class Play {
   }
 
   [[nodiscard]] Instant now() const { return context_->env.clock.now(); }
-  [[nodiscard]] Duration quiet_since(Instant began) const { return now() - std::max(began, census_.last_change()); }
-  [[nodiscard]] bool is_stuck(Instant began) const {
+  Duration quiet_since(Instant began) {
+    if (const auto* autoscaler = scheduler().autoscaler(); autoscaler != nullptr && autoscaler->awaits_nodes())
+      awaited_nodes_at_ = now();
+    return now() - std::max({began, census_.last_change(), awaited_nodes_at_});
+  }
+  bool is_stuck(Instant began) {
     return census_.has_runaway() ||
            (quiet_since(began) > kStuck && quiet_since(began) > kStuck + census_.longest_timer());
   }
@@ -206,13 +328,11 @@ class Play {
   // A Job or a ReplicaSet replaces a pod that is Terminating, but its stand-in needs the name.
   awaitable<void> release_stand_ins() {
     std::vector<std::string> paths;
-    for (const auto& pod : census_.pods()) {
-      const auto& metadata = pod.view->metadata;
-      if (pod.counts || pod.is_deleted || metadata.deletionTimestamp.empty() ||
-          !census_.is_dead(pod.view->spec.nodeName))
-        continue;
+    for (const auto* pod : census_.stranded_pods()) {
+      const auto& metadata = pod->view->metadata;
+      if (pod->is_deleted || metadata.deletionTimestamp.empty()) continue;
       const std::string owner = controller_manager::entry_of(metadata.annotations, kStandInAnnotation);
-      if ((owner.starts_with("Job/") || owner.starts_with("Replica")) && !holds_disk(*pod.view))
+      if ((owner.starts_with("Job/") || owner.starts_with("Replica")) && !holds_disk(*pod->view))
         paths.push_back(api::kPods.path(metadata.namespace_, metadata.name) + "?gracePeriodSeconds=0");
     }
     for (const auto& path : paths) std::ignore = co_await client_->raw("DELETE", path, "", "", client::Cause());
@@ -220,7 +340,7 @@ class Play {
 
   awaitable<Result<void>> apply() {
     Applier applier(context_->env, *client_, true);
-    for (const Release& release : cluster_.releases) {
+    for (const Release& release : cluster_.manifests.releases) {
       const Part one(release.written);
       const auto target = target_of(release.written);
       if (!target) co_return failure(target.error());
@@ -233,12 +353,21 @@ class Play {
                            (error.contains("allocate") || error.contains("range") || error.contains("ipFamil"));
       if (!is_ours && !checked && checked.error().code() == 422)
         co_return failure(400, "BadRequest", "--apply: " + checked.error().message());
+      if (release.is_dry) {
+        const nlohmann::json patch = {{"spec", release.reduced.at("spec")}};
+        const auto tried =
+            co_await client_->raw("PATCH", target->resource.path(one.space(), one.name()) + "?dryRun=All",
+                                  "application/merge-patch+json", patch.dump(), client::Cause());
+        if (!tried && tried.error().code() == 422)
+          co_return failure(400, "BadRequest", "--apply: " + tried.error().message());
+        continue;
+      }
       census_.note_release(release);
       nlohmann::json manifest = release.reduced;
       if (one.kind() == "ResourceQuota")
         manifest["spec"]["hard"] = lowered_limits(manifest, hidden_usage_[names_in_dump(manifest)]);
       const auto applied = co_await applier.apply(manifest);
-      if (!applied && applied.error().message().contains("exceeded quota")) {
+      if (!applied && (applied.error().message().contains("exceeded quota") || applied.error().code() == 500)) {
         answer_.problems.push_back("the API server rejects the manifests: " + applied.error().message());
         continue;
       }
@@ -250,6 +379,7 @@ class Play {
 
   awaitable<Result<void>> remove(Removal removal, Nodes nodes) {
     is_removing_ = true;
+    for (const auto& zone : cluster_.question.removed_zones) close_zone(zone);
     if (removal == Removal::kDrain) co_await drain(nodes);
     if (!answer_.is_fine()) co_return Result<void>();
     for (const auto& name : nodes) {
@@ -257,7 +387,7 @@ class Play {
       const auto stopped = co_await context_->cluster.stop_node(name);
       if (!stopped) co_return stopped;
     }
-    census_.note_removal(nodes, true, removal == Removal::kOutage);
+    census_.note_removal(nodes, now(), true, removal == Removal::kOutage);
     if (removal == Removal::kOutage) co_return Result<void>();
     for (const auto& name : nodes) {
       const auto gone = co_await client_->raw("DELETE", api::kNodes.path("", name), "", "", client::Cause());
@@ -268,8 +398,8 @@ class Play {
 
   // As `kubectl drain --force --ignore-daemonsets` does: cordons all, and then empties one after the other.
   awaitable<void> drain(const Nodes& nodes) {
-    census_.note_removal(nodes, false);
-    std::vector<Budget> budgets = budgets_on(nodes);
+    census_.note_removal(nodes, now(), false);
+    std::vector<DrainedBudget> budgets = budgets_on(census_, nodes);
     for (const auto& name : nodes) {
       std::ignore = co_await client_->raw("PATCH", api::kNodes.path("", name), "application/merge-patch+json",
                                           R"({"spec":{"unschedulable":true}})", client::Cause());
@@ -284,10 +414,14 @@ class Play {
       answer_.problems.push_back(
           fmt::format("the drain of {} does not finish: {}", blocked, drained.error().message()));
     }
-    for (auto& [objection, pods] : budgets) {
+    for (auto& [objection, pods, owner] : budgets) {
       objection.blocks = std::ranges::any_of(
           pods, [&](const auto* pod) { return pod->counts && pod->view->spec.nodeName == blocked; });
       if (objection.blocks || objection.leaving > objection.allowed) answer_.budgets.push_back(objection);
+      if (objection.blocks && !owner.empty())
+        answer_.notes.push_back(
+            fmt::format("whether the operator of {} reacts to the cordon: it owns the PDB {}, and does not run here",
+                        owner, objection.budget));
     }
   }
 
@@ -296,53 +430,18 @@ class Play {
     co_return !is_stuck(began);
   }
 
-  // The PDBs with their pods on these nodes.
-  std::vector<Budget> budgets_on(const Nodes& nodes) {
-    std::map<std::string, std::vector<const Census::Pod*>> by_namespace;
-    for (const auto& pod : census_.pods()) {
-      if (pod.counts && !pod.is_pinned() && nodes.contains(pod.view->spec.nodeName))
-        by_namespace[pod.view->metadata.namespace_].push_back(&pod);
-    }
-    std::vector<Budget> budgets;
-    for (const auto& [key, object] : census_.objects("poddisruptionbudgets")) {
-      const Part budget(object->document());
-      if (!budget["spec"]["selector"]) continue;
-      const auto selector = api::view_of<api::SelectorSpec>(*budget["spec"]["selector"]);
-      auto pods = by_namespace[budget.space()];
-      std::erase_if(pods, [&](const auto* pod) { return !scheduler::selects(selector, pod->view->metadata.labels); });
-      budgets.push_back({{key, std::ssize(pods), budget["status"]["disruptionsAllowed"].number()}, pods});
-    }
-    return budgets;
-  }
-
-  Nodes drainable_nodes() {
-    Nodes nodes;
-    for (const auto& [key, object] : census_.objects("nodes")) {
-      if (!census_.is_dead(key.substr(1))) nodes.insert(key.substr(1));
-    }
-    const auto keep = [&](const Census::Pod& pod, const std::string& why) {
-      if (nodes.erase(pod.view->spec.nodeName) > 0) answer_.needed.push_back(pod.view->spec.nodeName + ": " + why);
-    };
-    for (const auto& [objection, pods] : budgets_on(nodes)) {
-      for (const auto* pod : pods) {
-        if (objection.allowed == 0) keep(*pod, "the PDB " + objection.budget + " allows no eviction");
-      }
-    }
-    for (const auto& pod : census_.pods()) {
-      if (pod.counts && !pod.is_pinned() && !pod.has_controller())
-        keep(pod, pod.key() + " has no controller that would replace it");
-    }
-    return nodes;
-  }
-
   const PlayedCluster& cluster_;
   PlayOptions options_;
   WhatIfAnswer answer_;
-  std::map<Removal, Nodes> removed_;
+  std::optional<Status> error_;
+  const SingleFailure* failure_ = nullptr;  // in a forked process
   Scenario scenario_;
   Census census_;
   Rng rng_;
-  bool is_removing_ = false;
+  bool is_removing_ = false, is_paused_ = false, is_concluded_ = false;
+  Instant awaited_nodes_at_;
+  std::set<std::string> excused_errands_;
+  api::StringMap failed_errands_;                     // and why
   std::map<std::string, int> delays_;                 // by the uid of a pod
   std::map<std::string, api::Amounts> hidden_usage_;  // by the "namespace/name" of a quota
   // During a stage:

@@ -7,20 +7,37 @@
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/scheduling/whatif/census.hpp"
 
+namespace kubeloop::scheduler {
+class Scheduler;
+}
+
 namespace kubeloop::simulator {
+
+struct RunReport;
 
 // What all plays of one command share.
 struct PlayedCluster {
   const WhatIfQuestion& question;
   const Spectator& spectator;
   StartState start;
-  std::vector<Release> releases;
+  PreparedManifests manifests;
+  std::vector<scheduler::ScalingPool> pools;
+  std::size_t most_failed_nodes = 0;  // at once, in any shard
+};
+
+// One of --each-node and --each-zone.
+struct SingleFailure {
+  std::string kind, name;  // "node" or "zone"
+  std::set<std::string> nodes;
 };
 
 struct PlayOptions {
   int number = 1;  // later plays break ties at random, and vary the order in which displaced pods arrive
-  bool makes_page = false;
-  SpareNodes* spare = nullptr;  // gets the guess for the cluster after the change
+  RunReport* report = nullptr;  // gets all that a page shows
+  bool guesses_spare_nodes = false;
+  // If the change works, each of them follows it in a process of its own, and its answer is among the `failures`.
+  std::span<const SingleFailure> failures;
+  std::function<void()> on_failure_played;
 };
 
 // `answer` comes with the nodes that are added, removed and spare.
@@ -28,5 +45,18 @@ Result<WhatIfAnswer> play_change(const PlayedCluster& cluster, WhatIfAnswer answ
 
 // storage_drivers.cpp. Does what the CSI drivers of the real cluster would do now: provisions and attaches volumes.
 awaitable<void> serve_storage(Census& census, client::ApiClient& client, Rng& rng);
+
+// errands.cpp. Why a pod of the errand would not start now; "" if it would, if need be on a new node.
+awaitable<std::string> try_errand(const Errand& errand, client::ApiClient& client, scheduler::Scheduler& scheduler);
+
+// drained_budgets.cpp.
+struct DrainedBudget {
+  BudgetObjection objection;
+  std::vector<const Census::Pod*> pods;  // on the nodes
+  std::string owner;                     // a custom object: "Cluster shop/db"
+};
+std::vector<DrainedBudget> budgets_on(Census& census, const std::set<std::string>& nodes);
+// Adds to `needed` why the others are not.
+std::set<std::string> drainable_nodes(Census& census, std::vector<std::string>& needed);
 
 }  // namespace kubeloop::simulator

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
@@ -17,6 +18,22 @@ namespace {
 using diagnosis::Part;
 using nlohmann::json;
 
+// As admission does for every pod. One that was written by hand would be evicted five minutes too early.
+void tolerate_failed_nodes(json& pod) {
+  constexpr int kUsualSeconds = 300;
+  if (!annotation_of(pod, kPinnedAnnotation).empty()) return;
+  for (const char* key : {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
+    const auto covers = [key](const json& one) {
+      const std::string &its_key = api::text_at(one, "key"), &effect = api::text_at(one, "effect");
+      return (its_key.empty() || its_key == key) && (effect.empty() || effect == "NoExecute");
+    };
+    json& tolerations = pod["spec"]["tolerations"];
+    if (std::ranges::none_of(tolerations, covers))
+      tolerations.push_back(
+          {{"key", key}, {"operator", "Exists"}, {"effect", "NoExecute"}, {"tolerationSeconds", kUsualSeconds}});
+  }
+}
+
 class RealConditions {
  public:
   explicit RealConditions(Dump& dump) {
@@ -25,9 +42,7 @@ class RealConditions {
 
   std::set<std::string> restore(std::vector<Release>& releases) {
     for (json* node : all("Node/")) {
-      json& annotations = (*node)["metadata"]["annotations"];
-      annotations["kwok.x-k8s.io/node"] = "fake";  // every image can be pulled
-      annotations["volumes.kubernetes.io/controller-managed-attach-detach"] = "true";
+      let_everything_run(*node);
       for (const std::string pressure :
            {"DiskPressure", "MemoryPressure", "PIDPressure"}) {  // its kubelet will end that
         if (*Part(*node)["status"]["conditions"].find("type", pressure)["status"] == "True")
@@ -74,6 +89,7 @@ class RealConditions {
           !find("ResourceClaim/" + claim.space() + "/" + claim["resourceClaimName"].text())["status"]["allocation"])
         notes_.emplace("the devices that running pods hold: the dump lacks their ResourceClaims");
     }
+    tolerate_failed_nodes(pod);
     json* owner = owner_of(pod);
     if (owner == nullptr) return;
     compare_placement(Part(pod)["spec"], *owner);
@@ -143,6 +159,7 @@ class RealConditions {
 
   void check_release(json& manifest) {
     const Part one(manifest);
+    if (one.kind() == "Node") let_everything_run(manifest);
     if (one.kind() == "PodDisruptionBudget") restore_budget(manifest);
     if (one.kind() == "PersistentVolume") restore_disk(manifest);
     if (one.kind() == "PersistentVolumeClaim" || one["spec"]["volumeClaimTemplates"]) {
@@ -211,6 +228,12 @@ class RealConditions {
 };
 
 }  // namespace
+
+void let_everything_run(json& node) {
+  json& annotations = node["metadata"]["annotations"];
+  annotations["kwok.x-k8s.io/node"] = "fake";
+  annotations["volumes.kubernetes.io/controller-managed-attach-detach"] = "true";
+}
 
 void restore_real_conditions(Dump& dump, std::vector<Release>& releases, std::vector<std::string>& notes) {
   std::ranges::copy(RealConditions(dump).restore(releases), std::back_inserter(notes));

@@ -13,6 +13,9 @@
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scenario-runner/scheduling/whatif/play.hpp"
+#include "scenario-runner/scheduling/whatif/webhooks.hpp"
+#include "scenario-runner/sweep/worker_pool.hpp"
+#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -39,11 +42,29 @@ Result<StartState> start_of_play(Dump dump, int number) {
     backdate(object["metadata"], "creationTimestamp");
     if (one["status"]) backdate(object["status"], "startTime");
   }
-  auto start = make_start_state(std::move(dump), {.uid_seed = static_cast<std::uint64_t>(number)});
+  auto start =
+      make_start_state(std::move(dump), {.uid_seed = static_cast<std::uint64_t>(number), .has_webhooks = true});
   if (!start) return start;
   start->taken_at = std::max(start->taken_at, latest);
   start->timeline.clear();
   return start;
+}
+
+// Counts a play among those of one change, in the order of their numbers, and keeps the answer that is shown.
+void add_play(WhatIfAnswer& shown, WhatIfAnswer played) {
+  const auto harm = [](const WhatIfAnswer& answer) {
+    std::size_t count = 0;
+    for (const auto& [name, one] : answer.workloads) count += (one.down ? 1 : 0) + (one.below_budget ? 1 : 0);
+    return answer.is_fine() ? count : SIZE_MAX;
+  };
+  const int plays = shown.plays + 1, good = shown.good_plays + (played.is_fine() ? 1 : 0);
+  if (plays == 1 || harm(played) > harm(shown)) {
+    if (plays > 1) std::tie(played.guess, played.needed) = std::tie(shown.guess, shown.needed);
+    shown = std::move(played);
+    shown.shown_play = plays;
+  }
+  shown.plays = plays;
+  shown.good_plays = good;
 }
 
 class Inquiry {
@@ -64,16 +85,19 @@ class Inquiry {
     if (zones_.empty())
       return failure(400, "BadRequest", "the dump has no node at the beginning of its watched period");
     auto removed = removed_nodes(zones_, question_);
-    auto added = removed ? add_copied_nodes(dump, question_) : failure(removed.error());
-    auto releases = added ? prepare_releases(dump, question_, change_.notes) : failure(added.error());
-    if (!releases) return failure(releases.error());
+    auto added = removed ? add_copied_nodes(dump, question_, change_) : failure(removed.error());
+    auto manifests = added ? prepare_manifests(dump, question_, change_) : failure(added.error());
+    if (!manifests) return failure(manifests.error());
     change_.notes.insert(change_.notes.end(), dump.header.gaps.begin() + known_gaps, dump.header.gaps.end());
     change_.removed = std::move(*removed);
-    change_.added = std::move(*added);
-    cluster_.releases = std::move(*releases);
-    if (change_.nodes_after() == 0) return failure(400, "BadRequest", "no node would be left");
+    change_.has_limits = !question_.limits.empty();
+    cluster_.manifests = std::move(*manifests);
     if (auto settled = settle_dump(dump); !settled) return settled;
-    restore_real_conditions(dump, cluster_.releases, change_.notes);
+    if (auto found = find_pools(dump); !found) return found;
+    if (change_.nodes_after() == 0 && cluster_.pools.empty())
+      return failure(400, "BadRequest", "no node would be left");
+    restore_real_conditions(dump, cluster_.manifests.releases, change_.notes);
+    prepare_webhooks(dump, cluster_.manifests.releases, change_.notes);
     zones_ = zones_by_node(dump);
     for (const json& object : dump.objects) {
       const diagnosis::Part one(object);
@@ -85,35 +109,80 @@ class Inquiry {
         closed_.insert(one.name());
     }
     dump_ = std::move(dump);
-    return count_plays();
+    const auto listed = list_single_failures();
+    return listed ? count_plays() : listed;
   }
 
   Result<WhatIfAnswer> answer() {
-    SpareNodes spare;
-    auto answer = judge(change_, question_.wants_fewest_nodes ? &spare : nullptr);
-    if (answer && answer->is_fine() && question_.wants_fewest_nodes) answer = remove_spare(std::move(*answer), spare);
-    if (answer && answer->is_fine() && (question_.tries_each_node || question_.tries_each_zone))
-      answer = try_each(std::move(*answer));
+    auto answer = tries_each() ? try_each() : judge(change_, question_.wants_fewest_nodes);
+    if (answer && answer->is_fine() && question_.wants_fewest_nodes) answer = remove_spare(std::move(*answer));
     if (!answer) return answer;
     const auto is_lost = [&](const std::string& node) {
       return change_.removed.contains(node) || !answer->failures.empty();
     };
     if (std::ranges::any_of(control_plane_, is_lost))
       answer->notes.emplace_back("the loss of control plane nodes: the API server and etcd stay up here");
+    const auto has_downtime = [](const WhatIfAnswer& one) {
+      return std::ranges::any_of(one.workloads,
+                                 [](const auto& entry) { return entry.second.down && !entry.second.down.lasts; });
+    };
+    if (has_downtime(*answer) || std::ranges::any_of(answer->failures, has_downtime))
+      answer->notes.emplace_back("how long your pods take to become Ready: add that to the downtime");
     if (plays_ == 1)
       answer->notes.emplace_back(
           "whether tie-breaks or timing can change the outcome: it was simulated once; see --runs");
     if (!question_.wants_page) return answer;
-    auto shown = play(change_, {.number = answer->is_fine() ? 1 : failed_play_, .makes_page = true});
-    if (!shown) return shown;
-    answer->page = std::move(shown->page);
+    RunReport report;
+    if (auto shown = play(change_, {.number = answer->shown_play, .report = &report}); !shown) return shown;
+    report.verdict = answer->passes() ? Verdict::kPassed : Verdict::kAssertion;
+    for (auto& step : report.steps) {
+      if (step.verdict != Verdict::kPassed) step.verdict = Verdict::kAssertion;
+    }
+    answer->page = to_html({report}, what_if_lead(*answer));
     return answer;
   }
 
  private:
+  [[nodiscard]] bool tries_each() const { return question_.tries_each_node || question_.tries_each_zone; }
+
+  // A limit that nothing could exceed would pass by mistake.
+  Result<void> find_pools(const Dump& dump) {
+    auto pools = find_scaling_pools(dump, question_, change_);
+    if (!pools) return failure(pools.error());
+    cluster_.pools = std::move(*pools);
+    for (const auto& limit : question_.limits) {
+      if (limit.is_about_nodes() && cluster_.pools.empty())
+        return failure(400, "BadRequest", "--fail-if " + limit.text + " needs --autoscale or --node-pools");
+      for (const auto& pool : cluster_.pools) {
+        if (limit.metric() == "cost" && !pool.price)
+          return failure(400, "BadRequest",
+                         "--fail-if " + limit.text + ": give the pool " + pool.name + " a price in --node-pools");
+      }
+    }
+    return {};
+  }
+
+  Result<void> list_single_failures() {
+    std::map<std::pair<std::string, std::string>, std::set<std::string>> all;  // their nodes, by kind and name
+    for (const auto& [node, zone] : zones_) {
+      if (change_.removed.contains(node)) continue;
+      if (question_.tries_each_node) all[{"node", node}].insert(node);
+      if (question_.tries_each_zone && !zone.empty()) all[{"zone", zone}].insert(node);
+    }
+    if (question_.tries_each_zone && (all.empty() || all.rbegin()->first.first != "zone"))
+      return failure(400, "BadRequest", "--each-zone: no node has the label topology.kubernetes.io/zone");
+    cluster_.most_failed_nodes = change_.removed.size();
+    for (auto& [which, nodes] : all) {
+      cluster_.most_failed_nodes = std::max(cluster_.most_failed_nodes, nodes.size());
+      if (question_.shard.nth(failures_.size()) == all_failures_++)
+        failures_.push_back({which.first, which.second, std::move(nodes)});
+    }
+    return {};
+  }
+
   Result<void> count_plays() {
     std::int64_t pods = 0;
-    for (const auto& release : cluster_.releases) {
+    for (const auto& release : cluster_.manifests.releases) {
       const auto spec = diagnosis::Part(release.reduced)["spec"];
       pods += std::max<std::int64_t>(
           {spec["replicas"].number(), spec["parallelism"].number(), spec["minReplicas"].number()});
@@ -136,19 +205,33 @@ class Inquiry {
     return play_change(cluster_, change, options);
   }
 
-  Result<WhatIfAnswer> judge(const WhatIfAnswer& change, SpareNodes* spare = nullptr) {
-    WhatIfAnswer shown;
-    int good = 0;
-    for (int number = 1; number <= plays_; ++number) {
-      auto played = play(change, {.number = number, .spare = number == 1 ? spare : nullptr});
-      if (!played || (!played->is_fine() && !change.spare.empty())) return played;
-      good += played->is_fine() ? 1 : 0;
-      if (number > 1 && (played->is_fine() || !shown.is_fine())) continue;
-      shown = std::move(*played);
-      failed_play_ = number;
+  Result<WhatIfAnswer> judge(const WhatIfAnswer& change, bool guesses_spare_nodes = false) {
+    const auto play_one = [&](std::size_t job) {
+      return play(change,
+                  {.number = static_cast<int>(job) + 1, .guesses_spare_nodes = guesses_spare_nodes && job == 0});
+    };
+    std::map<std::size_t, Result<WhatIfAnswer>> answers;
+    bool is_settled = false;  // more plays would not change the result
+    WorkerJobs jobs{.count = static_cast<std::size_t>(plays_), .workers = question_.workers, .forks_each = true};
+    jobs.has_quit = cluster_.spectator.has_quit;
+    jobs.work = [&](std::size_t job) { return answer_line(play_one(job)); };
+    jobs.on_result = [&](std::size_t job, const Result<std::string>& line) {
+      const auto& answer = answers.emplace(job, answer_in_line(line)).first->second;
+      is_settled = is_settled || !answer || (!answer->is_fine() && !change.spare.empty());
+      if (change.spare.empty()) report_progress(std::ssize(answers), plays_);
+    };
+    jobs.skips = [&is_settled](std::size_t) { return is_settled; };
+    if (plays_ == 1) {
+      answers.emplace(0, play_one(0));
+    } else if (const auto done = run_in_workers(jobs); !done) {
+      return failure(done.error());
     }
-    shown.plays = plays_;
-    shown.good_plays = good;
+    if (has_quit()) return failure(500, "InternalError", kInterruptedMessage);
+    WhatIfAnswer shown;
+    for (auto& [job, answer] : answers) {
+      if (!answer) return std::move(answer);
+      add_play(shown, std::move(*answer));
+    }
     return shown;
   }
 
@@ -164,7 +247,8 @@ class Inquiry {
   }
 
   // Plays the drain of the likely nodes together. A group that fails is tried again in halves.
-  Result<WhatIfAnswer> remove_spare(WhatIfAnswer best, const SpareNodes& guess) {
+  Result<WhatIfAnswer> remove_spare(WhatIfAnswer best) {
+    const SpareNodes guess = best.guess;
     change_.needed = best.needed;
     std::deque<std::span<const std::string>> groups = {guess.likely};
     bool has_failed = false;
@@ -195,36 +279,43 @@ class Inquiry {
     return best;
   }
 
-  Result<WhatIfAnswer> try_each(WhatIfAnswer all) {
-    std::map<std::pair<std::string, std::string>, std::vector<std::string>> failures;  // their nodes, by kind and name
-    for (const auto& [node, zone] : zones_) {
-      if (change_.removed.contains(node)) continue;
-      if (question_.tries_each_node) failures[{"node", node}].push_back(node);
-      if (question_.tries_each_zone && !zone.empty()) failures[{"zone", zone}].push_back(node);
-    }
-    if (question_.tries_each_zone && (failures.empty() || failures.rbegin()->first.first != "zone"))
-      return failure(400, "BadRequest", "--each-zone: no node has the label topology.kubernetes.io/zone");
-    const Removal removal = question_.removal.value_or(Removal::kOutage);
-    all.played.push_back(fmt::format("{} single failures, one at a time ({})", failures.size(),
-                                     kRemovalNames.at(std::to_underlying(removal))));
-    for (const auto& [which, nodes] : failures) {
-      report_progress(std::ssize(all.failures), std::ssize(failures));
-      WhatIfAnswer change = change_;
-      change.notes.clear();
-      std::tie(change.failed_kind, change.failed_name) = which;
-      for (const auto& node : nodes) change.removed[node] = removal;
-      auto played = judge(change);
+  Result<WhatIfAnswer> try_each() {
+    WhatIfAnswer all;
+    std::vector<WhatIfAnswer> each(failures_.size());
+    std::int64_t done = 0;
+    int good_plays = 0;
+    PlayOptions options{.failures = failures_};
+    options.on_failure_played = [&] { report_progress(++done, std::ssize(failures_) * plays_); };
+    for (; options.number <= plays_; ++options.number) {
+      auto played = play(change_, options);
+      if (has_quit()) return failure(500, "InternalError", kInterruptedMessage);
       if (!played) return played;
-      all.good_plays = std::min(all.good_plays, played->good_plays);
-      if (const auto& problems = played->problems; !problems.empty()) {
-        all.problems.push_back(fmt::format(
-            "without the {} {}{}: {}{}", which.first, which.second, played->depends_on_chance() ? ", by chance" : "",
-            problems.front(), problems.size() > 1 ? fmt::format(" (and {} more)", problems.size() - 1) : ""));
-      }
-      all.failures.push_back(std::move(*played));
+      good_plays += std::ranges::all_of(played->failures, &WhatIfAnswer::is_fine) ? 1 : 0;
+      for (std::size_t i = 0; i < played->failures.size(); ++i) add_play(each[i], std::move(played->failures[i]));
+      played->failures.clear();
+      add_play(all, std::move(*played));
+      if (!all.is_fine()) options.failures = {};
     }
+    if (!all.is_fine()) return all;
+    const std::string part = question_.shard.count > 1 ? fmt::format("{} of ", each.size()) : "";
+    all.played.push_back(
+        fmt::format("{}{} single failures, one at a time ({})", part, all_failures_,
+                    kRemovalNames.at(std::to_underlying(question_.removal.value_or(Removal::kOutage)))));
+    for (const auto& one : each) {
+      for (const auto& note : one.notes) {
+        if (std::ranges::count(all.notes, note) == 0) all.notes.push_back(note);
+      }
+      if (one.is_fine()) continue;
+      all.problems.push_back(fmt::format(
+          "without the {} {}{}: {}{}", one.failed_kind, one.failed_name, one.depends_on_chance() ? ", by chance" : "",
+          one.problems.front(), one.problems.size() > 1 ? fmt::format(" (and {} more)", one.problems.size() - 1) : ""));
+    }
+    all.good_plays = good_plays;
+    all.failures = std::move(each);
     return all;
   }
+
+  [[nodiscard]] bool has_quit() const { return cluster_.spectator.has_quit && cluster_.spectator.has_quit(); }
 
   void report_progress(std::int64_t done, std::int64_t all) const {
     if (cluster_.spectator.on_progress) cluster_.spectator.on_progress(done, all);
@@ -236,7 +327,9 @@ class Inquiry {
   WhatIfAnswer change_;                           // what is known before a play
   api::StringMap zones_;                          // by node
   std::set<std::string> control_plane_, closed_;  // nodes; the latter take no ordinary pods
-  int plays_ = 1, failed_play_ = 1;
+  std::vector<SingleFailure> failures_;           // of this shard
+  std::size_t all_failures_ = 0;
+  int plays_ = 1;
   int started_play_ = 0;  // the one whose start state cluster_ has
 };
 

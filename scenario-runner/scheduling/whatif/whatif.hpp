@@ -2,7 +2,6 @@
 #pragma once
 #include <nlohmann/json.hpp>
 
-#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -10,6 +9,10 @@
 #include <vector>
 
 #include "clusters/import/import.hpp"
+#include "scenario-runner/scheduling/whatif/answer.hpp"
+#include "scenario-runner/scheduling/whatif/limits.hpp"
+#include "scenario-runner/sweep/shard.hpp"
+#include "scheduler/autoscaling/scaling_pool.hpp"
 #include "scheduler/review.hpp"
 
 namespace kubeloop::simulator {
@@ -25,9 +28,6 @@ struct NodeAddition {
   api::StringMap allocatable;
 };
 
-enum class Removal : std::uint8_t { kDrain, kDelete, kOutage };
-inline constexpr std::array kRemovalNames = {"drain", "delete", "outage"};
-
 struct WhatIfQuestion {
   std::set<std::string> removed_nodes, removed_zones;
   std::optional<Removal> removal;  // without it, a removed node is drained, and everything else is an outage
@@ -35,83 +35,63 @@ struct WhatIfQuestion {
   std::vector<nlohmann::json> manifests;
   std::string namespace_;  // of the manifests; may be empty
   bool wants_fewest_nodes = false, tries_each_node = false, tries_each_zone = false;
+  Shard shard;                       // of those single failures
+  bool autoscales = false;           // all pools that the labels of the nodes show
+  std::vector<NodePool> node_pools;  // these scale in any case
+  std::vector<WhatIfLimit> limits;   // with any, the loss of pods is no problem by itself
   bool wants_page = false;
   int plays = 0;       // 0: by the size of the cluster
+  int workers = 0;     // 0: one for each core
   std::string config;  // the text of a valid KubeSchedulerConfiguration; "" = the defaults
 };
 
-struct PodFate {
-  enum class Origin : std::uint8_t { kRemovedNode, kNew, kPending, kEvicted };
-  Origin origin = Origin::kPending;
-  std::string from, to;  // nodes; `to` is that of its replacement, and "" if none runs
-  std::string why;       // none runs
-  std::set<std::string> victims;
-  bool has_controller = true;
-};
-
-struct BudgetObjection {
-  std::string budget;  // "namespace/name"
-  std::int64_t leaving = 0, allowed = 0;
-  bool blocks = false;  // otherwise the pods only leave a few at a time
-};
-
-// The Ready pods of a workload.
-struct Availability {
-  std::int64_t before = 0, lowest = 0, after = 0, wanted = 0;
-};
-
-struct WhatIfAnswer {
-  std::vector<std::string> played;  // in words
-  std::size_t nodes_before = 0;
-  std::vector<std::string> added, spare;  // nodes; --fewest-nodes has found the latter
-  std::vector<std::string> needed;        // why --fewest-nodes has not even tried a node
-  std::map<std::string, Removal> removed;
-  std::map<std::string, PodFate> pods;            // by "namespace/name"
-  std::map<std::string, Availability> workloads;  // those that the change touches, by "Deployment shop/web"
-  std::vector<BudgetObjection> budgets;
-  std::vector<std::string> refusals;  // of pods that controllers want
-  std::vector<std::string> problems;  // why it does not work
-  std::vector<std::string> notes;
-  int plays = 0, good_plays = 0;         // the rest is of the first play that has failed, or else of the first
-  std::vector<WhatIfAnswer> failures;    // one for each of --each-node and --each-zone
-  std::string failed_kind, failed_name;  // in those: "node" or "zone", and its name
-  std::string page;
-
-  [[nodiscard]] std::size_t nodes_after() const { return nodes_before + added.size() - removed.size() - spare.size(); }
-  [[nodiscard]] bool is_fine() const { return problems.empty(); }
-  [[nodiscard]] bool depends_on_chance() const { return good_plays > 0 && good_plays < plays; }
-};
-
-// whatif.cpp. `dump` must be settled. 400 for a node or zone that it lacks, and for a manifest that is refused.
+// whatif.cpp. `dump` must be settled, and the process must have one thread. 400 for a node or zone that the dump lacks,
+// and for a manifest that is refused.
 Result<WhatIfAnswer> answer_what_if(Dump dump, const WhatIfQuestion& question, const Spectator& spectator);
 
 // node_changes.cpp.
 Result<NodeAddition> parse_node_addition(std::string_view text);
-Result<std::vector<std::string>> add_copied_nodes(Dump& dump, const WhatIfQuestion& question);
+// Notes the nodes and their models in `answer`.
+Result<void> add_copied_nodes(Dump& dump, const WhatIfQuestion& question, WhatIfAnswer& answer);
 api::StringMap zones_by_node(const Dump& dump);
 Result<std::map<std::string, Removal>> removed_nodes(const api::StringMap& zones, const WhatIfQuestion& question);
+// The labels by which a volume is tied to one machine: storage selects by them, and no two nodes share the value.
+using OwnLabels = std::set<std::pair<std::string, nlohmann::json>>;
+OwnLabels labels_of_local_disks(const Dump& dump);
+// A new node is healthy, and has neither images nor the disks of its model.
+void make_new_node(nlohmann::json& node, const std::string& name, const NodeAddition& addition, const OwnLabels& own);
+
+// node_pools.cpp. `dump` must be settled. Says in `answer` what is assumed, and which autoscaler is not simulated.
+Result<std::vector<scheduler::ScalingPool>> find_scaling_pools(const Dump& dump, const WhatIfQuestion& question,
+                                                               WhatIfAnswer& answer);
 
 // applied_manifests.cpp. Reduces the manifests as an import would, and prepares the dump for their three-way merge.
 struct Release {
   nlohmann::json written, reduced;
   bool rolls_out = false;
+  bool is_dry = false;  // the API server only checks the change
 };
-Result<std::vector<Release>> prepare_releases(Dump& dump, const WhatIfQuestion& question,
-                                              std::vector<std::string>& notes);
+// A CronJob or a Helm hook. Its pod runs only for a while, so it is enough that one would find a node.
+struct Errand {
+  nlohmann::json manifest;
+  bool is_hook = false;
+};
+using Errands = std::map<std::string, Errand>;  // by "CronJob shop/backup"
+struct PreparedManifests {
+  std::vector<Release> releases;
+  Errands errands_before, errands_after;
+};
+// Adds its notes and unknowns to `answer`.
+Result<PreparedManifests> prepare_manifests(Dump& dump, const WhatIfQuestion& question, WhatIfAnswer& answer);
 
 // real_conditions.cpp. Puts back what an import smooths over, or names it: sidecars, pods that are not Ready, disks.
 void restore_real_conditions(Dump& dump, std::vector<Release>& releases, std::vector<std::string>& notes);
+// On this node, every image can be pulled, and every volume attached.
+void let_everything_run(nlohmann::json& node);
 
 // fewest_nodes.cpp. Which nodes are worth a drain, by a trial on a copy of the scheduler's cache.
-struct SpareNodes {
-  std::vector<std::string> likely, others;
-};
-SpareNodes guess_spare_nodes(scheduler::Cache& cache, const std::string& config, KubernetesRelease release,
+SpareNodes guess_spare_nodes(scheduler::Cache& cache, const std::vector<scheduler::Profile>& profiles,
                              const std::set<std::string>& candidates, const std::vector<std::string>& added);
-
-// answer_formats.cpp. The text lists at most `limit` pods of each sort.
-std::string what_if_text(const WhatIfAnswer& answer, std::size_t limit);
-nlohmann::ordered_json what_if_json(const WhatIfAnswer& answer);
 
 // "namespace/name" of an object of a dump.
 std::string names_in_dump(const nlohmann::json& object);

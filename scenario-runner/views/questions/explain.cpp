@@ -16,20 +16,6 @@
 namespace kubeloop::simulator {
 namespace {
 
-// A new pod like the one that a manifest describes: a Pod, or a workload with a pod template. Null for other objects.
-nlohmann::json pod_like(const nlohmann::json& manifest) {
-  using api::member_of;
-  const auto& job = member_of(member_of(manifest, "spec"), "jobTemplate");
-  const bool is_pod = member_of(manifest, "kind") == "Pod";
-  const auto& given = is_pod ? manifest : member_of(member_of(job.is_null() ? manifest : job, "spec"), "template");
-  if (!member_of(given, "spec").is_object()) return nullptr;
-  nlohmann::json pod = {{"apiVersion", "v1"}, {"kind", "Pod"}, {"spec", given["spec"]}};
-  pod["metadata"] = {{"generateName", "capacity-"}, {"labels", member_of(member_of(given, "metadata"), "labels")}};
-  // A pod that `kubectl get` has printed names the node that it got, not one that it demands.
-  if (member_of(member_of(given, "metadata"), "uid").is_string()) pod["spec"].erase("nodeName");
-  return pod;
-}
-
 // `word` is NAME for a pod, or KIND/NAME.
 Result<Patient> patient_named(const std::string& word, const std::string& namespace_) {
   const auto slash = word.find('/');
@@ -98,6 +84,28 @@ awaitable<std::string> workload_hint(const AskedCluster& cluster, client::ApiCli
 }
 
 }  // namespace
+
+nlohmann::json pod_like(const nlohmann::json& manifest) {
+  using api::member_of;
+  const auto& job = member_of(member_of(manifest, "spec"), "jobTemplate");
+  const bool is_pod = member_of(manifest, "kind") == "Pod";
+  const auto& given = is_pod ? manifest : member_of(member_of(job.is_null() ? manifest : job, "spec"), "template");
+  if (!member_of(given, "spec").is_object()) return nullptr;
+  nlohmann::json pod = {{"apiVersion", "v1"}, {"kind", "Pod"}, {"spec", given["spec"]}};
+  pod["metadata"] = {{"generateName", "capacity-"}, {"labels", member_of(member_of(given, "metadata"), "labels")}};
+  // A pod that `kubectl get` has printed names the node that it got, not one that it demands.
+  if (member_of(member_of(given, "metadata"), "uid").is_string()) pod["spec"].erase("nodeName");
+  for (const auto& claim : member_of(member_of(manifest, "spec"), "volumeClaimTemplates")) {
+    nlohmann::json& volumes = pod["spec"]["volumes"];
+    if (!volumes.is_array()) volumes = nlohmann::json::array();
+    nlohmann::json volume = {{"name", member_of(member_of(claim, "metadata"), "name")}};
+    std::erase_if(volumes.get_ref<nlohmann::json::array_t&>(),
+                  [&volume](const nlohmann::json& other) { return member_of(other, "name") == volume["name"]; });
+    volume["ephemeral"]["volumeClaimTemplate"]["spec"] = member_of(claim, "spec");
+    volumes.push_back(std::move(volume));
+  }
+  return pod;
+}
 
 awaitable<Result<std::string>> explain_object(const AskedCluster& cluster, scheduler::Question question) {
   const auto patient = patient_named(question.pod, question.namespace_);

@@ -2,6 +2,7 @@
 // object; for a pod it adds the scheduler's decision, and what its kubelet guesses.
 #pragma once
 #include <functional>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 
 #include "libs/base/env.hpp"
@@ -17,6 +18,10 @@ struct AskedCluster {
   std::function<awaitable<Result<std::string>>(http::Request)> ask_scheduler;
   std::function<void(const std::string&)> note;  // gets a line when a part of the answer is missing
 };
+
+// A new pod like the one that a manifest describes: a Pod, or a workload with a pod template. Null for other objects.
+// The claim templates of a StatefulSet become ephemeral volumes.
+nlohmann::json pod_like(const nlohmann::json& manifest);
 
 // `question.pod` is NAME for a pod, or KIND/NAME. 404 when there is no such object. `cluster` must outlive the call.
 awaitable<Result<std::string>> explain_object(const AskedCluster& cluster, scheduler::Question question);

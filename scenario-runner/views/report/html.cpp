@@ -144,12 +144,14 @@ std::string fill(std::string_view frame, const std::vector<std::pair<std::string
 }
 
 // `runs` and `data` are empty for a live page.
-std::string whole_page(const std::string& title, const std::string& script, std::string runs, std::string data) {
-  const std::string css = concatenated({page_css(), stage_css()});
+std::string whole_page(const std::string& title, const std::string& script, std::string runs, std::string data,
+                       const PageLead& lead = {}) {
+  const std::string css = concatenated({page_css(), stage_css(), lead.css});
   const std::string js = "(() => {\n'use strict';\n" + script + "})();\n";
   return fill(page_html(), {{"title", escape_markup(title)},
                             {"policy", policy(css, js, data.empty())},
                             {"css", css},
+                            {"lead", lead.html},
                             {"runs", std::move(runs)},
                             {"data", std::move(data)},
                             {"js", js}});
@@ -157,11 +159,18 @@ std::string whole_page(const std::string& title, const std::string& script, std:
 
 }  // namespace
 
-std::string to_html(const std::vector<RunReport>& reports) {
+std::string page_of_lead(const std::string& title, const PageLead& lead) {
+  const std::string css = concatenated({page_css(), lead.css});
+  const std::string_view head = page_html().substr(0, page_html().find("<body>"));
+  return fill(head, {{"title", escape_markup(title)}, {"policy", policy(css, "", false)}, {"css", css}}) + "<body>\n" +
+         lead.html + "</body>\n</html>\n";
+}
+
+std::string to_html(const std::vector<RunReport>& reports, const PageLead& lead) {
   std::string title = reports.size() == 1 ? reports[0].scenario : fmt::format("{} scenarios", reports.size());
   std::string runs;
   for (std::size_t i = 0; i < reports.size(); ++i) runs += run_section(reports[i], i);
-  return whole_page(title, concatenated({recording_js(), page_js()}), std::move(runs), page_data(reports));
+  return whole_page(title, concatenated({recording_js(), page_js()}), std::move(runs), page_data(reports), lead);
 }
 
 std::string live_page(const std::string& title) {

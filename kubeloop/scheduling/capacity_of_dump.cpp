@@ -1,0 +1,59 @@
+// `kubeloop capacity` for a dump: loads it into an API server and a scheduler in virtual time, and asks those. Declared
+// in commands.hpp.
+#include "clusters/cluster/virtual_cluster.hpp"
+#include "kubeloop/long_work.hpp"
+#include "kubeloop/scheduling/dump_reading.hpp"
+#include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/views/questions/explain.hpp"
+#include "scheduler/scheduler.hpp"
+
+namespace kubeloop::cli {
+namespace {
+
+awaitable<Result<void>> count_on_dump(const ExplainCommand* command, const std::string* manifests,
+                                      Result<std::string>* answer, const simulator::StepContext& context) {
+  auto& cluster = dynamic_cast<simulator::VirtualCluster&>(context.cluster);
+  co_await sleep_for(context.env, 1min);  // the scheduler places the Pending pods of the dump first
+  simulator::AskedCluster asked{context.env, cluster.admin()};
+  asked.ask_scheduler = [&cluster](const http::Request& sent) { return cluster.ask_capacity(sent.target, sent.body); };
+  *answer = co_await simulator::explain_capacity(asked, command->question, *manifests, command->file);
+  co_return Result<void>();
+}
+
+Result<std::string> capacity_of_dump(ExplainCommand command, Terminal& terminal) {
+  const auto manifests = simulator::read_input_file(command.file);
+  if (!manifests) return manifests;
+  if (auto fetched = fetch_context(command.source, terminal); !fetched) return failure(fetched.error());
+  const Interruption interruption;
+  simulator::Dump dump;
+  if (auto read = read_dumps(std::move(command.source), false, {}, dump, terminal); !read) return failure(read.error());
+  for (const auto& gap : dump.header.gaps) terminal.line("not tested: " + gap);
+  auto start = simulator::make_start_state(std::move(dump), {});
+  if (!start) return failure(start.error());
+  start->timeline.clear();
+  simulator::Scenario scenario;
+  scenario.nodes = 0;
+  scenario.release = start->header.release;
+  for (const char* component : {"controller-manager", "kubelet-sim"}) scenario.components[component].is_off = true;
+  Result<std::string> answer;
+  const simulator::StepCode code{std::bind_front(count_on_dump, &command, &*manifests, &answer)};
+  scenario.steps.push_back({.action = simulator::CodeStep{std::make_shared<simulator::StepCode>(code)}});
+  simulator::VirtualRunOptions options{.start = &*start, .has_checkers = false, .detail = simulator::Detail::kSteps};
+  options.spectator.has_quit = Interruption::is_requested;
+  const auto report = simulator::run_in_virtual_time(scenario, options);
+  if (Interruption::is_requested()) return failure(500, kInterruptedReason, "interrupted");
+  return report.verdict == simulator::Verdict::kPassed ? answer : failure(500, "InternalError", report.message);
+}
+
+}  // namespace
+
+int run_capacity_of_dump(const ExplainCommand& command) {
+  Terminal terminal;
+  const auto answer = capacity_of_dump(command, terminal);
+  terminal.done();
+  if (!answer) return terminal.fail(answer.error());
+  print_text(*answer);
+  return 0;
+}
+
+}  // namespace kubeloop::cli

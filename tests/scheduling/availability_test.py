@@ -1,0 +1,170 @@
+"""What `kubeloop whatif` measures, what --fail-if makes of it, and what it refuses to pass."""
+import copy
+import json
+import xml.etree.ElementTree as ElementTree
+
+from clusters import kubeloop, thing
+from small_cases import main, node, owned, pod
+from whatif_test import Asking, budget, deployment, pod_spec, running
+
+OUTAGE = ["--remove-node=a", "--removal=outage", "--runs=1"]
+
+
+def service(name, app=None):
+    return thing("v1", "Service", name, "default", spec={"selector": {"app": app or name}, "ports": [{"port": 80}]})
+
+
+def cron_job(name, cpu, **spec):
+    template = {"spec": pod(name, cpu, restartPolicy="Never", **spec)["spec"]}
+    return thing("batch/v1", "CronJob", name, "default", spec={"schedule": "0 3 * * *", "jobTemplate": {"spec": {"template": template}}})
+
+
+class Downtime(Asking):
+    def setUp(self):
+        super().setUp()
+        self.objects = [node("a"), node("b"), node("c", zone="west"), *running(deployment("dns", 2, "100m"), "a", "a"), service("dns"),
+                        *running({**deployment("db", 3, "100m"), "kind": "StatefulSet"}, "a", "b", "c"), budget("quorum", "db", minAvailable=2)]
+
+    def test_an_outage_lasts_until_the_tolerations_end(self):
+        answer, _ = self.ask(*OUTAGE, code=4)
+        (dns,), (_, db) = answer["services"], answer["workloads"]
+        self.assertEqual((dns["lowest"], dns["after"], dns["staysDown"]), (0, 2, False))
+        self.assertTrue(340 < dns["downtimeSeconds"] < 370, dns)  # 40 to 55 s until it is noticed, and 300 s of toleration
+        self.assertEqual((db["lowest"], db["missing"], db["downtimeSeconds"], db["belowPdbSeconds"]), (2, 1, 0, 0))
+
+    def test_the_text_begins_with_what_went_down_also_if_it_passes(self):
+        self.objects[7:] = []
+        self.assertRegex(kubeloop("whatif", self.dump(self.objects), "--each-node", "--runs=1"),
+                         r"^down:\n  without the node a: Deployment default/dns has no Ready pod for 5m\d+s\n")
+
+    def test_only_the_limits_decide(self):
+        for limit, code in (("downtime>0", 4), ("downtime>7m", 0), ("downtime[db]>0", 0), ("downtime[service/default/d*]>1m", 4),
+                            ("below-pdb>0", 0), ("ready[db]<2", 0), ("ready[db]<3", 4), ("missing>0", 4), ("missing[dns]>0", 0),
+                            ("pending>+0", 0)):
+            with self.subTest(limit):
+                self.assertEqual(len(self.ask(*OUTAGE, "--fail-if", limit, code=code)[0]["accepted"]), 1)
+
+    def test_what_never_recovers_exceeds_any_time(self):
+        answer, _ = self.ask("--remove-zone=east", "--runs=1", "--fail-if=below-pdb[db]>24h", code=4)
+        self.assertEqual(answer["problems"], ["StatefulSet default/db is below its PDB and does not recover (below-pdb[db]>24h)"])
+
+    def test_a_blocked_drain_fails_whatever_the_limits(self):
+        self.objects[-1]["spec"]["minAvailable"] = 3
+        self.assertIn("does not finish", self.ask("--remove-node=b", "--runs=1", "--fail-if=downtime>0", code=4)[0]["problems"][0])
+
+    def test_scaling_violates_no_budget(self):
+        self.objects.append(budget("dns", "dns", maxUnavailable=0))
+        for replicas in (0, 1, 6):
+            self.apply(deployment("dns", replicas, "100m"), "--fail-if=below-pdb>0", "--fail-if=downtime[deployment/*/*]>0")
+
+    def test_a_limit_that_cannot_be_exceeded_is_refused(self):
+        for limit, cause in (("downtime[dsn]>0", '"dsn"'), ("cost>1", "--autoscale"), ("downtime<5", "takes >"), ("uptime>1", "downtime"),
+                             ("wait[db]>1", "whole cluster"), ("pending>+10%", "plain number"), ("pending[service/*/*]>0", "no workload")):
+            self.assertIn(cause, kubeloop("whatif", self.dump(self.objects), *OUTAGE, "--fail-if", limit, codes=(1, 2)))
+
+    def test_the_reports_have_the_verdict(self):
+        reports = [f"--report={kind}={self.folder / kind}" for kind in ("json", "junit", "html")]
+        text = kubeloop("whatif", self.dump(self.objects), "--each-node", "--runs=1", "--fail-if=downtime>0", *reports, codes=(4,))
+        self.assertTrue(text.endswith("FAIL: 1 problem, listed above.\n"), text)
+        self.assertEqual(json.loads((self.folder / "json").read_text())["verdict"], "fail")
+        failed = [case.get("name") for case in ElementTree.parse(self.folder / "junit").iter("testcase") if case.find("failure") is not None]
+        self.assertEqual(failed, ["without the node a"])
+        self.assertRegex((self.folder / "html").read_text(), r'(?s)>FAIL</span>.*\(downtime&gt;0\).*<rect class="down"')
+
+    def test_workers_and_shards_change_nothing(self):
+        def each(*words):
+            words = ["whatif", self.dump(self.objects), "--each-node", "--each-zone", "--runs=2", "-o", "json", *words]
+            return json.loads(kubeloop(*words, codes=(0, 4))).get("each", [])
+        whole = each("--workers=1")
+        self.assertEqual(len(whole), 5)
+        self.assertEqual(each("--workers=3"), whole)
+        self.assertEqual([each(f"--shard={index}/2") for index in (1, 2)], [whole[0::2], whole[1::2]])
+
+
+class Endpoints(Asking):
+    def test_the_last_node_of_a_daemon_behind_a_service_stays(self):
+        edge = {**deployment("edge", 0, "1m"), "kind": "DaemonSet"}
+        del edge["spec"]["replicas"]
+        pod_spec(edge)["nodeSelector"] = {"role": "edge"}
+        self.objects = [node("a"), node("b"), node("c"), *running(edge, "a", "b"), service("edge"), pod("lone", nodeName="c")]
+        for one in self.objects[:2]:
+            one["metadata"]["labels"]["role"] = "edge"
+        self.assertEqual(len(self.ask("--fewest-nodes")[0]["nodes"]["notNeeded"]), 1)
+        self.assertEqual(self.ask("--remove-node=a", "--remove-node=b", code=4)[0]["problems"], ["Service default/edge has no endpoint"])
+
+    def test_a_selector_that_matches_nothing(self):
+        self.objects = [node("a"), *running(deployment("web", 1, "1m"), "a"), service("web"), service("idle")]
+        self.apply(service("idle"))
+        self.apply(service("web", "wbe"), code=4)
+        self.apply(service("new", "wbe"), code=4)
+
+
+class NoFalsePass(Asking):
+    def setUp(self):
+        super().setUp()
+        self.objects = [node("a"), node("b", "2"), *running(deployment("web", 1, "1"), "a")]
+
+    def test_the_pod_of_a_cron_job_or_a_hook_must_fit(self):
+        self.apply(cron_job("backup", "3"))
+        self.assertIn("Insufficient cpu", self.apply(cron_job("backup", "3500m"), code=4)[0]["problems"][0])
+        hook = thing("batch/v1", "Job", "migrate", "default", spec=cron_job("migrate", "5")["spec"]["jobTemplate"]["spec"])
+        for moment, code in (("pre-upgrade", 4), ("test", 0)):
+            hook["metadata"]["annotations"] = {"helm.sh/hook": moment}
+            self.apply(hook, code=code)
+
+    def test_a_cron_job_of_the_dump_needs_its_node_unless_it_never_had_one(self):
+        self.objects += [cron_job("backup", "3"), cron_job("hopeless", "64")]
+        self.ask("--remove-node=b")
+        self.assertEqual([line.split()[4] for line in self.ask("--remove-node=a", code=4)[0]["problems"]], ["default/backup"])
+
+    def test_a_webhook_without_endpoints_refuses_what_it_matches(self):
+        rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}
+        hook = {"name": "pods.example.com", "rules": [rule], "clientConfig": {"service": {"namespace": "default", "name": "web"}}}
+        self.objects += [service("web"), thing("admissionregistration.k8s.io/v1", "MutatingWebhookConfiguration", "web", webhooks=[hook])]
+        self.assertIn('no endpoints available for service "web"', self.ask("--remove-node=a", code=4)[0]["refused"][0])
+        self.replay(self.objects)
+        kubeloop("whatif", self.folder, "--remove-node=a", "--runs=1", codes=(4,))
+        hook["objectSelector"] = {"matchExpressions": [{"key": "app", "operator": "NotIn", "values": ["web"]}]}
+        self.ask("--remove-node=a")
+        del hook["objectSelector"]
+        hook["failurePolicy"] = "Ignore"
+        self.ask("--remove-node=a")
+
+    def test_immutable_fields_that_are_not_imported(self):
+        spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        db = {**deployment("db", 0, "1m"), "kind": "StatefulSet"}
+        db["spec"]["volumeClaimTemplates"] = [{"metadata": {"name": "data", "labels": {"chart": "1"}}, "spec": spec}]
+        claim = thing("v1", "PersistentVolumeClaim", "files", "default", spec=spec)
+        self.objects += copy.deepcopy([db, claim])
+        self.apply(db)
+        db["spec"]["volumeClaimTemplates"][0]["metadata"]["labels"]["chart"] = "2"
+        claim["spec"] = {**spec, "accessModes": ["ReadWriteMany"]}
+        for manifest in (db, claim):
+            self.assertIn("Forbidden", kubeloop("whatif", self.dump(self.objects), "--apply", self.write("new.json", manifest), codes=(1,)))
+
+    def test_a_custom_workload_is_no_pass(self):
+        rollout = {**deployment("canary", 1, "1m"), "apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout"}
+        answer, _ = self.apply({"apiVersion": "v1", "kind": "List", "items": [rollout, service("canary")]}, code=4)
+        self.assertEqual((answer["verdict"], answer["problems"]), ("cannot tell", []))
+        self.apply(thing("cert-manager.io/v1", "Certificate", "web", "default", spec={"secretName": "web"}))
+
+    def test_a_budget_of_an_operator_is_named(self):
+        self.objects.append(owned(budget("primary", "web", minAvailable=1), "Cluster", "postgresql.cnpg.io/v1", "db"))
+        self.assertIn("Cluster default/db", str(self.ask("--remove-node=a", code=4)[0]["notTested"]))
+
+    def test_a_cordon_does_not_make_a_type_of_node(self):
+        self.objects[1:2] = [node("b"), {**node("gpu", "8"), "spec": {"taints": [{"key": "gpu", "effect": "NoSchedule"}]}}]
+        for second, one in enumerate(self.objects[:2]):
+            taint = {"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule", "timeAdded": f"2026-03-01T10:00:0{second}Z"}
+            one["spec"] = {"unschedulable": True, "taints": [taint]}
+        self.assertEqual(self.ask("--add-nodes=1", "--remove-node=a")[0]["nodes"]["copiedFrom"], {"added-1": "a"})
+
+    def test_any_image_runs_on_an_applied_node(self):
+        vault = deployment("vault", 1, "3")
+        pod_spec(vault)["containers"][0]["image"] = "hashicorp/vault:1.999"
+        self.objects[2:] = running(vault, "a")
+        self.assertEqual(self.apply(node("new"), "--remove-node=a")[1]["vault-0"]["to"], "new")
+
+
+if __name__ == "__main__":
+    main()
