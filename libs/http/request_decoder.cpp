@@ -125,6 +125,10 @@ std::size_t RequestDecoder::feed(std::string_view bytes) {
       parser_->header_size += n;
       if (has_continued_line(bytes.substr(taken, n))) error = beast::http::error::bad_line_ending;
     }
+    // Newer versions of Beast have a limit of their own for a chunk header that does not end.
+    if (error == beast::http::error::bad_chunk_extension && bytes.find('\n', taken) == bytes.npos) {
+      error = beast::http::error::header_limit;
+    }
     taken += n;
     if (error == beast::http::error::need_more) {
       // The unconsumed bytes belong to the header, a chunk header or the trailers, and all of these are limited.
