@@ -106,13 +106,15 @@ void check_name(Source& source, Fields& fields, const NodePool& pool, const Scen
 }
 
 // Only a pool with "max" scales. It begins with its minimum, unless it has a "count".
-void parse_size(Source& source, Fields& fields, NodePool& pool) {
+void parse_size(Source& source, Fields& fields, const std::string& pointer, NodePool& pool) {
   constexpr Duration kLongestBoot = 10min;
   constexpr std::int64_t kHighestPriority = 1000;
   constexpr double kHighestPrice = 1e9;
   const bool scales = std::ranges::count_if(std::array{"min", "max", "bootTime", "price", "priority"},
                                             [&fields](const char* key) { return fields.has(key); }) > 0;
-  fields.require(scales ? "max" : "count");
+  if (scales) fields.require("max");
+  if (!scales && !fields.has("count"))
+    source.fail("KL102", pointer, "a node pool needs \"count\", or \"max\" if it scales");
   PoolScaling scaling;
   scaling.max = static_cast<int>(fields.integer("max", 0, kMaxNodes).value_or(kMaxNodes));
   scaling.min = static_cast<int>(fields.integer("min", 0, scaling.max).value_or(0));
@@ -133,7 +135,7 @@ NodePool parse_pool(Source& source, const json& value, const std::string& pointe
   NodePool pool;
   pool.name = fields.required_text("name");
   check_name(source, fields, pool, scenario);
-  parse_size(source, fields, pool);
+  parse_size(source, fields, pointer, pool);
   parse_zones(source, fields, pool);
   pool.region = fields.text("region");
   if (!api::check_label_value(pool.region).empty()) {

@@ -131,11 +131,13 @@ std::vector<NodeGroup> Autoscaler::node_groups() const {
   return groups;
 }
 
-bool Autoscaler::would_add_node_for(const PodInfoPtr& pod) const {
-  if (pod->priority < kExpendableBelow || !is_cluster_healthy()) return false;
+const ScalingPool* Autoscaler::pool_for(const PodInfoPtr& pod) const {
+  if (pod->priority < kExpendableBelow || !is_cluster_healthy()) return nullptr;
   const auto copy = copy_for_scaling(cache_);
   TrialCluster trial(*copy, profiles_);
-  return plan_scale_up(trial, node_groups(), {pod}).refused.empty();
+  const auto groups = node_groups();
+  const auto options = plan_scale_up(trial, groups, {pod}).options;
+  return options.empty() ? nullptr : options.front().group->pool;
 }
 
 void Autoscaler::scale_up() {
@@ -185,6 +187,7 @@ awaitable<void> Autoscaler::boot(std::string name, api::Reason reason) {
   nlohmann::json node = *group.manifest;
   node["metadata"]["labels"]["kubernetes.io/hostname"] = node["metadata"]["name"] = name;
   node["metadata"]["annotations"][kAddedToAnnotation] = group.pool->name;
+  node["status"]["nodeInfo"]["kubeletVersion"] = env_.release.build();
   node["status"]["conditions"][0] = {{"type", "Ready"}, {"status", "False"}, {"reason", "KubeletNotReady"}};
   client::ApiClient client = client_.because(std::move(reason));
   const auto created = co_await client.create(api::kNodes, "", node.dump(), client::Cause());

@@ -24,8 +24,8 @@ class Autoscaler {
   awaitable<void> run();
 
   [[nodiscard]] bool awaits_nodes() const { return !coming_.empty(); }
-  // Whether this pod would get a new node if it were Pending.
-  [[nodiscard]] bool would_add_node_for(const PodInfoPtr& pod) const;
+  // The pool that would add a node if this pod were Pending; null if none would.
+  [[nodiscard]] const ScalingPool* pool_for(const PodInfoPtr& pod) const;
   // From now on, the zone delivers no node.
   void close_zone(const std::string& zone) { closed_zones_.insert(zone); }
 

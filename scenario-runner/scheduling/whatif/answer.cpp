@@ -14,7 +14,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ScaledNode, name, pool, zone, second, price)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SpareNodes, likely, others)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WhatIfAnswer, autoscaler, played, nodes_before, added, spare, models, needed, guess,
                                    removed, scaled, longest_wait, length, pods, workloads, services, budgets, refusals,
-                                   problems, accepted, unknowns, notes, has_limits, failed_kind, failed_name)
+                                   problems, accepted, unknowns, notes, has_limits, failed_kind, failed_name,
+                                   failed_key)
 
 double Shortage::seconds() const {
   double sum = 0;

@@ -57,7 +57,7 @@ struct Availability {
 
 // A node that the autoscaler has added.
 struct ScaledNode {
-  std::string name, pool, zone;
+  std::string name, pool, zone;  // one that an errand would get has a name like "for CronJob shop/backup"
   double second = 0;
   double price = -1;  // for an hour; negative if its pool has none
 };
@@ -76,7 +76,7 @@ struct WhatIfAnswer {
   std::vector<std::string> needed;            // why --fewest-nodes has not even tried a node
   SpareNodes guess;
   std::map<std::string, Removal> removed;
-  std::vector<ScaledNode> scaled;
+  std::vector<ScaledNode> scaled;       // of a single failure: also those of the change before it
   double longest_wait = 0;              // of a pod for one of those
   double length = 0;                    // of the simulation
   std::map<std::string, PodFate> pods;  // by "namespace/name"
@@ -92,7 +92,9 @@ struct WhatIfAnswer {
   int plays = 0, good_plays = 0;         // the rest is of the first play that has failed, or else of the worst
   int shown_play = 1;                    // its number
   std::vector<WhatIfAnswer> failures;    // one for each of --each-node and --each-zone
+  std::size_t all_failures = 0;          // in all shards
   std::string failed_kind, failed_name;  // in those: "node" or "zone", and its name
+  std::string failed_key;                // see SingleFailure
   std::string page;
 
   [[nodiscard]] std::size_t nodes_after() const {

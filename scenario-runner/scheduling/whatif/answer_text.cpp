@@ -55,7 +55,8 @@ std::string nodes_text(std::span<const std::string> nodes, std::size_t limit) {
 // "2 nodes (1 in general/east, 1 in general/west); pods wait up to 2m10s; 0.38 an hour"
 std::string scaled_text(const WhatIfAnswer& answer) {
   std::map<std::string, int> counts;
-  for (const auto& node : answer.scaled) ++counts[node.pool + (node.zone.empty() ? "" : "/" + node.zone)];
+  for (const auto& node : answer.scaled)
+    ++counts[node.pool + (node.name.contains(' ') ? " " + node.name : node.zone.empty() ? "" : "/" + node.zone)];
   AnswerLines places;
   for (const auto& [place, count] : counts) places.push_back(fmt::format("{} in {}", count, place));
   return fmt::format("{} ({}); pods wait up to {}{}", number_of(answer.scaled.size(), "node"), fmt::join(places, ", "),
@@ -66,9 +67,11 @@ std::string scaled_text(const WhatIfAnswer& answer) {
 // Of the change itself and of each single failure, the worst first.
 struct Losses {
   RankedLines down, below, scaled;
+  std::size_t scaled_before = 0;
 
   explicit Losses(const WhatIfAnswer& answer) {
     add(answer, "");
+    scaled_before = answer.scaled.size();
     for (const auto& one : answer.failures)
       add(one, fmt::format("without the {} {}: ", one.failed_kind, one.failed_name));
   }
@@ -84,7 +87,8 @@ struct Losses {
                                                               shortage_text(one.below_budget)));
       }
     }
-    if (!answer.scaled.empty()) scaled.emplace(-static_cast<double>(answer.scaled.size()), when + scaled_text(answer));
+    if (answer.scaled.size() > scaled_before)
+      scaled.emplace(-static_cast<double>(answer.scaled.size()), when + scaled_text(answer));
   }
 };
 
@@ -146,7 +150,7 @@ std::array<std::vector<AnswerSection>, 3> what_if_sections(const WhatIfAnswer& a
             {"Pending as before, " + number_of(as_before.size(), "pod"), as_before},
             {"rejected by the API server", answer.refusals},
             {"PDBs", objections},
-            {"accepted by --fail-if", accepted},
+            {"lost at the end, which only --fail-if judges", accepted},
             {"not tested", answer.notes},
             {"cannot be simulated", answer.unknowns, true},
             {"problems", answer.problems, !answer.failures.empty()}}}};

@@ -63,6 +63,11 @@ void Census::committed(const apiserver::Change& change, Instant at) {
     workload_named(workload_name(about["kind"].text(), event.space(), about["name"].text())).refusal =
         event["message"].text();
   }
+  if (plural == "events" && apiserver::header_field(header, "reason") == "NotTriggerScaleUp") {
+    const Part event(change.object->document());
+    if (const auto pod = by_uid_.find(event["involvedObject"]["uid"].text()); pod != by_uid_.end())
+      pod->second->no_scale_up = " Autoscaler: " + event["message"].text();
+  }
   if (change.revision > imported_ && !std::exchange(has_counted_, true)) {
     for (Pod& pod : pods_) count(pod);
   }

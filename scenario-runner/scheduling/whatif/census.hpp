@@ -44,6 +44,7 @@ class Census final : public Observer {
     bool counts = false, is_ready = false, is_running = false, is_stranded = false, is_unbound = false;
     SelectedPods::PeersEntry* peers = nullptr;  // while it is Ready
     Instant created, bound;
+    std::string no_scale_up;  // why the autoscaler adds no node for it
     [[nodiscard]] std::string key() const { return view->metadata.namespace_ + "/" + view->metadata.name; }
     [[nodiscard]] bool is_pinned() const;
     [[nodiscard]] bool has_controller() const;

@@ -97,7 +97,7 @@ void Census::describe_pods(const std::vector<const Pod*>& pods, WhatIfAnswer& an
     if (now == nullptr) return fate;
     fate.victims = now->fate.victims;
     if (now->is_running) fate.to = now->view->spec.nodeName;
-    if (!now->is_running) fate.why = why_not_running(*now->view);
+    if (!now->is_running) fate.why = why_not_running(*now->view) + (now->is_unbound ? now->no_scale_up : "");
     return fate;
   };
   std::map<std::string, const Pod*> successors;
@@ -120,7 +120,7 @@ void Census::describe_pods(const std::vector<const Pod*>& pods, WhatIfAnswer& an
 
 void Census::describe(WhatIfAnswer& answer, Instant now) const {
   answer.length = seconds_at(now);
-  answer.scaled = scaled_;
+  answer.scaled.insert(answer.scaled.end(), scaled_.begin(), scaled_.end());
   std::set<std::string_view> scaled;
   for (const auto& node : scaled_) scaled.insert(node.name);
   std::unordered_map<const Workload*, std::vector<const Pod*>> members;

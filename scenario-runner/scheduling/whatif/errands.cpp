@@ -7,27 +7,27 @@
 
 namespace kubeloop::simulator {
 
-awaitable<std::string> try_errand(const Errand& errand, client::ApiClient& client, scheduler::Scheduler& scheduler) {
+awaitable<ErrandFate> try_errand(const Errand& errand, client::ApiClient& client, scheduler::Scheduler& scheduler) {
   nlohmann::json wanted = pod_like(errand.manifest);
   const auto metadata = api::view_of<api::AnyObject>(errand.manifest).metadata;
   wanted["metadata"]["generateName"] = metadata.name + "-";
   const std::string path = api::kPods.path(metadata.namespace_, "") + "?dryRun=All";
   const auto admitted = co_await client.raw("POST", path, "application/json", wanted.dump(), client::Cause());
-  if (!admitted) co_return "is rejected: " + admitted.error().message();
+  if (!admitted) co_return ErrandFate("is rejected: " + admitted.error().message());
   auto pod = std::make_shared<api::Pod>(api::decode_view<api::Pod>(*admitted).value());
   // Their claims would be created with the pod.
   std::erase_if(pod->spec.volumes, [](const api::Volume& volume) { return volume.ephemeral.has_value(); });
   pod->spec.resourceClaims.clear();
   const auto explainer = scheduler.explainer();
   const auto* profile = scheduler::find_profile(explainer.profiles, pod->spec.schedulerName);
-  if (profile == nullptr) co_return "is not tried: its schedulerName has no profile here (see --config)";
+  if (profile == nullptr) co_return ErrandFate("is not tried: its schedulerName has no profile here (see --config)");
   const auto info = scheduler::make_pod_info(std::move(pod));
   Rng rng(1);
   const auto verdict = scheduler::schedule_pod(*profile, explainer.cache.snapshot(), *info, rng, 0);
-  if (!verdict.node.empty() || verdict.preemption.chosen() != nullptr) co_return "";
+  if (!verdict.node.empty() || verdict.preemption.chosen() != nullptr) co_return ErrandFate();
   const auto* autoscaler = scheduler.autoscaler();
-  if (autoscaler != nullptr && autoscaler->would_add_node_for(info)) co_return "";
-  co_return "finds no node: " + verdict.message;
+  const auto* pool = autoscaler == nullptr ? nullptr : autoscaler->pool_for(info);
+  co_return ErrandFate(pool == nullptr ? "finds no node: " + verdict.message : "", pool);
 }
 
 }  // namespace kubeloop::simulator

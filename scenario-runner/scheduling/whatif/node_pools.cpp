@@ -86,20 +86,39 @@ void reserve_for_ownerless_pods(const Dump& dump, const std::string& model, json
   node["status"]["allocatable"] = api::write_amounts(amounts);
 }
 
+json machine_type_of(const json& node) {
+  return {member_of(labels_in_dump(node), "node.kubernetes.io/instance-type"),
+          member_of(member_of(member_of(node, "status"), "allocatable"), "cpu")};
+}
+
+// A label or a taint that a node of the same type lacks was set by hand.
+void keep_what_is_shared(json& node, const FoundPool& pool) {
+  const json type = machine_type_of(node);
+  for (const json* other : pool.nodes) {
+    if (machine_type_of(*other) != type) continue;
+    std::erase_if(node["metadata"]["labels"].get_ref<json::object_t&>(),
+                  [other](const auto& label) { return !labels_in_dump(*other).contains(label.first); });
+    if (!member_of(member_of(node, "spec"), "taints").is_array()) continue;
+    std::erase_if(node["spec"]["taints"].get_ref<json::array_t&>(), [other](const json& taint) {
+      const auto is_same = [&taint](const json& one) { return member_of(one, "key") == member_of(taint, "key"); };
+      return std::ranges::none_of(member_of(member_of(*other, "spec"), "taints"), is_same);
+    });
+  }
+}
+
 // One for each zone and machine type, changed by what the file says.
 std::vector<json> templates_like(const Dump& dump, const FoundPool& found, const NodePool& given) {
   std::map<json, std::pair<const json*, std::string>> models;
   for (const json* node : found.nodes) {
-    const json& labels = labels_in_dump(*node);
-    const json type = {member_of(labels, "node.kubernetes.io/instance-type"),
-                       member_of(member_of(member_of(*node, "status"), "allocatable"), "cpu")};
-    const std::vector<std::string> own = {api::text_at(labels, "topology.kubernetes.io/zone")};
-    for (const auto& zone : given.zones.empty() ? own : given.zones) models.try_emplace({zone, type}, node, zone);
+    const std::vector<std::string> own = {api::text_at(labels_in_dump(*node), "topology.kubernetes.io/zone")};
+    for (const auto& zone : given.zones.empty() ? own : given.zones)
+      models.try_emplace({zone, machine_type_of(*node)}, node, zone);
   }
   const auto own_labels = labels_of_local_disks(dump);
   std::vector<json> templates;
   for (const auto& [model, zone] : std::views::values(models)) {
     json node = *model;
+    keep_what_is_shared(node, found);
     make_new_node(node, "new", {.zone = zone, .allocatable = given.capacity}, own_labels);
     node["metadata"] = {{"labels", node["metadata"]["labels"]}};
     for (const auto& [key, value] : given.labels) node["metadata"]["labels"][key] = value;
@@ -151,8 +170,14 @@ Result<std::vector<scheduler::ScalingPool>> find_scaling_pools(const Dump& dump,
   auto found = pools_by_labels(dump);
   answer.autoscaler = unsimulated_autoscaler(dump, found, question.autoscales || !question.node_pools.empty());
   const std::string known = fmt::format("{}", fmt::join(std::views::keys(found), ", "));
+  const auto zones = zones_by_node(dump);
   std::vector<scheduler::ScalingPool> pools;
   for (const NodePool& given : question.node_pools) {
+    for (const auto& zone : given.zones) {
+      if (std::ranges::count(std::views::values(zones), zone) == 0)
+        answer.notes.push_back(
+            fmt::format("whether the zone {} of the pool {} exists: no node of the dump is there", zone, given.name));
+    }
     const auto named = found.extract(given.name);
     const FoundPool own = named ? named.mapped() : pool_with_labels(dump, given.labels);
     if (own.nodes.empty() && given.capacity.empty()) {

@@ -38,17 +38,6 @@ std::string removal_text(Removal removal, const Nodes& nodes) {
   return fmt::format("{} of {}", kWords.at(std::to_underlying(removal)), which);
 }
 
-// What is known of a single failure before it is played, after the change with the answer `change`.
-WhatIfAnswer answer_before(const SingleFailure& failure, Removal removal, const WhatIfAnswer& change) {
-  WhatIfAnswer answer{.played = change.played, .nodes_before = change.nodes_before + change.scaled.size()};
-  std::tie(answer.added, answer.models, answer.removed) = std::tie(change.added, change.models, change.removed);
-  for (const auto& node : failure.nodes) answer.removed[node] = removal;
-  answer.has_limits = change.has_limits;
-  answer.failed_kind = failure.kind;
-  answer.failed_name = failure.name;
-  return answer;
-}
-
 class Play {
  public:
   Play(const PlayedCluster& cluster, WhatIfAnswer answer, const PlayOptions& options)
@@ -88,11 +77,14 @@ class Play {
   Result<WhatIfAnswer> result() { return error_ ? failure(*error_) : Result<WhatIfAnswer>(std::move(answer_)); }
 
   void branch(PausableRun& run) {
-    std::vector<WhatIfAnswer> answers(options_.failures.size());
+    const Shard& shard = cluster_.question.shard;
+    const auto failures = single_failures(census_, cluster_.question, answer_);
+    answer_.all_failures = failures.size();
+    std::vector<WhatIfAnswer> answers(shard.size_of(failures.size()));
     WorkerJobs jobs{.count = answers.size(), .workers = cluster_.question.workers, .forks_each = true};
     jobs.has_quit = cluster_.spectator.has_quit;
     jobs.work = [&](std::size_t job) {
-      failure_ = &options_.failures[job];
+      failure_ = &failures[shard.nth(job)];
       is_paused_ = false;
       if (!run.run_until(is_paused_)) error_ = Status(400, "BadRequest", run.finish().message);
       return answer_line(result());
@@ -101,7 +93,7 @@ class Play {
     jobs.on_result = [&](std::size_t job, const Result<std::string>& line) {
       auto answer = answer_in_line(line);
       answer ? void(answers[job] = std::move(*answer)) : void(errors.emplace(job, answer.error()));
-      options_.on_failure_played();
+      options_.on_failure_played(answers.size());
     };
     jobs.skips = [&errors](std::size_t) { return !errors.empty(); };
     if (const auto done = run_in_workers(jobs); !done) error_ = done.error();
@@ -129,11 +121,13 @@ class Play {
       add_stage("kubectl apply, and its rollouts", std::bind_front(&Play::apply, this));
     std::map<Removal, Nodes> removed;
     for (const auto& [name, removal] : answer_.removed) removed[removal].insert(name);
-    const auto add_removal = [this](Removal removal, const Nodes& nodes) {
-      add_stage(removal_text(removal, nodes), std::bind_front(&Play::remove, this, removal, nodes));
+    const auto add_removal = [this](Removal removal, const Nodes& nodes, const Nodes& zones) {
+      add_stage(removal_text(removal, nodes), std::bind_front(&Play::remove, this, removal, nodes, zones));
     };
-    for (const auto& [removal, nodes] : removed) add_removal(removal, nodes);
-    if (!answer_.spare.empty()) add_removal(Removal::kDrain, Nodes(answer_.spare.begin(), answer_.spare.end()));
+    const Removal of_zones = cluster_.question.removal.value_or(Removal::kOutage);
+    for (const auto& [removal, nodes] : removed)
+      add_removal(removal, nodes, removal == of_zones ? cluster_.question.removed_zones : Nodes());
+    if (!answer_.spare.empty()) add_removal(Removal::kDrain, Nodes(answer_.spare.begin(), answer_.spare.end()), {});
   }
 
   void add_stage(const std::string& text, const Act& act) {
@@ -148,7 +142,7 @@ class Play {
     co_await play_stage(std::move(text), std::move(act));
     if (!error_ && answer_.is_fine() && number < scenario_.steps.size()) co_return Result<void>();
     conclude();
-    if (!error_ && answer_.is_fine() && !options_.failures.empty()) co_await play_single_failure();
+    if (!error_ && answer_.is_fine() && options_.on_failure_played) co_await play_single_failure();
     if (error_) co_return failure(*error_);
     if (!answer_.is_fine()) co_return failure(409, "Conflict", answer_.problems.front());
     co_return Result<void>();
@@ -157,13 +151,15 @@ class Play {
   // Each forked process continues here with its own failure, and the first process with none.
   awaitable<void> play_single_failure() {
     census_.begin_change(now());
-    for (const auto& [name, why] : std::exchange(failed_errands_, {})) excused_errands_.insert(name);
+    for (const auto& [name, fate] : std::exchange(errands_, {})) {
+      (fate.pool == nullptr ? excused_errands_ : errands_with_nodes_).insert(name);
+    }
     co_await pause();
     if (failure_ == nullptr) co_return;
     const Removal removal = cluster_.question.removal.value_or(Removal::kOutage);
     answer_ = answer_before(*failure_, removal, answer_);
-    if (failure_->kind == "zone") close_zone(failure_->name);
-    const Act act = std::bind_front(&Play::remove, this, removal, failure_->nodes);
+    const Nodes zones = failure_->kind == "zone" ? Nodes{failure_->name} : Nodes();
+    const Act act = std::bind_front(&Play::remove, this, removal, failure_->nodes, zones);
     co_await play_stage(removal_text(removal, failure_->nodes), act);
     conclude();
     co_await pause();
@@ -189,7 +185,9 @@ class Play {
     answer_.accepted.clear();
     auto problems = census_.problems();
     co_await try_errands(act != nullptr);
-    for (const auto& [name, why] : failed_errands_) problems.push_back({"a pod of " + name + " " + why, true});
+    for (const auto& [name, fate] : errands_) {
+      if (fate.pool == nullptr) problems.push_back({"a pod of " + name + " " + fate.obstacle, true});
+    }
     for (auto& [problem, is_loss] : problems)
       (is_loss && answer_.has_limits ? answer_.accepted : answer_.problems).push_back(std::move(problem));
     if (act) census_.note_rollouts_finished();
@@ -211,9 +209,12 @@ class Play {
     const auto& all = is_after_change ? cluster_.manifests.errands_after : cluster_.manifests.errands_before;
     for (const auto& [name, errand] : all) {
       if (excused_errands_.contains(name)) continue;
-      const std::string why = co_await try_errand(errand, *client_, scheduler());
-      if (errand.is_hook || (!is_after_change && !why.empty())) excused_errands_.insert(name);
-      if (is_after_change && !why.empty()) failed_errands_[name] = why;
+      const ErrandFate fate = co_await try_errand(errand, *client_, scheduler());
+      const bool fails = !fate.obstacle.empty();
+      if (errand.is_hook || (!is_after_change && fails)) excused_errands_.insert(name);
+      if (!is_after_change && fate.pool != nullptr) errands_with_nodes_.insert(name);
+      if (is_after_change && (fails || (fate.pool != nullptr && !errands_with_nodes_.contains(name))))
+        errands_[name] = fate;
     }
   }
 
@@ -222,7 +223,15 @@ class Play {
     if (error_) return;
     check_added_nodes(scheduler().cache());
     census_.describe(answer_, now());
-    for (const auto& [name, why] : failed_errands_) answer_.workloads[name] = {.wanted = 1, .pending = 1, .missing = 1};
+    for (const auto& [name, fate] : errands_) {
+      if (fate.pool == nullptr) {
+        answer_.workloads[name] = {.wanted = 1, .pending = 1, .missing = 1};
+        continue;
+      }
+      answer_.scaled.push_back({"for " + name, fate.pool->name, "", answer_.length});
+      answer_.longest_wait =
+          std::max(answer_.longest_wait, std::chrono::duration<double>(fate.pool->boot_time).count());
+    }
     for (auto& node : answer_.scaled)
       node.price = std::ranges::find(cluster_.pools, node.pool, &scheduler::ScalingPool::name)->price.value_or(-1);
     const auto& limits = cluster_.question.limits;
@@ -238,10 +247,6 @@ class Play {
   }
 
   scheduler::Scheduler& scheduler() { return *dynamic_cast<VirtualCluster&>(context_->cluster).scheduler(); }
-
-  void close_zone(const std::string& zone) {
-    if (auto* autoscaler = scheduler().autoscaler()) autoscaler->close_zone(zone);
-  }
 
   awaitable<void> lower_quotas() {
     for (const auto& imported : cluster_.start.objects) {
@@ -377,9 +382,16 @@ class Play {
     co_return Result<void>();
   }
 
-  awaitable<Result<void>> remove(Removal removal, Nodes nodes) {
+  // With the zones go the nodes that they have gained meanwhile.
+  awaitable<Result<void>> remove(Removal removal, Nodes nodes, Nodes zones) {
     is_removing_ = true;
-    for (const auto& zone : cluster_.question.removed_zones) close_zone(zone);
+    for (const auto& [node, zone] : zones.empty() ? api::StringMap() : zones_of_present_nodes(census_)) {
+      if (zones.contains(zone) && answer_.removed.emplace(node, removal).second) nodes.insert(node);
+    }
+    answer_.played.back() = removal_text(removal, nodes);
+    for (const auto& zone : zones) {
+      if (auto* autoscaler = scheduler().autoscaler()) autoscaler->close_zone(zone);
+    }
     if (removal == Removal::kDrain) co_await drain(nodes);
     if (!answer_.is_fine()) co_return Result<void>();
     for (const auto& name : nodes) {
@@ -440,8 +452,8 @@ class Play {
   Rng rng_;
   bool is_removing_ = false, is_paused_ = false, is_concluded_ = false;
   Instant awaited_nodes_at_;
-  std::set<std::string> excused_errands_;
-  api::StringMap failed_errands_;                     // and why
+  std::set<std::string> excused_errands_, errands_with_nodes_;  // the latter needed a new node before the change
+  std::map<std::string, ErrandFate> errands_;                   // those that the change leaves without room
   std::map<std::string, int> delays_;                 // by the uid of a pod
   std::map<std::string, api::Amounts> hidden_usage_;  // by the "namespace/name" of a quota
   // During a stage:

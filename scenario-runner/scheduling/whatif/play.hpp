@@ -27,6 +27,9 @@ struct PlayedCluster {
 
 // One of --each-node and --each-zone.
 struct SingleFailure {
+  // The same in every play, although the autoscaler names its nodes at random. Those sort last, since their number can
+  // vary too.
+  std::string key;
   std::string kind, name;  // "node" or "zone"
   std::set<std::string> nodes;
 };
@@ -35,9 +38,9 @@ struct PlayOptions {
   int number = 1;  // later plays break ties at random, and vary the order in which displaced pods arrive
   RunReport* report = nullptr;  // gets all that a page shows
   bool guesses_spare_nodes = false;
-  // If the change works, each of them follows it in a process of its own, and its answer is among the `failures`.
-  std::span<const SingleFailure> failures;
-  std::function<void()> on_failure_played;
+  // If set and the change works, each single failure of the shard follows it in a process of its own, and its answer
+  // is among the `failures`. Called after each, with their number.
+  std::function<void(std::size_t)> on_failure_played;
 };
 
 // `answer` comes with the nodes that are added, removed and spare.
@@ -46,8 +49,18 @@ Result<WhatIfAnswer> play_change(const PlayedCluster& cluster, WhatIfAnswer answ
 // storage_drivers.cpp. Does what the CSI drivers of the real cluster would do now: provisions and attaches volumes.
 awaitable<void> serve_storage(Census& census, client::ApiClient& client, Rng& rng);
 
-// errands.cpp. Why a pod of the errand would not start now; "" if it would, if need be on a new node.
-awaitable<std::string> try_errand(const Errand& errand, client::ApiClient& client, scheduler::Scheduler& scheduler);
+// single_failures.cpp.
+api::StringMap zones_of_present_nodes(Census& census);
+std::vector<SingleFailure> single_failures(Census& census, const WhatIfQuestion& question, const WhatIfAnswer& change);
+// What is known of the failure before it is played.
+WhatIfAnswer answer_before(const SingleFailure& failure, Removal removal, const WhatIfAnswer& change);
+
+// errands.cpp. What would become of a pod of the errand now.
+struct ErrandFate {
+  std::string obstacle;                          // why it would not start, or ""
+  const scheduler::ScalingPool* pool = nullptr;  // that would add a node for it
+};
+awaitable<ErrandFate> try_errand(const Errand& errand, client::ApiClient& client, scheduler::Scheduler& scheduler);
 
 // drained_budgets.cpp.
 struct DrainedBudget {

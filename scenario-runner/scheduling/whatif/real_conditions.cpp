@@ -80,7 +80,7 @@ class RealConditions {
   void restore_pod(json& pod) {
     // The generation of an imported DaemonSet begins anew.
     if (pod["metadata"].contains("labels")) pod["metadata"]["labels"].erase("pod-template-generation");
-    if (!annotation_of(pod, kWasUnreadyAnnotation).empty()) {
+    if (!annotation_of(pod, kWasUnreadyAnnotation).empty() && pod["spec"].contains("nodeName")) {
       pod["spec"]["readinessGates"][0]["conditionType"] = kWasUnreadyAnnotation;
       notes_.emplace("whether the replacement of a pod that was not Ready becomes Ready");
     }

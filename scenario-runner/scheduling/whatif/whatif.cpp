@@ -109,8 +109,8 @@ class Inquiry {
         closed_.insert(one.name());
     }
     dump_ = std::move(dump);
-    const auto listed = list_single_failures();
-    return listed ? count_plays() : listed;
+    const auto counted = count_failed_nodes();
+    return counted ? count_plays() : counted;
   }
 
   Result<WhatIfAnswer> answer() {
@@ -162,22 +162,15 @@ class Inquiry {
     return {};
   }
 
-  Result<void> list_single_failures() {
-    std::map<std::pair<std::string, std::string>, std::set<std::string>> all;  // their nodes, by kind and name
-    for (const auto& [node, zone] : zones_) {
-      if (change_.removed.contains(node)) continue;
-      if (question_.tries_each_node) all[{"node", node}].insert(node);
-      if (question_.tries_each_zone && !zone.empty()) all[{"zone", zone}].insert(node);
-    }
-    if (question_.tries_each_zone && (all.empty() || all.rbegin()->first.first != "zone"))
-      return failure(400, "BadRequest", "--each-zone: no node has the label topology.kubernetes.io/zone");
+  Result<void> count_failed_nodes() {
+    std::map<std::string, std::size_t> sizes;
     cluster_.most_failed_nodes = change_.removed.size();
-    for (auto& [which, nodes] : all) {
-      cluster_.most_failed_nodes = std::max(cluster_.most_failed_nodes, nodes.size());
-      if (question_.shard.nth(failures_.size()) == all_failures_++)
-        failures_.push_back({which.first, which.second, std::move(nodes)});
+    for (const auto& [node, zone] : zones_) {
+      if (question_.tries_each_zone && !zone.empty() && !change_.removed.contains(node))
+        cluster_.most_failed_nodes = std::max(cluster_.most_failed_nodes, ++sizes[zone]);
     }
-    return {};
+    if (!question_.tries_each_zone || !sizes.empty()) return {};
+    return failure(400, "BadRequest", "--each-zone: no node has the label topology.kubernetes.io/zone");
   }
 
   Result<void> count_plays() {
@@ -281,27 +274,36 @@ class Inquiry {
 
   Result<WhatIfAnswer> try_each() {
     WhatIfAnswer all;
-    std::vector<WhatIfAnswer> each(failures_.size());
+    std::map<std::string, WhatIfAnswer> each;  // by key
     std::int64_t done = 0;
     int good_plays = 0;
-    PlayOptions options{.failures = failures_};
-    options.on_failure_played = [&] { report_progress(++done, std::ssize(failures_) * plays_); };
+    PlayOptions options;
+    options.on_failure_played = [&](std::size_t count) {
+      report_progress(++done, static_cast<std::int64_t>(count) * plays_);
+    };
     for (; options.number <= plays_; ++options.number) {
       auto played = play(change_, options);
       if (has_quit()) return failure(500, "InternalError", kInterruptedMessage);
       if (!played) return played;
       good_plays += std::ranges::all_of(played->failures, &WhatIfAnswer::is_fine) ? 1 : 0;
-      for (std::size_t i = 0; i < played->failures.size(); ++i) add_play(each[i], std::move(played->failures[i]));
+      for (auto& one : played->failures) {
+        WhatIfAnswer& shown = each[one.failed_key];
+        add_play(shown, std::move(one));
+      }
       played->failures.clear();
       add_play(all, std::move(*played));
-      if (!all.is_fine()) options.failures = {};
+      if (!all.is_fine()) options.on_failure_played = nullptr;
     }
-    if (!all.is_fine()) return all;
+    if (!all.is_fine()) {
+      all.notes.emplace_back("the single failures: the change before them fails");
+      return all;
+    }
     const std::string part = question_.shard.count > 1 ? fmt::format("{} of ", each.size()) : "";
     all.played.push_back(
-        fmt::format("{}{} single failures, one at a time ({})", part, all_failures_,
+        fmt::format("{}{} single failures, one at a time ({})", part, part.empty() ? each.size() : all.all_failures,
                     kRemovalNames.at(std::to_underlying(question_.removal.value_or(Removal::kOutage)))));
-    for (const auto& one : each) {
+    for (auto& [key, played] : each) {
+      const WhatIfAnswer& one = all.failures.emplace_back(std::move(played));
       for (const auto& note : one.notes) {
         if (std::ranges::count(all.notes, note) == 0) all.notes.push_back(note);
       }
@@ -311,7 +313,6 @@ class Inquiry {
           one.problems.front(), one.problems.size() > 1 ? fmt::format(" (and {} more)", one.problems.size() - 1) : ""));
     }
     all.good_plays = good_plays;
-    all.failures = std::move(each);
     return all;
   }
 
@@ -327,8 +328,6 @@ class Inquiry {
   WhatIfAnswer change_;                           // what is known before a play
   api::StringMap zones_;                          // by node
   std::set<std::string> control_plane_, closed_;  // nodes; the latter take no ordinary pods
-  std::vector<SingleFailure> failures_;           // of this shard
-  std::size_t all_failures_ = 0;
   int plays_ = 1;
   int started_play_ = 0;  // the one whose start state cluster_ has
 };
