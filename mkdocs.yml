@@ -12,6 +12,7 @@ nav:
 - Tutorials:
   - tutorials/run-your-manifests.md
   - tutorials/prepare-for-an-exam.md
+  - tutorials/survive-failures-in-ci.md
   - tutorials/scheduling-check-in-ci.md
 - Guides:
   - guides/installing.md
@@ -38,6 +39,7 @@ nav:
   - guides/hardening.md
   - guides/importing.md
   - guides/whatif.md
+  - guides/node-autoscaling.md
   - guides/scheduler-configuration.md
   - guides/regression-testing.md
   - guides/envtest.md
