@@ -4,6 +4,7 @@ site_dir: build-site
 theme:
   name: readthedocs
   highlightjs: false  # it would be loaded from another site
+extra_css: [site.css]
 not_in_nav: |
   /checklists/
   /decisions/
