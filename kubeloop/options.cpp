@@ -127,20 +127,20 @@ void define_up(CommandLine& line, UpCommand& up) {
 }
 
 void define_virtual_time(CommandLine& command, RunCommand& run) {
-  auto seeds = command.add("--seeds", run.seeds,
-                           "virtual time: run each scenario with this many seeds, starting from --seed (or 1)");
+  command.begin_group("Look for failures, in virtual time");
+  auto seeds = command.add("--seeds", run.seeds, "run each scenario with this many seeds, starting from --seed (or 1)");
   seeds.in_range(1, 1'000'000);
   // The value is optional, so a scenario must not directly follow this option.
   command
       .add_reader(
           "--shuffle", [&run](const std::string& text) { take_shuffle(run, text); },
-          "virtual time: run concurrent tasks in a random order, determined by this seed (default: the seed of the "
+          "run concurrent tasks in a random order, determined by this seed (default: the seed of the "
           "run)")
       .value_may_be_missing()
       .named("[SEED]")
       .checked(check_optional_seed);
   command.add("--faults", run.draws_faults,
-              "virtual time: inject random faults, determined by the seed; the cluster must then recover");
+              "inject random faults, determined by the seed; the cluster must then recover");
   command
       .add_reader(
           "--fault-areas",
@@ -148,45 +148,38 @@ void define_virtual_time(CommandLine& command, RunCommand& run) {
           "like --faults, but only in these areas: node,component,api,watch,disk")
       .named("AREA,...")
       .checked(check_areas);
-  command.add("--wire", run.is_wire, "virtual time: send real HTTP between the components");
-  command.add("--sqlite", run.has_sqlite,
-              "virtual time: the API server uses SQLite, on a simulated disk that loses unsynced data");
+  command.add("--wire", run.is_wire, "send real HTTP between the components");
+  command.add("--sqlite", run.has_sqlite, "the API server uses SQLite, on a simulated disk that loses unsynced data");
   command.add("--all-heartbeats", run.plays_all_heartbeats,
-              "virtual time: also send the node heartbeats that no step or check can see");
+              "also send the node heartbeats that no step or check can see");
   command.add("--workers", run.workers, "number of processes for --seeds (default: one per core)").in_range(1, 256);
   add_shard_option(command, run.shard, "seeds");
   command
       .add("--shrink", run.shrink_to,
            "when a run in virtual time fails: write the smallest scenario that still fails to this file")
       .named("FILE");
-  command.add("--speed", run.speed, "virtual time: show the run live, at this multiple of real time: 10x")
+  command.add("--twice", run.is_twice, "run twice, and check that both runs are identical (exit code 6 if not)");
+  command.begin_group("Watch a run, in virtual time");
+  command.add("--speed", run.speed, "show the run live, at this multiple of real time: 10x")
       .checked(check_speed, "SPEED");
-  command.add("--pause", run.is_paused,
-              "virtual time: step by step; keys: n next event, w next write, c continue, q quit");
-  command
-      .add("--break", run.break_at, "virtual time: show the run live, and stop at events whose line contains this text")
+  command.add("--pause", run.is_paused, "step by step; keys: n next event, w next write, c continue, q quit");
+  command.add("--break", run.break_at, "show the run live, and stop at events whose line contains this text")
       .named("WORDS");
-  command.add("--twice", run.is_twice,
-              "virtual time: run twice, and check that both runs are identical (exit code 6 if not)");
 }
 
 void define_manifest_options(CommandLine& command, ManifestOptions& options) {
-  command
-      .add("--then", options.next,
-           "manifests: apply this updated version once the cluster has settled; may be repeated")
+  command.begin_group("Run manifests and charts");
+  command.add("--then", options.next, "apply this updated version once the cluster has settled; may be repeated")
       .named("PATH")
       .repeatable();
-  command.add("-n,--namespace", options.namespace_, "manifests: the namespace for objects that do not specify one")
-      .named("NAME");
+  command.add("-n,--namespace", options.namespace_, "the namespace for objects that do not specify one").named("NAME");
   command.add("-f,--values", options.values, "charts: a file of values; may be repeated").named("FILE").repeatable();
   command.add("--release-name", options.release_name, "charts: the name of the release").named("NAME");
-  auto nodes = command.add("--nodes", options.nodes, "manifests: number of nodes (default: 3)").in_range(0, 5000);
-  command.add("--config", options.cluster_file, "manifests: a cluster file, as for `up`").named("FILE").excludes(nodes);
-  command.add("--image", options.images, "manifests: assume that this image exists; may be repeated")
-      .named("IMAGE")
-      .repeatable();
-  command.add("--project", options.project_file, "manifests: read this file instead of ./.kubeloop.yaml").named("FILE");
-  command.add("--save", options.save_to, "manifests: save the run as a scenario, to edit it").named("FILE");
+  auto nodes = command.add("--nodes", options.nodes, "number of nodes (default: 3)").in_range(0, 5000);
+  command.add("--config", options.cluster_file, "a cluster file, as for `up`").named("FILE").excludes(nodes);
+  command.add("--image", options.images, "assume that this image exists; may be repeated").named("IMAGE").repeatable();
+  command.add("--project", options.project_file, "read this file instead of ./.kubeloop.yaml").named("FILE");
+  command.add("--save", options.save_to, "save the run as a scenario, to edit it").named("FILE");
 }
 
 void define_run(CommandLine& line, RunCommand& run) {
@@ -211,8 +204,8 @@ void define_run(CommandLine& line, RunCommand& run) {
            "real: separate processes; virtual: one process and a simulated clock, reproducible by the seed")
       .one_of({"real", "virtual"});
   define_manifest_options(command, run.manifests);
-  command.add("--fail-on-warnings", run.fails_on_warnings, "exit with code 4 if the diagnosis has a warning");
   define_virtual_time(command, run);
+  command.begin_group("Choose the cluster");
   command.add("--store", run.store.store, "keep the objects in etcd").one_of({"etcd"});
   add_etcd_options(command, run.store);
   auto keep = command.add("--keep", run.keeps_cluster, "real time: keep the cluster running after the run");
@@ -223,6 +216,8 @@ void define_run(CommandLine& line, RunCommand& run) {
   command.add("--scheduler-config", run.scheduler_config, "a KubeSchedulerConfiguration, instead of the scenario's own")
       .named("FILE")
       .excludes(on);
+  command.begin_group("Report the result");
+  command.add("--fail-on-warnings", run.fails_on_warnings, "exit with code 4 if the diagnosis has a warning");
   command
       .add("--report", run.reports,
            "text, diagnosis (without the story), github (annotations for GitHub Actions), "
@@ -420,8 +415,10 @@ void define_cluster_commands(CommandLine& line, Commands& commands) {
 
 void define_help_and_version(CommandLine& line, Commands& commands) {
   auto help = line.add_command("help", "show the help of a command, or a page of the manual");
-  help.set_examples("kubeloop help lab start\nkubeloop help topics\nkubeloop help troubleshooting | less");
-  help.add("TOPIC", commands.help.words, "a command, a page of the manual, or `topics` for a list of the pages")
+  help.set_examples(
+      "kubeloop help lab start\nkubeloop help topics\nkubeloop help quota\nkubeloop help troubleshooting | less");
+  help.add("TOPIC", commands.help.words,
+           "a command, a page of the manual, words to search it for, or `topics` for a list of the pages")
       .named("TOPIC...");
   const auto man = help.add("--man", commands.help.wants_man_page, "print the help of all commands as a man page");
   help.add("--markdown", commands.help.wants_markdown, "print the help of all commands as Markdown").excludes(man);

@@ -150,7 +150,11 @@ std::string man_page(const CommandHelp& program) {
   collect_commands(program, commands);
   for (const auto* command : commands) {
     out += ".SS\n" + roff_text(command->usage()) + roff_text(as_sentence(command->summary)) + roff_examples(*command);
-    for (const auto& option : command->options) out += roff_item(option.spelling(), option.text);
+    std::string group = "Options";
+    for (const auto& option : command->options) {
+      if (std::exchange(group, option.group) != option.group) out += ".PP\n" + roff_text(group + ":");
+      out += roff_item(option.spelling(), option.text);
+    }
   }
   out += ".SH EXIT STATUS\n";
   for (const auto& [code, meaning] : kExitCodes) out += roff_item(code, meaning);
@@ -171,8 +175,11 @@ std::string markdown_page(const CommandHelp& program) {
   for (const auto* command : commands) {
     out += fmt::format("\n## {}\n\n`{}`\n\n{}\n", command->path, command->usage(), as_sentence(command->summary));
     if (!command->examples.empty()) out += "\n```\n" + command->examples + "\n```\n";
-    if (!command->options.empty()) out += "\n| option | meaning |\n|---|---|\n";
-    for (const auto& option : command->options) out += markdown_row(option.spelling(), option.text);
+    std::string group;
+    for (const auto& option : command->options) {
+      if (std::exchange(group, option.group) != option.group) out += fmt::format("\n| {} | |\n|---|---|\n", group);
+      out += markdown_row(option.spelling(), option.text);
+    }
   }
   return out;
 }
@@ -188,6 +195,11 @@ int run_help(const CommandHelp& program, const HelpCommand& command) {
   const CommandHelp* topic = &program;
   for (const auto& word : words) {
     const CommandHelp* found = topic->find(word);
+    if (found == nullptr && topic == &program) {
+      const std::string pages = search_manual(words, command_names(program));
+      fmt::print("{}", pages);
+      if (!pages.empty()) return 0;
+    }
     if (found == nullptr) return refuse_help_word(*topic, topic == &program, word);
     topic = found;
   }

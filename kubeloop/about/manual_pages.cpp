@@ -5,6 +5,9 @@
 
 #include <algorithm>
 
+#include "libs/base/text.hpp"
+#include "libs/base/word_wrap.hpp"
+
 namespace kubeloop::cli {
 namespace {
 
@@ -31,6 +34,29 @@ std::string topic_of(const BuiltInFile& page, const std::vector<std::string>& co
 std::string_view title_of(const BuiltInFile& page) {
   const std::string_view line = page.text.substr(0, page.text.find('\n'));
   return line.substr(line.find(' ') + 1);
+}
+
+constexpr std::size_t kMostFoundPages = 8, kFoundWidth = 100, kFoundIndent = 4;
+constexpr int kTitleWeight = 100;
+
+struct FoundPage {
+  const BuiltInFile* page = nullptr;
+  int weight = 0;
+  std::string_view line;
+};
+
+FoundPage search_page(const BuiltInFile& page, const std::vector<std::string>& words) {
+  const auto has_words = [&words](std::string_view line) {
+    const std::string lower = to_lower(line);
+    return std::ranges::all_of(words, [&lower](const std::string& word) { return lower.contains(to_lower(word)); });
+  };
+  FoundPage found{.page = &page, .weight = has_words(title_of(page)) ? kTitleWeight : 0};
+  for (const auto line : split(page.text.substr(page.text.find('\n') + 1), '\n')) {
+    if (!has_words(line)) continue;
+    ++found.weight;
+    if (found.line.empty()) found.line = trim(line, " |#");
+  }
+  return found;
 }
 
 }  // namespace
@@ -64,6 +90,24 @@ std::string manual_contents(const std::vector<std::string>& commands) {
       if (file.path.starts_with(directory))
         text += fmt::format("  {:<25} {}\n", topic_of(file, commands), title_of(file));
     }
+  }
+  return text;
+}
+
+std::string search_manual(const std::vector<std::string>& words, const std::vector<std::string>& commands) {
+  std::vector<FoundPage> pages;
+  for (const auto& section : kManualSections) {
+    for (const auto& file : manual_files()) {
+      if (file.path.starts_with(section.directory)) pages.push_back(search_page(file, words));
+    }
+  }
+  std::erase_if(pages, [](const FoundPage& found) { return found.weight == 0; });
+  std::ranges::stable_sort(pages, std::greater(), &FoundPage::weight);
+  pages.resize(std::min(pages.size(), kMostFoundPages));
+  std::string text;
+  for (const auto& [page, weight, line] : pages) {
+    text += fmt::format("kubeloop help {:<25} # {}\n", topic_of(*page, commands), title_of(*page));
+    if (!line.empty()) text += wrap_words(std::string(kFoundIndent, ' '), line, kFoundIndent, kFoundWidth);
   }
   return text;
 }

@@ -21,5 +21,7 @@ const BuiltInFile* find_manual_file(std::string_view topic);
 std::vector<std::string> manual_topics(const std::vector<std::string>& commands);
 // The same with their titles, under a heading for each directory.
 std::string manual_contents(const std::vector<std::string>& commands);
+// The pages that have all the words most often, in any case, each with its first such line. "" if there is none.
+std::string search_manual(const std::vector<std::string>& words, const std::vector<std::string>& commands);
 
 }  // namespace kubeloop::cli

@@ -15,6 +15,7 @@
 #include "clusters/launcher/user_kubeconfig.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "kubeloop/cluster/kubeadm_upgrade.hpp"
+#include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/run/run.hpp"
@@ -232,6 +233,8 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   } else {
     terminal.line("Try one of these commands:");
     print_next_commands(command, *directory, *record);
+    const std::string name = command.name == kDefaultCluster ? "" : " --name " + command.name;
+    terminal.line(fmt::format("`kubeloop ui{0}` shows the cluster, and `kubeloop down{0}` deletes it", name));
   }
   co_return 0;
 }

@@ -177,7 +177,9 @@ int list_scenarios(const std::string& selector, bool is_json) {
   } else {
     if (!scenarios.empty()) fmt::print("Scenarios:\n{}{}", scenarios, lessons.empty() ? "" : "\n");
     if (!lessons.empty()) fmt::print("Lessons on common misunderstandings:\n{}", lessons);
-    terminal.line("\nRun one: kubeloop run pod-creation      Copy one, to change it: kubeloop copy pod-creation");
+    terminal.line(
+        "\nStart with: kubeloop run pod-creation, then deployment-rollout and node-failure\n"
+        "Copy one, to change it: kubeloop copy pod-creation");
   }
   return 0;
 }

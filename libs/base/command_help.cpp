@@ -19,16 +19,7 @@ constexpr std::size_t kLongestHelpTerm = 30;  // a longer one gets a line of its
 
 using HelpRows = std::vector<std::pair<std::string, std::string>>;
 
-std::size_t widest_term(const HelpRows& rows) {
-  std::size_t width = 0;
-  for (const auto& [term, text] : rows) {
-    if (term.size() <= kLongestHelpTerm) width = std::max(width, term.size());
-  }
-  return width;
-}
-
 std::string help_section(const std::string& heading, const HelpRows& rows, std::size_t term_width) {
-  if (rows.empty()) return "";
   std::string out = "\n" + heading + ":\n";
   const std::size_t indent = term_width + 4;
   for (const auto& [term, text] : rows) {
@@ -40,20 +31,27 @@ std::string help_section(const std::string& heading, const HelpRows& rows, std::
   return out;
 }
 
-// In the order in which the groups first occur.
-std::string command_sections(const CommandHelp& parent) {
-  HelpRows all;
-  std::vector<std::pair<std::string, HelpRows>> groups;
-  for (const auto& command : parent.commands) {
-    auto group = std::ranges::find(groups, command.group, &std::pair<std::string, HelpRows>::first);
-    if (group == groups.end()) group = groups.emplace(groups.end(), command.group, HelpRows());
-    group->second.emplace_back(command.name, command.summary);
-    all.emplace_back(command.name, command.summary);
+// Rows under their headings, which are printed in the order in which they first occur.
+class HelpSections {
+ public:
+  void add(const std::string& heading, const std::string& term, const std::string& text) {
+    auto group = std::ranges::find(groups_, heading, &Group::first);
+    if (group == groups_.end()) group = groups_.emplace(groups_.end(), heading, HelpRows());
+    group->second.emplace_back(term, text);
+    if (term.size() <= kLongestHelpTerm) term_width_ = std::max(term_width_, term.size());
   }
-  std::string out;
-  for (const auto& [heading, rows] : groups) out += help_section(heading, rows, widest_term(all));
-  return out;
-}
+
+  std::string text() const {
+    std::string out;
+    for (const auto& [heading, rows] : groups_) out += help_section(heading, rows, term_width_);
+    return out;
+  }
+
+ private:
+  using Group = std::pair<std::string, HelpRows>;
+  std::vector<Group> groups_;
+  std::size_t term_width_ = 0;
+};
 
 }  // namespace
 
@@ -91,13 +89,16 @@ std::string help_text(const CommandHelp& command) {
     out += command.examples.contains('\n') ? "\nExamples:\n" : "\nExample:\n";
     for (const auto line : split(command.examples, '\n')) out += fmt::format("  {}\n", line);
   }
-  out += command_sections(command);
-  HelpRows arguments, options;
+  HelpSections commands, arguments, options;
+  for (const auto& one : command.commands) commands.add(one.group, one.name, one.summary);
   for (const auto& option : command.options) {
-    (option.is_positional() ? arguments : options).emplace_back(option.spelling(), option.text);
+    if (option.is_positional()) {
+      arguments.add("Arguments", option.spelling(), option.text);
+    } else {
+      options.add(option.group, option.spelling(), option.text);
+    }
   }
-  out += help_section("Arguments", arguments, widest_term(arguments));
-  out += help_section("Options", options, widest_term(options));
+  out += commands.text() + arguments.text() + options.text();
   if (!command.commands.empty()) out += "\n`" + command.path + " COMMAND --help` explains a command.\n";
   return out;
 }

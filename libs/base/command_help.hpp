@@ -12,6 +12,7 @@ struct OptionHelp {
   std::string value;               // "FILE", "text|json"; "" for a flag
   std::vector<std::string> choices;
   std::string text;
+  std::string group;  // the heading under which it is listed
   bool is_required = false;
 
   bool is_positional() const { return words.empty(); }

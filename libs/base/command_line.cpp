@@ -18,6 +18,24 @@ namespace kubeloop {
 namespace {
 
 constexpr int kWrongUsage = 2;
+constexpr std::size_t kMostListedCommands = 8, kMostSuggestedCommands = 3;
+
+CLI::Option* in_group(CLI::Option* option, const std::string& heading) {
+  return option->group(heading.empty() ? "Options" : heading);
+}
+
+// Those with the most pairs of neighbouring letters in common with the word.
+std::vector<std::string> most_similar(std::vector<std::string> names, const std::string& word) {
+  const auto shared = [&word](const std::string& name) {
+    int count = 0;
+    for (std::size_t i = 0; i + 1 < name.size(); ++i) count += word.contains(name.substr(i, 2)) ? 1 : 0;
+    return count;
+  };
+  std::erase_if(names, [&](const std::string& name) { return shared(name) == 0; });
+  std::ranges::stable_sort(names, std::greater(), shared);
+  names.resize(std::min(names.size(), kMostSuggestedCommands));
+  return names;
+}
 
 std::vector<const CLI::App*> commands_of(const CLI::App& app) {
   return app.get_subcommands([](const CLI::App*) { return true; });
@@ -54,7 +72,10 @@ std::string value_name(const CLI::Option& option) {
 }
 
 OptionHelp describe_option(const CLI::Option& option) {
-  OptionHelp help{.name = option.get_name(), .text = option.get_description(), .is_required = option.get_required()};
+  OptionHelp help{.name = option.get_name(),
+                  .text = option.get_description(),
+                  .group = option.get_group(),
+                  .is_required = option.get_required()};
   for (const auto& letter : option.get_snames()) help.words.push_back("-" + letter);
   for (const auto& word : option.get_lnames()) help.words.push_back("--" + word);
   if (option.get_items_expected_max() > 0) help.value = value_name(option);
@@ -179,12 +200,12 @@ CommandLine::CommandLine(CommandLine&&) noexcept = default;
 
 template <class T>
 CommandOption CommandLine::add(const std::string& names, T& target, const std::string& help) {
-  return CommandOption(app_->add_option(names, target, help));
+  return CommandOption(in_group(app_->add_option(names, target, help), group_));
 }
 
 template <>
 CommandOption CommandLine::add(const std::string& names, bool& target, const std::string& help) {
-  return CommandOption(app_->add_flag(names, target, help));
+  return CommandOption(in_group(app_->add_flag(names, target, help), group_));
 }
 
 template <>
@@ -210,17 +231,18 @@ template CommandOption CommandLine::add(const std::string&, std::optional<std::s
 
 CommandOption CommandLine::add_reader(const std::string& names, std::function<void(const std::string&)> take,
                                       const std::string& help) {
-  return CommandOption(app_->add_option_function<std::string>(names, take, help));
+  return CommandOption(in_group(app_->add_option_function<std::string>(names, take, help), group_));
 }
 
 CommandOption CommandLine::add_counter(const std::string& names, int& count, const std::string& help) {
-  return CommandOption(app_->add_flag(names, count, help));
+  return CommandOption(in_group(app_->add_flag(names, count, help), group_));
 }
 
 CommandLine CommandLine::add_command(const std::string& name, const std::string& help) {
   app_->require_subcommand(1);
   // Without the last call it would inherit the examples.
-  return CommandLine(app_->add_subcommand(name, help)->group(group_)->footer(std::string()));
+  return CommandLine(
+      app_->add_subcommand(name, help)->group(group_.empty() ? "Commands" : group_)->footer(std::string()));
 }
 
 void CommandLine::set_examples(const std::string& lines) {
@@ -228,7 +250,7 @@ void CommandLine::set_examples(const std::string& lines) {
 }
 
 void CommandLine::set_version(const std::string& version, const std::string& help) {
-  app_->set_version_flag("--version", version, help);
+  in_group(app_->set_version_flag("--version", version, help), "");
 }
 
 // CLI11 would only say that a subcommand is required.
@@ -242,8 +264,12 @@ std::string CommandLine::unknown_command(int argc, char** argv) const {
       continue;
     }
     const std::string meant = guess_ ? guess_(argv[i], names) : "";
-    if (meant.empty()) return fmt::format("unknown command \"{}\"; choose one of: {}", argv[i], fmt::join(names, ", "));
-    return fmt::format("unknown command \"{}\"; did you mean `{} {}`?", argv[i], path_of_command(*app), meant);
+    const std::string unknown = fmt::format("unknown command \"{}\"", argv[i]);
+    if (!meant.empty()) return fmt::format("{}; did you mean `{} {}`?", unknown, path_of_command(*app), meant);
+    if (names.size() <= kMostListedCommands)
+      return fmt::format("{}; choose one of: {}", unknown, fmt::join(names, ", "));
+    names = most_similar(names, argv[i]);
+    return names.empty() ? unknown : fmt::format("{}; the most similar: {}", unknown, fmt::join(names, ", "));
   }
   return "";
 }

@@ -62,7 +62,7 @@ class CommandLine {
   // Adds a subcommand such as "up". The user must then give exactly one of the subcommands. The result must not outlive
   // this object.
   CommandLine add_command(const std::string& name, const std::string& help);
-  // The subcommands that are added from now on stand under this heading in the help.
+  // The subcommands and options that are added from now on stand under this heading in the help.
   void begin_group(const std::string& heading) { group_ = heading; }
   // Lines that the help shows as examples.
   void set_examples(const std::string& lines);
@@ -91,7 +91,7 @@ class CommandLine {
 
   std::unique_ptr<CLI::App> owned_;  // null for a command
   CLI::App* app_;
-  std::string group_ = "Commands";
+  std::string group_;  // "": "Commands" or "Options"
   WordGuess guess_;
 };
 

@@ -70,6 +70,8 @@ TEST_CASE("misspelt commands, options and scenarios get a guess") {
   const Home home;
   const std::vector<std::tuple<std::vector<std::string>, int, std::string>> cases = {
       {{"stauts"}, 2, "did you mean `kubeloop status`"},
+      {{"scheduling"}, 2, "the most similar: sched, "},
+      {{"image", "xyzzy"}, 2, "choose one of: load"},
       {{"lab", "strat", "x"}, 2, "did you mean `kubeloop lab start`"},
       {{"help", "explian"}, 2, "did you mean explain"},
       {{"up", "--nodez", "3"}, 2, "did you mean --nodes"},

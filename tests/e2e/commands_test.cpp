@@ -43,6 +43,7 @@ TEST_CASE("up, status and down; a second up restarts dead daemons") {
   RunningCluster cluster;
   REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
   CHECK(contains(cluster.up.err, "Ready in [0-9.]+ s"));
+  CHECK(cluster.up.err.contains("`kubeloop down"));
   CHECK(contains(cluster.up.out, "^kubectl --kubeconfig [^ ]+ get nodes\ncurl --cacert .*\n$"));
   CHECK_FALSE(contains(cluster.up.err, "\033"));
   auto status = cluster.home.kubeloop({"status"});

@@ -117,6 +117,8 @@ class HabitsTest(unittest.TestCase):
     def test_help_shows_a_page_but_a_command_comes_first(self):
         self.assertEqual(self.kubeloop("help", "clusters").stdout, (suite.ROOT / "docs/guides/clusters.md").read_text())
         self.assertRegex(self.kubeloop("help", "topics").stdout, r"\n  guides/whatif +Simulate")
+        self.assertIn("kubeloop help node-autoscaling ", self.kubeloop("help", "bootTime").stdout)
+        self.assertIn("kubeloop help topics", self.kubeloop("help", "xyzzy", code=2).stderr)
         command = self.kubeloop("help", "whatif")
         self.assertEqual(command.stdout, self.kubeloop("whatif", "--help").stdout)
         self.assertIn("kubeloop help guides/whatif", command.stderr)

@@ -3,6 +3,7 @@
 
 #include <functional>
 
+#include "kubeloop/about/manual_pages.hpp"
 #include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/options.hpp"
@@ -37,6 +38,19 @@ TEST_CASE("the help of the program lists its commands in groups") {
   const std::string text = help_text(help_of_program());
   CHECK(tests::contains(text, "\nSee what happens:\n  run "));
   CHECK(tests::contains(text, "\nRun a cluster:\n  up .*\n  stop "));
+}
+
+TEST_CASE("the help of `run` lists its options by task, and that of a short command under one heading") {
+  const CommandHelp program = help_of_program();
+  CHECK(tests::contains(help_text(*program.find("run")), "\nRun manifests and charts:\n  --then "));
+  CHECK(tests::contains(help_text(*program.find("run")), "\nWatch a run, in virtual time:\n  --speed "));
+  CHECK(tests::contains(help_text(*program.find("flow")), "\nOptions:\n  --name "));
+}
+
+TEST_CASE("a search of the manual begins with the page that has the words in its title") {
+  CHECK(search_manual({"node", "POOLS"}, {}).starts_with("kubeloop help node-autoscaling "));
+  CHECK(search_manual({"bootTime"}, {}).contains("bootTime"));
+  CHECK(search_manual({"bootTime", "xyzzy"}, {}).empty());
 }
 
 TEST_CASE("docs/reference/commands.md is what `kubeloop help --markdown` prints") {
