@@ -34,9 +34,9 @@ class Command:
         return int(stated[1]) if stated else 0
 
 
-def commands_of(page):
+def commands_of(page, languages="console|sh"):
     commands = []
-    for language, block in re.findall(r"^```(console|sh)\n(.*?)^```$", page, re.MULTILINE | re.DOTALL):
+    for language, block in re.findall(rf"^```({languages})\n(.*?)^```$", page, re.MULTILINE | re.DOTALL):
         if language == "sh":
             commands += [Command(line, "...") for line in block.splitlines()]
             continue
@@ -55,19 +55,19 @@ def matches(expected, output):
     return re.fullmatch(".*".join(map(re.escape, parts)), comparable(output), re.DOTALL) is not None
 
 
-def has_recent_kubectl():
+def has_kubectl(minor):
     if not shutil.which("kubectl"):
         return False
     version = subprocess.run(["kubectl", "version", "--client", "-o", "json"], capture_output=True, text=True).stdout
-    return int(re.search(r'"minor": "(\d+)', version)[1]) >= 27
+    return int(re.search(r'"minor": "(\d+)', version)[1]) >= minor
 
 
-class TutorialsTest(unittest.TestCase):
-    def follow(self, page):
-        commands = commands_of(page.read_text())
-        self.assertGreater(len(commands), 5)
-        if any(command.text.startswith("kubectl") for command in commands) and not has_recent_kubectl():
-            self.skipTest("needs kubectl 1.27 or newer")
+class Reader(unittest.TestCase):
+    oldest_kubectl = 27
+
+    def run_commands(self, commands):
+        if any(command.text.startswith("kubectl") for command in commands) and not has_kubectl(self.oldest_kubectl):
+            self.skipTest(f"needs kubectl 1.{self.oldest_kubectl} or newer")
         home = self.enterContext(tempfile.TemporaryDirectory())
         programs = os.path.dirname(os.path.abspath(os.environ["KUBELOOP"]))
         environment = {"HOME": home, "PATH": f"{programs}:{os.environ['PATH']}"}
@@ -85,6 +85,13 @@ class TutorialsTest(unittest.TestCase):
                 self.assertEqual(int(code), command.code(), output)
                 self.assertTrue(matches(command.output, output), f"\nthe page:\n{command.output}\nprinted:\n{output}")
         self.assertEqual(len(printed) // 2, len(commands), "not all commands have run")
+
+
+class TutorialsTest(Reader):
+    def follow(self, page):
+        commands = commands_of(page.read_text())
+        self.assertGreater(len(commands), 5)
+        self.run_commands(commands)
 
     def test_readme(self):
         self.follow(suite.ROOT / "README.md")

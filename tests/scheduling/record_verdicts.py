@@ -25,7 +25,7 @@ CLIENT = ["--kubeconfig=kubeconfig", "--secure-port=0", "--leader-elect=false", 
 
 
 class ControlPlane(contextlib.ExitStack):
-    def start(self, stages):
+    def start(self, stages, toleration_seconds=5):
         self.folder = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory()))
         token, etcd = secrets.token_hex(), "http://127.0.0.1:12379"
         (self.folder / "tokens").write_text(f"{token},admin,1,system:masters")
@@ -39,7 +39,7 @@ class ControlPlane(contextlib.ExitStack):
         self.serve("kube-apiserver", f"--etcd-servers={etcd}", "--bind-address=127.0.0.1", "--secure-port=16443",
                    "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none", "--cert-dir=.",
                    "--token-auth-file=tokens", "--service-account-issuer=it", "--service-account-key-file=key",
-                   "--service-account-signing-key-file=key", "--default-unreachable-toleration-seconds=5",
+                   "--service-account-signing-key-file=key", f"--default-unreachable-toleration-seconds={toleration_seconds}",
                    "--feature-gates=WatchList=false")  # with etcd 3.4, the watches of KWOK fail otherwise
         for _ in range(60):
             if self.kubectl("get", "--raw=/readyz", check=False).returncode == 0:

@@ -1,4 +1,5 @@
-"""`whatif` beside the verdicts of Kubernetes' own control plane, which record_verdicts.py has recorded."""
+"""`whatif` beside the verdicts of Kubernetes' own control plane, which record_verdicts.py and record_availability.py
+have recorded."""
 import collections
 import copy
 import json
@@ -10,6 +11,14 @@ from suite import sample_of
 
 QUESTIONS = json.loads(lzma.decompress((CHECKOUT / "tests/golden/whatif_verdicts.json.xz").read_bytes()))["questions"]
 SAMPLE = sample_of(QUESTIONS, 11)
+
+KNOWN_DIFFERENCES = {
+    # Two PDBs select the same pods, and the status of the stricter one never showed the loss. Its rule was violated.
+    ("q1018", "violated"), ("q1084", "violated"),
+    # Both pods of a workload stopped being Ready there, where one preemption makes enough room.
+    ("q1070", "fewest"), ("q1070", "violated"),
+    # A replacement takes three seconds there and one here, and the next node is drained after two.
+    ("q1080", "fewest")}
 
 
 class Verdicts(Case):
@@ -35,6 +44,21 @@ class Verdicts(Case):
         print("Kubernetes, whatif:", dict(counts))
         self.assertGreaterEqual(len(QUESTIONS), 200)
         self.assertLess(counts["fails", "chance"] + counts["works", "chance"], len(SAMPLE) / 10)
+
+    def test_the_fewest_ready_pods_and_the_violated_budgets_are_the_real_ones(self):
+        recorded = json.loads(lzma.decompress((CHECKOUT / "tests/golden/whatif_availability.json.xz").read_bytes()))["questions"]
+        self.assertGreaterEqual(len(recorded), 30)
+        different = set()
+        for one in recorded:
+            answer = json.loads(kubeloop("whatif", self.dump(one["dump"]), *one["options"], "--runs=1", "-o", "json", codes=(0, 4)))
+            ours = {entry["workload"].split("/")[1]: entry for entry in answer["workloads"]}
+            untouched = collections.Counter(pod["metadata"]["labels"]["app"] for pod in one["dump"] if pod["kind"] == "Pod")
+            # A DaemonSet does not miss the pod of a node that is gone, so `whatif` does not count that.
+            if {**untouched, **{app: entry["lowest"] for app, entry in ours.items()}, "agent": 0} != {**one["fewest"], "agent": 0}:
+                different.add((one["name"], "fewest"))
+            if {app for app, entry in ours.items() if "pdb" in entry} != {name.split("-")[0] for name in one["violated"]}:
+                different.add((one["name"], "violated"))
+        self.assertEqual(different, KNOWN_DIFFERENCES)
 
 
 if __name__ == "__main__":
