@@ -142,6 +142,15 @@ class NoFalsePass(Asking):
         for manifest in (db, claim):
             self.assertIn("Forbidden", kubeloop("whatif", self.dump(self.objects), "--apply", self.write("new.json", manifest), codes=(1,)))
 
+    def test_immutable_fields_that_the_import_lacks_are_named(self):
+        self.objects.append(service("plain"))
+        headless, job = service("plain"), thing("batch/v1", "Job", "migrate", "default", spec={
+            "template": {"spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "busybox"}]}}})
+        self.assertNotIn("immutable", str(self.apply(headless)[0]["notTested"]))
+        headless["spec"]["clusterIP"] = "None"
+        self.assertIn("clusterIP in Service default/plain", str(self.apply(headless)[0]["notTested"]))
+        self.assertIn("an existing Job default/migrate", str(self.apply(job)[0]["notTested"]))
+
     def test_a_custom_workload_is_no_pass(self):
         rollout = {**deployment("canary", 1, "1m"), "apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout"}
         answer, _ = self.apply({"apiVersion": "v1", "kind": "List", "items": [rollout, service("canary")]}, code=4)

@@ -95,6 +95,7 @@ class Releases {
       if (kind == "PersistentVolumeClaim") prepared_.releases.push_back(std::move(release));
       return;
     }
+    note_unknown_immutables(manifest, live != nullptr);
     if (live != nullptr && kind == "StatefulSet") compare_claim_templates(release, *live);
     release.rolls_out =
         has_rollouts(kind) && (live == nullptr || changes_template(release, *live) || has_two_revisions(*live));
@@ -133,6 +134,17 @@ class Releases {
       unknowns_.push_back(what + ": its controller does not run here");
     } else {
       notes_.push_back(fmt::format("the pods, if any, of the {} {}", dump_kind(manifest), Part(manifest).name()));
+    }
+  }
+
+  void note_unknown_immutables(const json& manifest, bool is_live) {
+    const Part one(manifest);
+    if (one.kind() == "Job")
+      note("an existing", manifest, "Jobs are not imported, and a new template would be rejected");
+    if (one.kind() != "Service" || !is_live) return;
+    for (const char* field : {"clusterIP", "ipFamilies", "loadBalancerClass"}) {
+      if (one["spec"][field])
+        note(fmt::format("a change of {} in", field), manifest, "it is immutable, and not imported");
     }
   }
 
