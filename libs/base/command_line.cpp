@@ -83,7 +83,9 @@ OptionHelp describe_option(const CLI::Option& option) {
     for (const auto choice : split(help.value, '|')) help.choices.emplace_back(choice);
     if (help.is_positional()) help.value = help.name;
   }
-  if (!option.get_default_str().empty()) help.text += " (default: " + option.get_default_str() + ")";
+  // Newer versions of CLI11 also have a default for a counter.
+  if (!help.value.empty() && !option.get_default_str().empty())
+    help.text += " (default: " + option.get_default_str() + ")";
   return help;
 }
 

@@ -73,7 +73,7 @@ ReplayedLines replay(const std::vector<std::string>& lines) {
   return replayed;
 }
 
-std::vector<std::string> split(const std::string& text) {
+std::vector<std::string> split_output(const std::string& text) {
   std::vector<std::string> lines;
   std::istringstream in(text);
   for (std::string one; std::getline(in, one);) lines.push_back(one);
@@ -86,7 +86,7 @@ std::vector<std::string> pass(const std::vector<std::string>& stream, const Acti
   std::vector<std::string> delivered;
   Duration now{};
   auto take = [&] {
-    for (auto& text : split(queue.take(instant_at(now), faults, "pods"))) delivered.push_back(std::move(text));
+    for (auto& text : split_output(queue.take(instant_at(now), faults, "pods"))) delivered.push_back(std::move(text));
   };
   for (const auto& text : stream) {
     queue.push(text, instant_at(now), faults, "pods", rng);
@@ -169,7 +169,7 @@ TEST_CASE("a stale watch is a number of lines behind, but only for a limited tim
   CHECK(queue.take(instant_at(0s), faults, "pods") == line("ADDED", "a", 1) + "\n");
   CHECK(queue.next_due() == instant_at(10s));
   CHECK(queue.take(instant_at(9s), faults, "pods") == "");
-  CHECK(split(queue.take(instant_at(10s), faults, "pods")).size() == 2);
+  CHECK(split_output(queue.take(instant_at(10s), faults, "pods")).size() == 2);
   CHECK_FALSE(queue.next_due());
 }
 
