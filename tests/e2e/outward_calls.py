@@ -41,7 +41,7 @@ def certify(name, issuer, *extensions, key="P-256", subject=None):
 
 
 def setUpModule():
-    certify("root", None, AUTHORITY)
+    certify("root", None, AUTHORITY, "keyUsage=keyCertSign")  # Python 3.13 insists on it
     certify("other", None, AUTHORITY)
     certify("middle", "root", AUTHORITY)
     certify("server", "root", LOOPBACK)

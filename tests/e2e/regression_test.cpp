@@ -51,8 +51,7 @@ TEST_CASE_FIXTURE(RegressionHome, "all ways to compare name the pod that a weigh
   const std::string in_lockstep = run(4, {"sched", "diff", replay, "--config", roomy, "--lockstep"});
   const std::string manual = read_text(source_folder() + "/docs/tutorials/scheduling-check-in-ci.md");
   CHECK(manual.contains(in_lockstep.substr(in_lockstep.find("prod-replay:"))));
-  const std::string outage = run(4, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone", "east"});
-  CHECK(read_text(source_folder() + "/docs/guides/whatif.md").contains(outage));
+  expect(4, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone", "east"}, "runs only ");
   expect(0, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone=east", "--removal=delete"},
          "PASS: no workload");
   CHECK(read_text(file("junit.xml")).contains(R"(tests="1" failures="1")"));

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "clusters/flow/reason_words.hpp"
+#include "libs/api/quantity.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 
@@ -43,6 +44,8 @@ class Hearing {
       check_jobs();
       check_autoscaler();
       check_nodes();
+      check_new_node();
+      check_unneeded_node();
       check_volumes();
       check_device_taints();
       check_owners();
@@ -229,7 +232,8 @@ class Hearing {
     const std::string& node = object_.kind() == "Node" ? object_.name() : object_["spec"]["nodeName"].text();
     if (rule_ == "no-heartbeat") hold("grace", parse_go_duration(reason_["grace"].text()).has_value());  // a flag
     if (rule_ == "node-readiness") expect("ready", *before_["status"]["conditions"].find("type", "Ready")["status"]);
-    if (rule_ == "node-silent" || rule_ == "preempted" || rule_.starts_with("volume-") || reason_["taint"]) {
+    if (rule_ == "node-silent" || rule_ == "node-leaves" || rule_ == "preempted" || rule_.starts_with("volume-") ||
+        reason_["taint"]) {
       if (!node.empty()) expect("node", node);
     }
     if (const Part taint = reason_["taint"]) {
@@ -242,6 +246,43 @@ class Hearing {
     expect("own", *object_["spec"]["priority"]);
     expect("priority", *named("pods", "by")["spec"]["priority"]);
     hold("by", *reason_["priority"] > *reason_["own"]);
+  }
+
+  // The decision was made one boot time before the write.
+  void check_new_node() {
+    if (rule_ != "pods-need-nodes") return;
+    const std::string& name = object_["metadata"]["labels"]["kubeloop.dev/node-pool"].text();
+    const NodePool* pool = record_.scaling_pool(name);
+    if (pool == nullptr) return;
+    expect("pool", name);
+    hold("boot", parse_go_duration(reason_["boot"].text()) == pool->scaling->boot_time);
+    const auto waits = [](const Part& pod) {
+      return static_cast<bool>(pod["status"]["conditions"].find("reason", "Unschedulable"));
+    };
+    const auto waiting = std::ranges::count_if(record_.history(), [&](const auto& one) {
+      return one.second.begin()->first < stated_.revision && was_ever(one.first, waits);
+    });
+    hold("pods", reason_["pods"].number() <= waiting);
+    hold("nodes", reason_["nodes"].number() <= std::min<std::int64_t>(reason_["pods"].number(), pool->scaling->max));
+    const NodePool* looser = record_.scaling_pool(reason_["looser"].text());
+    if (reason_["looser"]) hold("looser", looser != nullptr && looser != pool);
+  }
+
+  void check_unneeded_node() {
+    if (rule_ != "node-unneeded") return;
+    std::int64_t percent = 0;
+    for (const char* resource : {"cpu", "memory"}) {
+      std::int64_t requested = 0;
+      for (const auto& [key, states] : record_.history()) {
+        const Part pod(record_.state(key, stated_.revision - 1));
+        if (!key.starts_with("pods/") || pod["spec"]["nodeName"].text() != object_.name()) continue;
+        for (const Part& container : pod["spec"]["containers"].items())
+          requested += api::quantity_milli(container["resources"]["requests"][resource].text());
+      }
+      percent =
+          std::max(percent, 100 * requested / api::quantity_milli(object_["status"]["allocatable"][resource].text()));
+    }
+    expect("percent", percent);
   }
 
   void check_volumes() {
@@ -378,6 +419,11 @@ std::vector<StatedReason> ReasonChecker::collect(const std::vector<FlowEvent>& e
       reasons.push_back({data, key, revision});
   }
   return reasons;
+}
+
+const NodePool* ReasonChecker::scaling_pool(const std::string& name) const {
+  const auto found = std::ranges::find(pools_, name, &NodePool::name);
+  return found == pools_.end() || !found->scaling ? nullptr : &*found;
 }
 
 std::string ReasonChecker::check(const StatedReason& stated) const {

@@ -5,6 +5,7 @@
 
 #include "clusters/flow/flow_text.hpp"
 #include "clusters/observe/observer.hpp"
+#include "clusters/spec/cluster_spec.hpp"
 
 namespace kubeloop::simulator {
 
@@ -17,6 +18,8 @@ struct StatedReason {
 
 class ReasonChecker final : public Observer {
  public:
+  explicit ReasonChecker(std::vector<NodePool> pools) : pools_(std::move(pools)) {}
+
   void committed(const apiserver::Change& change, Instant at) override;
 
   // The reasons in a flow log. What needs one and has none is added to `problems`.
@@ -27,8 +30,10 @@ class ReasonChecker final : public Observer {
   // Null if the object did not exist at that revision.
   [[nodiscard]] const nlohmann::json& state(const std::string& key, std::uint64_t revision) const;
   [[nodiscard]] const auto& history() const { return history_; }
+  [[nodiscard]] const NodePool* scaling_pool(const std::string& name) const;
 
  private:
+  std::vector<NodePool> pools_;
   std::map<std::string, std::map<std::uint64_t, nlohmann::json>> history_;
 };
 

@@ -43,7 +43,7 @@ TEST_CASE("every reason in the built-in scenarios fits the objects that its auth
     scenario.comes_to_rest = false;
     for (int seed = 1; scenario.runs_in_virtual_time && seed <= effort(2, 8); ++seed) {
       INFO(scenario.name, ", seed ", seed);
-      ReasonChecker checker;
+      ReasonChecker checker(scenario.node_pools);
       std::vector<FlowEvent> events;
       VirtualRunOptions options{.seed = static_cast<std::uint64_t>(seed),
                                 .draws_faults = seed > 1,
