@@ -48,6 +48,7 @@ def commands_of(page, languages="console|sh"):
 
 def matches(expected, output):
     def comparable(text):
+        text = re.sub(r"(?m)^\d+ of \d+ \w+(, about .* left)?\n", "", text)  # progress, on a slow machine
         return re.sub(r" *\b\d+\.\d+ ?s\b", " DURATION", text)
 
     # A line of "..." also matches no line at all.
@@ -106,6 +107,7 @@ class TutorialsTest(Reader):
 
     def test_other_output_does_not_match(self):
         self.assertTrue(matches("...\na 0.5 s\n...\nb ...\n", "a 12.0 s\nx\ny\nb c\n"))
+        self.assertTrue(matches("a\n", "4 of 48 runs, about 3 s left\na\n"))
         for output in ["a\nc\n", "a\nb\nc\n", "b\na\n", ""]:
             self.assertFalse(matches("a\n...\nb\n", output))
 

@@ -115,7 +115,10 @@ class BesideGnu(unittest.TestCase):
         print(f"{compared} of {declared} options compared, in {lines} command lines")
 
     def test_other_lines(self):
-        self.compare([f"fresh; {line}; echo $?" for line in option_cases.LINES])
+        lines = [line for line in option_cases.LINES if os.geteuid() == 0 or not line.startswith("chgrp ")]
+        self.compare([f"fresh; {line}; echo $?" for line in lines])
+        if lines != option_cases.LINES:
+            self.skipTest("chgrp needs root")
 
     def test_every_program_refuses_other_options_and_lists_its_own(self):
         rows = [(name.replace("crictl-", "crictl "), options) for heading, rows in SECTIONS.items()
