@@ -1,3 +1,4 @@
+keepHealthy: {cost: 3, afterRestart: true, strict: true}
 checks:
 - name: Both pods of {{app}} run with their CPUs reserved
   say: The Deployment {{app}} has not rolled out two ready pods.

@@ -77,9 +77,11 @@ class Hostile(unittest.TestCase):
         self.assertEqual(self.hub.name(certificate=make_certificate("root", root, "ca")), "root")
         make_certificate("twin", "/CN=ca", extensions="basicConstraints=CA:TRUE")
         make_certificate("by-user", root, "jane")
+        make_certificate("expired", root, "ca", days=0)  # newer versions of openssl reject fewer days
+        time.sleep(2)
         Path("by-user.crt").write_text(Path("by-user.crt").read_text() + Path("jane.crt").read_text())
         for name in (make_certificate("self-signed", root), make_certificate("wrong-ca", root, "twin"),
-                     make_certificate("expired", root, "ca", days=-1), make_certificate("no-name", "/O=a", "ca"),
+                     "expired", make_certificate("no-name", "/O=a", "ca"),
                      "by-user", "hub", "proxy"):
             self.assertEqual(self.hub.ask("/version", certificate=name)[0], 401, name)
 

@@ -53,6 +53,12 @@ TEST_CASE("scripts print what they print in busybox, and end with the same code"
   compare_scripts("busybox", programs.path(), "# dash only");
 }
 
+// The programs of Debian 13 accept both, so those of the machine cannot judge this.
+TEST_CASE("as in Debian 12, dash has no pipefail, and base64 needs its padding") {
+  const char* script = "(set -o pipefail) 2>/dev/null; echo $?; echo YWJjZA | base64 -d >out 2>/dev/null; echo $?";
+  CHECK(PodBench(pod_with_script(script, "debian")).run_for(1s).log() == "2\n1\n");
+}
+
 // The real shells cannot judge this, because they run as whoever runs the tests.
 TEST_CASE("a container runs as root by default") {
   for (const char* image : {"debian", "busybox"})
