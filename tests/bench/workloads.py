@@ -66,7 +66,10 @@ def etcd(programs, _):
 
 
 def scheduler(programs, _):
-    run(programs / "schedule_bench", "300")
+    """Enough pods that the plugins outweigh the setup, and few in the slowest case, which would hide them."""
+    for name in ("basic", "node-selector", "unschedulable", "zone-spreading", "pod-affinity", "default-spreading"):
+        run(programs / "schedule_bench", "3000", name)
+    run(programs / "schedule_bench", "100", "spreading-unlike-pods")
 
 
 def scenarios(programs, _):
