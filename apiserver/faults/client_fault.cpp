@@ -28,6 +28,8 @@ struct FaultKeyRule {
 Result<void> check_fault_keys(const json& fault) {
   constexpr FaultKeyRule kName{[](const json& v) { return v.is_string() && v.get<std::string>().size() <= 400; },
                                "a string of at most 400 bytes"};
+  constexpr FaultKeyRule kChange{[](const json& v) { return v.is_string() && v.get<std::string>().size() <= 1000; },
+                                 "a string of at most 1000 bytes"};
   constexpr FaultKeyRule kTime{[](const json& v) { return fault_duration_of(v) > 0s && fault_duration_of(v) <= 24h; },
                                "a duration such as 2s, up to 24h"};
   constexpr FaultKeyRule kCount{[](const json& v) { return v.is_number_integer() && v >= 1 && v <= kMaxFaultWrite; },
@@ -35,9 +37,9 @@ Result<void> check_fault_keys(const json& fault) {
   constexpr FaultKeyRule kRate{[](const json& v) { return v.is_number() && v > 0 && v <= 1; },
                                "more than 0 and at most 1"};
   constexpr FaultKeyRule kSwitch{[](const json& v) { return v.is_boolean(); }, "true or false"};
-  const std::map<std::string, FaultKeyRule> rules = {{"client", kName},   {"kind", kName}, {"resource", kName},
-                                                     {"for", kTime},      {"by", kTime},   {"events", kCount},
-                                                     {"atWrite", kCount}, {"rate", kRate}, {"arrives", kSwitch}};
+  const std::map<std::string, FaultKeyRule> rules = {
+      {"client", kName},  {"kind", kName},     {"resource", kName}, {"for", kTime}, {"by", kTime},
+      {"events", kCount}, {"atWrite", kCount}, {"change", kChange}, {"rate", kRate}, {"arrives", kSwitch}};
   if (api::text_at(fault, "client").empty()) return failure(api::bad_request("a fault needs a \"client\""));
   for (const auto& [key, value] : fault.items()) {
     const auto rule = rules.find(key);
@@ -71,6 +73,7 @@ json client_fault_json(const Fault& fault) {
   if (!fault.resource.empty()) out["resource"] = fault.resource;
   if (fault.kind == FaultKind::kWatchStale) out["events"] = fault.count;
   if (fault.at_write > 0) out["atWrite"] = fault.at_write;
+  if (!fault.change.empty()) out["change"] = fault.change;
   if (fault.is_committed) out["arrives"] = true;
   return out;
 }
@@ -91,6 +94,9 @@ Result<Fault> parse_client_fault(const json& value) {
   fault.permille = static_cast<std::uint32_t>(std::max(1L, std::lround(value.value("rate", 1.0) * 1000)));
   if (fault.kind == FaultKind::kWatchStale) fault.count = value.value("events", kUsualStaleEvents);
   fault.at_write = api::number_at(value, "atWrite");
+  fault.change = api::text_at(value, "change");
+  if (!fault.change.empty() && (fault.at_write == 0 || fault.kind == FaultKind::kDelay))
+    return failure(api::bad_request(R"("change" needs "atWrite", and another kind than delay)"));
   fault.is_committed = value.value("arrives", false);
   if (fault.kind == FaultKind::kKill && fault.at_write == 0) return failure(api::bad_request("kill needs \"atWrite\""));
   return fault;

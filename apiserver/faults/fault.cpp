@@ -148,6 +148,8 @@ std::optional<FaultArea> find_area(std::string_view name) {
 
 std::string describe(const Fault& fault) {
   const FaultKindInfo& info = info_of(fault.kind);
+  if (!fault.change.empty())
+    return fmt::format("{}: {} at number {} of {}", fault.target, info.name, fault.at_write, fault.change);
   if (fault.at_write > 0 && info.area == FaultArea::kApi && fault.duration == Duration::zero()) {
     const std::string limit = fault.resource.empty() ? "" : ", only for " + fault.resource;
     return fmt::format("{}: {} at write {} from now{}", fault.target, info.name, fault.at_write, limit);

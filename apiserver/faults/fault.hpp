@@ -57,6 +57,7 @@ struct Fault {
   std::string resource;        // api and watch faults hit only requests for this resource; "" = for all
   bool is_of_client = false;   // the target is a scenario's program or another client, and no component
   std::uint64_t at_write = 0;  // of a client: the fault begins at this write from now; 0 = at once
+  std::string change;          // `at_write` counts only the writes that make this change; see ClientWrite::change
 
   bool operator==(const Fault&) const = default;
 };

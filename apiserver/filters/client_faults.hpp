@@ -18,6 +18,7 @@ struct ClientFaults {
     std::string text;  // "update sites.example.com/default/blog/status"
     std::string resource;
     bool may_conflict = false;  // it names a resourceVersion
+    std::string change;         // see simulator::ClientWrite
   };
   struct Entry {
     simulator::Fault fault;
@@ -26,6 +27,7 @@ struct ClientFaults {
     std::uint64_t requests = 0;  // of the client, until the fault ended; an open watch counts too
     std::uint64_t hits = 0;      // the requests and watches that it has affected
     std::uint64_t writes = 0;    // until it began
+    std::uint64_t changes = 0;   // those of them that were the fault's `change`
     std::vector<CountedWrite> first_writes;
   };
 

@@ -22,9 +22,12 @@ nlohmann::json fault_entry_json(std::uint64_t id, const ClientFaults::Entry& ent
                         {"requests", entry.requests},
                         {"hits", entry.hits}};
   if (entry.phase != ClientFaults::Phase::kWaiting) out["began"] = api::format_micro_time(entry.began);
-  for (const auto& write : entry.first_writes)
-    out["writes"].push_back(
-        {{"request", write.text}, {"resource", write.resource}, {"mayConflict", write.may_conflict}});
+  for (const auto& write : entry.first_writes) {
+    out["writes"].push_back({{"request", write.text},
+                             {"resource", write.resource},
+                             {"mayConflict", write.may_conflict},
+                             {"change", write.change}});
+  }
   return out;
 }
 

@@ -12,6 +12,7 @@
 namespace kubeloop::apiserver {
 awaitable<Result<StoredObjectPtr>> commit_write(HubPtr hub, RequestPtr ctx, Write write, const Containers* containers) {
   if (hub->serving.is_stopping) co_return failure(api::service_unavailable("apiserver is shutting down", 1));
+  if (ctx->may_commit && !ctx->may_commit(write)) co_return failure(api::plain_error("an injected fault"));
   StageTimer timer(hub->flow, *ctx, "storage");
   auto result = std::make_shared<StoredObject>();
   result->key = write.key;

@@ -2,6 +2,7 @@
 // answer must carry. Created by the handler chain, filled in by the filters, then passed to the registry. Owned by the
 // request's coroutine.
 #pragma once
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -35,6 +36,7 @@ RequestInfo read_request_info(const http::Request& request, const http::Url& url
 class AuditedRequest;  // audit/auditor.hpp
 struct Decision;       // authorization/decision.hpp
 class Ticket;          // fairness/flow_control.hpp
+struct Write;          // storage/store.hpp
 
 struct User {
   std::string name;
@@ -69,6 +71,8 @@ struct RequestContext {
   std::vector<std::string> warnings;
   int* in_flight = nullptr;  // the counter of concurrent requests that includes this one
   Ticket* ticket = nullptr;  // its place in priority and fairness, until it is answered; null for the hub's own
+  // Set only while faults wait for a write. If it returns false, the write is not stored.
+  std::function<bool(const Write&)> may_commit;
 
   explicit RequestContext(http::Request r);
   // The requested object as the flow log names it: "pods/default/web", followed by "/status" for a subresource.

@@ -18,7 +18,7 @@ FaultStatus read_fault_status(const nlohmann::json& item) {
   if (const auto began = api::parse_time(api::text_at(item, "began"))) status.began = *began;
   for (const auto& write : api::member_of(item, "writes")) {
     status.writes.push_back({api::text_at(write, "request"), api::text_at(write, "resource"),
-                             api::member_of(write, "mayConflict") == true});
+                             api::member_of(write, "mayConflict") == true, api::text_at(write, "change")});
   }
   return status;
 }

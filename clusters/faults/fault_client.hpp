@@ -9,6 +9,9 @@ struct ClientWrite {
   std::string request;  // "update sites.example.com/default/blog/status"
   std::string resource;
   bool may_conflict = false;
+  // "create configmaps/default/blog-*": its verb and object, without the random part of a generated name. Empty if the
+  // write has failed or changed nothing. How often a program sends those depends on its caches and the clock.
+  std::string change;
 };
 
 struct FaultStatus {

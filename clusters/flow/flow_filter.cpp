@@ -9,11 +9,23 @@
 #include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {
+namespace {
+
+bool is_named_actor(const std::string& actor, std::string name) {
+  // The log has only the name of a ServiceAccount, and its namespace if that name is a component's.
+  constexpr std::string_view kAccountPrefix = "system:serviceaccount:";
+  if (actor != name && name.starts_with(kAccountPrefix)) {
+    const std::string account = name.substr(name.rfind(':') + 1);
+    name = apiserver::is_own_actor(account) ? name.substr(kAccountPrefix.size()) : account;
+  }
+  return actor == name || actor.starts_with(name + "/") || actor.starts_with(name + " (as ");
+}
+
+}  // namespace
 
 bool FlowFilter::matches(const FlowEvent& event) const {
   if (event.kind == FlowKind::kGap) return true;
-  const std::string& by = event.actor();
-  if (!actor.empty() && by != actor && !by.starts_with(actor + "/") && !by.starts_with(actor + " (as ")) return false;
+  if (!actor.empty() && !is_named_actor(event.actor(), actor)) return false;
   auto parts = split(event.object_name(), '/');
   parts.resize(3);
   if (!resource.empty() && parts[0] != resource) return false;

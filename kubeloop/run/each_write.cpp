@@ -31,17 +31,18 @@ struct EachWriteOutput {
     const bool is_passed = report.verdict == Verdict::kPassed;
     report.command = repeating_command(command, run.file, run.scenario, false, report.seed, std::nullopt) +
                      " --fault-each-write " + command.faulted_program;
-    if (result.point.fault.empty())
-      return print(report.scenario + (is_passed ? " passes" : " fails") + " without faults");
+    const char* outcome = is_passed || result.is_nothing_selected ? "passes" : "fails";
+    if (result.point.fault.empty()) return print(fmt::format("{} {} without faults", report.scenario, outcome));
     report.scenario += " with " + result.point.text();
     report.command += " --fault-at " + result.point.text();
     const bool is_missed = is_passed && (result.request.empty() || !result.has_hit);
     if (is_missed && !result.request.empty()) result.request += ": no watch to delay";
+    if (!result.missed_change.empty()) result.request = "this run did not " + result.missed_change;
+    if (result.request.empty()) result.request = "this run had fewer writes";
     ++(is_missed ? missed : tried);
     if (!is_passed) ++failed;
     const char* mark = is_passed ? "ok  " : "FAIL";
-    print(fmt::format("  {} {:<16} {}", is_missed ? "skip" : mark, result.point.text(),
-                      result.request.empty() ? "this run had fewer writes" : result.request));
+    print(fmt::format("  {} {:<16} {}", is_missed ? "skip" : mark, result.point.text(), result.request));
     if (is_passed) {  // a page with hundreds of recordings would not open
       report.stage = {};
       report.objects = {};

@@ -11,13 +11,13 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/text.hpp"
+#include "scenario-runner/checks/creation_loops.hpp"
+#include "scenario-runner/checks/loop_limits.hpp"
 #include "scenario-runner/language/source.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
-constexpr Duration kLoopPause = 900ms;  // a controller that rests longer has been woken by a timer
-constexpr int kSelfTriggeredWrites = 15;
 constexpr int kSelfTriggeredRewrites = 30;  // of any fields; a correct controller may set many, one after the other
 constexpr Duration kFightPause = 1min;
 constexpr int kFightTurns = 6;
@@ -26,14 +26,7 @@ constexpr Duration kCacheLag = 5s;  // conflicts that end sooner come from a cac
 // Frameworks such as kopf try to list these, and do without them.
 constexpr std::array<std::string_view, 2> kProbedResources{"namespaces", "customresourcedefinitions"};
 constexpr int kDeniedProbes = 3;
-constexpr std::size_t kMaxLoopEntries = 10'000;  // of each table, which then begins again
 constexpr std::size_t kMaxLoopFindings = 100;
-
-template <class Map>
-auto& bounded_entry(Map& map, const typename Map::key_type& key) {
-  if (map.size() >= kMaxLoopEntries && !map.contains(key)) map.clear();
-  return map[key];
-}
 
 // By JSON pointer, without the fields that the API server changes.
 nlohmann::json written_leaves(const std::string& text) {
@@ -87,12 +80,12 @@ class LoopFinder::State {
     if (event.kind == FlowKind::kStage && event.code != 0) take_response(event, objects);
   }
 
-  [[nodiscard]] std::vector<LoopFinding> findings(WallTime now, Duration finalizer_wait) const {
-    std::vector<LoopFinding> all;
-    all.reserve(found_.size());
+  [[nodiscard]] std::vector<LoopFinding> findings(WallTime now, Duration duration) const {
+    std::vector<LoopFinding> all = creations_.findings(now, duration);
+    all.resize(std::min(all.size(), kMaxLoopFindings));
     for (const auto& [key, finding] : found_) all.push_back(finding);
     for (const auto& [key, wait] : terminating_) {
-      if (now - wait.since < finalizer_wait || all.size() >= 2 * kMaxLoopFindings) continue;
+      if (now - wait.since < duration || all.size() >= 3 * kMaxLoopFindings) continue;
       const auto object = updated_.find(key);
       const auto clients = object == updated_.end() ? std::set<std::string>() : object->second.clients;
       all.push_back({LoopProblem::kStuckFinalizer, clients, key, wait.finalizers, (now - wait.since) / 1s});
@@ -149,11 +142,14 @@ class LoopFinder::State {
 
   void take_delivery(const FlowEvent& event) {
     const auto update = updates_.find(event.revision);
+    const bool is_echo = update != updates_.end() && update->second.client == event.actor();
     Client& client = active_client(event);
-    ++(update != updates_.end() && update->second.client == event.actor() ? client.echoes : client.news);
+    ++(is_echo ? client.echoes : client.news);
+    creations_.take_delivery(event, is_echo);
   }
 
   void take_commit(const FlowEvent& event, const RecordedChange& change) {
+    creations_.take_commit(event, change);
     if (const auto finalizers = awaited_finalizers(change); finalizers.empty()) {
       terminating_.erase(change.key);
     } else {
@@ -277,6 +273,7 @@ class LoopFinder::State {
   std::map<std::string, Terminating> terminating_;
   std::map<Key, Failures> failures_;
   std::map<Key, LoopFinding> found_;
+  CreationLoops creations_;
 };
 
 LoopFinder::LoopFinder() : state_(std::make_unique<State>()) {}
@@ -286,8 +283,8 @@ void LoopFinder::take(const FlowEvent& event, const ObjectRecord& objects) {
   state_->take(event, objects);
 }
 
-std::vector<LoopFinding> LoopFinder::findings(WallTime now, Duration finalizer_wait) const {
-  return state_->findings(now, finalizer_wait);
+std::vector<LoopFinding> LoopFinder::findings(WallTime now, Duration wait) const {
+  return state_->findings(now, wait);
 }
 
 std::string loop_subject(const LoopFinding& finding) {
@@ -302,7 +299,8 @@ std::string loop_predicate(const LoopFinding& finding) {
       "overwrite each other: {0} of {1} has gone back and forth {2} times",
       "has had {2} conflicts in a row (code 409) when it tried to {0} {1}",
       "lacks the RBAC permission to {0} {1}: {2} of its requests got 403 Forbidden",
-      "is still Terminating after {2}s: nobody has removed the finalizer {0}"};
+      "is still Terminating after {2}s: nobody has removed the finalizer {0}",
+      "keeps creating {1} or objects like it: {2} in {0}s, and it receives events about its own writes"};
   const std::string_view sentence = kSentences.at(static_cast<std::size_t>(finding.problem));
   return fmt::format(fmt::runtime(sentence), finding.detail, finding.object, finding.count) +
          fmt::format(" [{}]", loop_problem_name(finding.problem));

@@ -13,14 +13,14 @@
 
 namespace kubeloop::simulator {
 
-// The story and the web UI tell of a finalizer that has stayed so long.
-inline constexpr Duration kNotableFinalizerWait = std::chrono::seconds(5);
+// The story and the web UI tell of a finalizer, or a series of creates, that has lasted so long.
+inline constexpr Duration kNotableLoopWait = std::chrono::seconds(5);
 
 struct LoopFinding {
   LoopProblem problem = LoopProblem::kSelfTrigger;
   std::set<std::string> actors;  // for a finalizer: the clients that have updated its object, if any
   std::string object;            // as in the flow log
-  std::string detail;            // the field, the verb or the finalizers
+  std::string detail;            // the field, the verb, the finalizers, or for how many seconds it has created
   std::int64_t count = 0;        // of writes or requests; for a finalizer, of seconds
 };
 
@@ -37,9 +37,9 @@ class LoopFinder {
 
   // `objects` should already have the state that a commit has written. Of our own programs, only commits matter.
   void take(const FlowEvent& event, const ObjectRecord& objects);
-  // What is wrong at `now`, including the finalizers that have stayed for `finalizer_wait`. A denial, a finalizer and a
-  // short series of conflicts disappear from it when they are resolved.
-  [[nodiscard]] std::vector<LoopFinding> findings(WallTime now, Duration finalizer_wait) const;
+  // What is wrong at `now`, including the finalizers and series of creates that have lasted for `wait`. Those, a denial
+  // and a short series of conflicts disappear from it when they end.
+  [[nodiscard]] std::vector<LoopFinding> findings(WallTime now, Duration wait) const;
 
  private:
   class State;

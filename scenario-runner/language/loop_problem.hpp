@@ -6,9 +6,9 @@
 
 namespace kubeloop::simulator {
 
-enum class LoopProblem : std::uint8_t { kSelfTrigger, kFight, kConflicts, kDenied, kStuckFinalizer };
-inline constexpr std::array<std::string_view, 5> kLoopProblemNames{"self-trigger", "fight", "conflicts", "denied",
-                                                                   "stuck-finalizer"};
+enum class LoopProblem : std::uint8_t { kSelfTrigger, kFight, kConflicts, kDenied, kStuckFinalizer, kEndlessCreation };
+inline constexpr std::array<std::string_view, 6> kLoopProblemNames{
+    "self-trigger", "fight", "conflicts", "denied", "stuck-finalizer", "endless-creation"};
 
 inline std::string_view loop_problem_name(LoopProblem problem) {
   return kLoopProblemNames.at(static_cast<std::size_t>(problem));

@@ -33,13 +33,32 @@ constexpr Duration kLongestBusyEnd = std::chrono::seconds(10);     // a program 
 constexpr Duration kRepairTime = std::chrono::seconds(20);         // longer than the usual Lease of a leader
 constexpr std::size_t kMaxShownDifferences = 10;
 
-Fault fault_at_write(const std::string& program, FaultKind kind, std::uint64_t number, const std::string& resource) {
-  Fault fault{.kind = kind, .target = program, .is_of_client = true, .at_write = number};
+struct AimedWrite {
+  ClientWrite write;     // without a `change`, it is found by its number among all writes
+  std::uint64_t number;  // among the writes that make the same change
+};
+
+// The changes that both runs have made come first, so that their places do not depend on what a program repeats.
+std::vector<AimedWrite> aim_at_writes(const std::vector<ClientWrite>& writes, const std::vector<ClientWrite>& again) {
+  std::vector<AimedWrite> aimed;
+  for (auto write = writes.begin(); write != writes.end(); ++write) {
+    const auto number = std::ranges::count(writes.begin(), write + 1, write->change, &ClientWrite::change);
+    AimedWrite& aim = aimed.emplace_back(AimedWrite{*write, static_cast<std::uint64_t>(number)});
+    if (number > std::ranges::count(again, write->change, &ClientWrite::change)) aim.write.change.clear();
+    if (aim.write.change.empty()) aim.number = aimed.size();
+  }
+  std::ranges::stable_partition(aimed, [](const AimedWrite& aim) { return !aim.write.change.empty(); });
+  return aimed;
+}
+
+Fault fault_at_write(const std::string& program, FaultKind kind, const AimedWrite& aim) {
+  Fault fault{.kind = kind, .target = program, .is_of_client = true, .at_write = aim.number};
+  fault.change = aim.write.change;
   if (kind == FaultKind::kKill) {
     fault.is_committed = true;
     fault.duration = 100ms;
   } else if (kind == FaultKind::kWatchStale) {
-    fault.resource = resource;  // so that the events of other kinds overtake that of the write
+    fault.resource = aim.write.resource;  // so that the events of other kinds overtake that of the write
     fault.duration = fault.amount = kUsualFaultDelay;
     fault.count = 1000;
   }
@@ -81,24 +100,26 @@ class EachWrite {
 
   // Two runs, because what differs between them says nothing about a fault.
   awaitable<void> run_without_faults() {
-    const Fault counter = fault_at_write(options_.program, FaultKind::kLostReply, kMaxFaultWrite, "");
+    const Fault counter = fault_at_write(options_.program, FaultKind::kLostReply, {.number = kMaxFaultWrite});
     Trial first = co_await run_trial(counter);
+    std::vector<AimedWrite> writes;
     if (first.run.report.verdict == Verdict::kPassed) {
       Trial second = co_await run_trial(counter, true);
       varying_ = final_differences(first.objects, second.objects);
+      writes = aim_at_writes(first.run.fault.writes, second.run.fault.writes);
       if (second.run.report.verdict != Verdict::kPassed) first = std::move(second);
     }
     RunReport& report = first.run.report;
     if (std::ranges::count(varying_, "", &FinalDifference::field) > 0)
       fail_passed_run(report, Verdict::kDiverged, "two runs end alike", final_differences_text(varying_));
-    const auto& writes = first.run.fault.writes;
-    if (report.verdict == Verdict::kPassed) plan_points(writes);
+    const bool passes = report.verdict == Verdict::kPassed;
+    if (passes) plan_points(writes);
     if (waiting_.empty()) {
       fail_passed_run(report, Verdict::kError, "a fault can be tried",
                       fmt::format("{} made {} writes, and none is selected", options_.program, writes.size()));
     }
     expected_ = std::move(first.objects);
-    options_.on_result({.report = std::move(report)});
+    options_.on_result({.is_nothing_selected = passes && waiting_.empty(), .report = std::move(report)});
     if (waiting_.empty()) co_return;
     options_.on_note(fmt::format("{} makes {}{} writes; {} faults to try", options_.program, writes.size(),
                                  writes.size() == kMaxListedWrites ? " or more" : "", waiting_.size()));
@@ -116,7 +137,11 @@ class EachWrite {
         fail_passed_run(trial.run.report, Verdict::kAssertion, "final objects", final_differences_text(found));
       const FaultStatus& status = trial.run.fault;
       const bool has_begun = status.began && !status.writes.empty();
-      result = {point, has_begun ? status.writes.back().request : "", status.has_hit, std::move(trial.run.report)};
+      result = {.point = point,
+                .request = has_begun ? status.writes.back().request : "",
+                .missed_change = has_begun ? "" : fault.change,
+                .has_hit = status.has_hit,
+                .report = std::move(trial.run.report)};
       for (; !untold_.empty() && untold_.front(); untold_.pop_front()) options_.on_result(std::move(*untold_.front()));
     }
   }
@@ -127,17 +152,17 @@ class EachWrite {
     FinalObjects objects;
   };
 
-  void plan_points(const std::vector<ClientWrite>& writes) {
+  void plan_points(const std::vector<AimedWrite>& writes) {
     for (std::size_t number = 1; number <= writes.size(); ++number) {
-      const ClientWrite& write = writes[number - 1];
+      const AimedWrite& aim = writes[number - 1];
       for (const WriteFault& row : kWriteFaults) {
         const auto selects = [&](const FaultPoint& point) {
           return (point.fault.empty() || point.fault == row.name) && (point.write == 0 || point.write == number);
         };
         if (!options_.selected.empty() && std::ranges::none_of(options_.selected, selects)) continue;
-        if (row.kind == FaultKind::kConflict && !write.may_conflict) continue;
+        if (row.kind == FaultKind::kConflict && !aim.write.may_conflict) continue;
         waiting_.emplace_back(FaultPoint{std::string(row.name), number},
-                              fault_at_write(options_.program, row.kind, number, write.resource));
+                              fault_at_write(options_.program, row.kind, aim));
       }
     }
   }

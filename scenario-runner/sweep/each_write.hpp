@@ -15,10 +15,12 @@ struct FaultPoint {
 Result<std::vector<FaultPoint>> parse_fault_points(const std::string& text);
 
 struct PointResult {
-  FaultPoint point;      // without a fault for the first run
-  std::string request;   // the write at which the fault began; "" if this run had fewer writes
-  bool has_hit = false;  // false also for a stale cache of a resource that the program does not watch
-  RunReport report;      // a difference in the final objects is a failed check
+  FaultPoint point;                  // without a fault for the first run
+  std::string request;               // the write at which the fault began; "" if this run did not have it
+  std::string missed_change;         // what that write would have changed, if anything
+  bool has_hit = false;              // false also for a stale cache of a resource that the program does not watch
+  bool is_nothing_selected = false;  // that is all that is wrong with the first run
+  RunReport report;                  // a difference in the final objects is a failed check
 };
 
 struct EachWriteOptions {

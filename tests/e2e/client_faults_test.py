@@ -84,6 +84,19 @@ class ClientFaults(unittest.TestCase):
         self.assertEqual([self.request("PUT", MAPS + "/a", {"metadata": {"name": "a"}}) for _ in range(2)], [409, 200])
         self.assertEqual(self.request("POST", "/api/v1/namespaces/default/secrets", {"metadata": {"name": "a"}}), 500)
 
+    def test_a_fault_at_a_change_lets_writes_pass_that_change_nothing(self):
+        def put(value):
+            return self.request("PUT", MAPS + "/a", {"metadata": {"name": "a"}, "data": {"n": value}})
+
+        for kind, code, stored in ("conflict", 409, "1"), ("lost-request", 504, "1"), ("lost-reply", 504, "2"):
+            with self.subTest(kind):
+                self.plane.send("DELETE", MAPS)
+                self.fault(kind, change="update configmaps/default/a", atWrite=2)
+                codes = [put("0"), self.create("a"), put("1"), put("1"), self.create("a"), put("2")]
+                self.assertEqual(codes, [404, 201, 200, 200, 409, code])
+                self.assertEqual(self.plane.send("GET", MAPS + "/a")[1]["data"], {"n": stored})
+                self.assertEqual(put("3"), 200)
+
     def test_open_watches_end_at_once(self):
         for kind, codes in ("watch-cut", []), ("watch-expire", [410]):
             events = self.watch()
@@ -109,7 +122,7 @@ class ClientFaults(unittest.TestCase):
     def test_bad_faults_name_their_key(self):
         for key, value in [("kind", "freeze"), ("kind", ""), ("client", 3), ("rate", 2), ("by", "soon"), ("for", "-1s"),
                            ("atWrite", 0), ("events", 2**64 - 1), ("arrives", "yes"), ("colour", "red"),
-                           ("resource", "configmap")]:
+                           ("resource", "configmap"), ("change", "create pods/default/a")]:
             code, status = self.plane.send("POST", FAULTS, {"client": "a", "kind": "delay", key: value})
             self.assertEqual(code, 400, key)
             self.assertIn(f'"{key}"', status["message"])

@@ -1,10 +1,13 @@
 """What kubeloop shows of other people's controllers: actors, causes, findings, `explain`, and envtest's API server."""
+import concurrent.futures
 import http.client
+import itertools
 import json
 import os
 import pathlib
 import subprocess
 import tempfile
+import threading
 import unittest
 import urllib.request
 
@@ -81,10 +84,10 @@ class Case(unittest.TestCase):
         for turn in range(80):
             receive(self.stamp(account, account, turn))
 
-    def write(self, kind, spec):
-        (self.home / "file.yaml").write_text(json.dumps(
+    def write(self, kind, spec, name="file"):
+        (self.home / f"{name}.yaml").write_text(json.dumps(
             {"apiVersion": "kubeloop.dev/v1", "kind": kind, "metadata": {"name": "loops"}, "spec": spec}))
-        return "file.yaml"
+        return f"{name}.yaml"
 
 
 class Cluster(Case):
@@ -107,6 +110,8 @@ class Cluster(Case):
             self.send(account, "DELETE", f"{MAPS}/x{account}", codes=(403, 404))
             self.assertEqual({event["actor"] for event in self.flow("--object", f"cm/x{account}")}, {actor})
         self.assertRegex(self.kubeloop("flow", "--actor", "robot"), r"^\S+ robot +failed to delete .*\(403\).*\n$")
+        for account in "robot", "controller-manager":
+            self.assertIn(f"/x{account} (403)", self.kubeloop("flow", "--actor", f"system:serviceaccount:default:{account}"))
         self.assertIn(" us", self.kubeloop("flow", "--actor", "robot", "--all"))
         self.assertEqual(self.flow("--actor", "robot", "--kind", "pods"), [])
         self.assertIn("nonsense", self.kubeloop("flow", "--kind", "nonsense", code=1))
@@ -140,6 +145,37 @@ class Cluster(Case):
         for turn in range(80):
             receive(self.send("appender", "PATCH", MAPS + "/growing", {"data": {f"line-{turn}": "seen"}}))
         self.assertIn("it has changed fields such as data.line-", self.check(4, actor="appender"))
+
+    def test_creating_is_a_loop_only_if_it_does_not_end(self):
+        stop = threading.Event()
+
+        def create(account, names, deletes):
+            self.allow(account)
+            path = f"/api/v1/namespaces/{account}/configmaps"
+            self.send("", "POST", "/api/v1/namespaces", named(account))
+            stream = self.open(account, "GET", path + "?watch=true")
+            for metadata in itertools.takewhile(lambda _: not stop.wait(0.2), names):
+                made = self.send(account, "POST", path, {"metadata": metadata})
+                next(line for line in stream if revision(json.loads(line)["object"]) == revision(made))
+                if deletes:
+                    self.send(account, "DELETE", f"{path}/{made['metadata']['name']}")
+
+        def judge(account, code):
+            until("it creates", lambda: "wrote configmaps" in self.kubeloop("flow", "--actor", account), 0.5)
+            checks = {"checks": [{"controlLoops": {"actor": account}}]}
+            return self.kubeloop("check", self.write("Checks", checks, account), code=code)
+
+        with concurrent.futures.ThreadPoolExecutor(6) as pool:
+            try:
+                pool.submit(create, "replacer", itertools.repeat({"name": "page"}), True)
+                pool.submit(create, "runaway", itertools.repeat({"generateName": "page-"}), False)
+                finite = pool.submit(create, "finite", [{"generateName": "page-"}] * 25, False)
+                replacer, runaway, _ = pool.map(judge, ["replacer", "runaway", "finite"], [4, 4, 0])
+                finite.result()
+            finally:
+                stop.set()
+        self.assertIn("replacer keeps creating configmaps/replacer/page or", replacer)
+        self.assertIn("runaway keeps creating configmaps/runaway/page-", runaway)
 
     def test_a_busy_controller_does_not_wake_itself(self):
         receive = self.watch("counter")

@@ -107,11 +107,26 @@ class Programs(unittest.TestCase):
             ("s", None),
             ("s with stale:2", None)])
 
+    def test_each_write_hits_its_write_however_often_others_are_repeated(self):
+        label = "kubectl patch configmap a -p 'data: {n: %s}'"
+        self.write(f"echo >>runs; {CREATE} a; for run in $(seq $(wc -l <runs)); do {CREATE} a; {label % 'one'}; done;"
+                   f"{label % 'two'}; {CREATE} done", START, exists("done"))
+        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=server-error:3", code=4)
+        self.assertRegex(text, "FAIL server-error:3 +patch configmaps/default/a")
+        self.assertIn('data.n is "one" instead of "two"', text)
+
+    def test_each_write_names_a_write_that_did_not_come(self):
+        self.write(f"echo >>runs; [ $(wc -l <runs) = 3 ] || {{ {CREATE} a; kubectl delete configmap a; }}; {CREATE} b",
+                   START, exists("b"))
+        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=kill:1", code=1)
+        self.assertRegex(text, "skip kill:1 +this run did not create configmaps/default/a")
+
     def test_each_write_does_not_pass_without_a_comparison(self):
         self.write(f"{CREATE} a-$$; {CREATE} b", START, exists("b"))
         self.assertIn("two runs end alike", self.reports("--fault-each-write=mine", code=6)[0]["message"])
         self.write("true", START)
         self.assertIn("made 0 writes", self.reports("--fault-each-write=mine", code=1)[0]["message"])
+        self.assertIn("s passes without faults", self.home.kubeloop("run", "s.json", "--fault-each-write=mine", code=1))
 
     def test_each_write_notices_a_status_that_stays_behind(self):
         site = {"apiVersion": "example.com/v1", "kind": "Site", "metadata": {"name": "a"}}

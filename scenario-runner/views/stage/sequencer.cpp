@@ -108,7 +108,7 @@ std::vector<StageStep> Sequencer::loop_remarks(WallTime now) {
   std::vector<StageStep> remarks;
   if (remarked_.size() >= kMaxUnfinished) remarked_.clear();
   if (!queue_.empty()) now = std::min(now, queue_.front().happening.event.time);
-  for (const LoopFinding& finding : loops_.findings(now, kNotableFinalizerWait)) {
+  for (const LoopFinding& finding : loops_.findings(now, kNotableLoopWait)) {
     if (finding.problem == LoopProblem::kDenied && finding.count < kRemarkableDenials) continue;
     const std::string subject = loop_subject(finding);
     if (!remarked_.insert(concatenated({loop_problem_name(finding.problem), subject, finding.object})).second) continue;

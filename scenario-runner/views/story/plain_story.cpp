@@ -134,7 +134,7 @@ class Narrator {
     LoopFinder finder;
     for (const FlowEvent& event : events_) finder.take(event, objects_);
     const WallTime end = std::max(events_.back().time, frame_.last_step);
-    for (const LoopFinding& finding : finder.findings(end, kNotableFinalizerWait))
+    for (const LoopFinding& finding : finder.findings(end, kNotableLoopWait))
       told.push_back({end, loop_subject(finding), loop_predicate(finding)});
   }
 
