@@ -1,6 +1,8 @@
 // Registers the node, reports its status and records its events. The Lease is renewed in node_lease.cpp.
 #include "kubelet-sim/kubelet/node/node_agent.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "kubelet-sim/kubelet/node/device_driver.hpp"
@@ -183,6 +185,7 @@ awaitable<void> NodeAgent::sync_status() {
   auto images = count_present_images();
   const NodeHealth health = evictions_.health();
   co_await sync_allocatable();
+  co_await sync_served_at();
   for (int attempt = 0; attempt < kStatusAttempts; ++attempt) {
     std::vector<api::Condition> before;
     if (node_) before = node_->status.conditions;
@@ -226,6 +229,19 @@ awaitable<void> NodeAgent::sync_allocatable() {
   if (!answer) co_return;  // the next change of the node, or the next report, tries again
   advertised_ = std::move(advertised);
   update_node(*answer);
+}
+
+// A Node that is restored from a backup has the address of an earlier kubelet-sim.
+awaitable<void> NodeAgent::sync_served_at() {
+  const std::string& served_at = context_.profile.served_at;
+  if (!node_ || served_at.empty()) co_return;
+  const auto known = node_->metadata.annotations.find(kServedAtAnnotation);
+  if (known != node_->metadata.annotations.end() && known->second == served_at) co_return;
+  std::string body = fmt::format(R"({{"metadata":{{"annotations":{{"{}":"{}"}}}}}})", kServedAtAnnotation, served_at);
+  const auto response =
+      co_await context_.client.patch(api::kNodes, "", context_.profile.name, client::PatchType::kStrategicMerge,
+                                     std::move(body), client::Cause(), "status");
+  if (response) update_node(*response);  // otherwise the next report tries again
 }
 
 // Images are never removed, so their number identifies the set.

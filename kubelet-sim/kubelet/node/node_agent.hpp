@@ -63,6 +63,7 @@ class NodeAgent {
   bool needs_status_sync();
   awaitable<void> sync_status();
   awaitable<void> sync_allocatable();
+  awaitable<void> sync_served_at();
   awaitable<Result<void>> send_status(const std::vector<api::Condition>& conditions, const std::string& facts);
   awaitable<void> keep_lease();
   awaitable<Instant> skip_renewals(Instant first, Duration round_trip);

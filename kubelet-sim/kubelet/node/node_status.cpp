@@ -26,7 +26,7 @@ json strings_json(const api::StringMap& map) {
 
 api::StringMap node_annotations(const NodeProfile& profile) {
   api::StringMap annotations = {{kAttachAnnotation, "true"}};
-  if (!profile.served_at.empty()) annotations["kubeloop.dev/served-at"] = profile.served_at;
+  if (!profile.served_at.empty()) annotations[kServedAtAnnotation] = profile.served_at;
   return annotations;
 }
 

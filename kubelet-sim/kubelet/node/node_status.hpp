@@ -44,6 +44,8 @@ struct NodeProfile {
 
 // A Node with this annotation and the value "none" is not adopted.
 inline constexpr const char* kKubeletAnnotation = "kubeloop.dev/kubelet";
+// Has NodeProfile::served_at.
+inline constexpr const char* kServedAtAnnotation = "kubeloop.dev/served-at";
 
 // The machine that a Node describes.
 NodeProfile adopted_profile(const api::Node& node);
