@@ -79,7 +79,7 @@ std::string step_text(const Lab& lab, const StepProgress& steps) {
   if (!trim(step.text).empty()) text += "\n" + paragraph(step.text);
   if (!steps.output.empty()) text += "\nOutput of this step's setup:\n" + steps.output;
   for (const auto line : split(steps.warnings, '\n')) {
-    if (!line.empty()) text += fmt::format("\nWarning: {}\n", line);
+    if (!line.empty()) text += fmt::format("\n{}{}\n", line.starts_with("Warning: ") ? "" : "Warning: ", line);
   }
   return text;
 }

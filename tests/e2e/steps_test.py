@@ -29,7 +29,7 @@ SCENARIO = {
             "assets": {"host02": [{"file": "**/*.sh", "target": "~/", "chmod": "+x"}]}}}),
     "intro.md": "Welcome.\n",
     "setup.sh": "kubectl create namespace shop\nsshpass -V || true\ntouch /tmp/ready\n",
-    "wait.sh": "until [ -f /tmp/ready ]; do sleep 0.1; done\nssh node01 /root/tools/greet.sh\n",
+    "wait.sh": "until [ -f /tmp/ready ]; do sleep 0.1; done\nssh node01 /root/tools/greet.sh\necho Warning: slow >&2\n",
     "assets/tools/greet.sh": "echo hello from $(hostname)\n",
     "1.md": "Make a ConfigMap.\n" + SOLUTION.format("k -n shop create configmap note"),
     "1.sh": "stat -f%z /etc/hosts 2> /dev/null; kubectl -n shop get configmap note\n",
@@ -84,6 +84,7 @@ class Steps(unittest.TestCase):
         task = self.run_kubeloop("lab", "start", "course/first")
         self.assertRegex(task, r"(?s)Welcome.*Step 1 of 2: Make.*hello from node01")
         self.assertNotIn("create configmap", task)
+        self.assertEqual(re.findall(r".*slow", task), ["Warning: slow"])
         self.assertEqual(self.on_node("k get nodes,storageclasses -o name").split(),
                          ["node/controlplane", "node/node01", "storageclass.storage.k8s.io/local-path"])
         self.assertEqual(self.on_node("hostname -i; ssh node01 hostname -i").split(), ["172.18.0.1", "172.18.0.2"])
