@@ -10,6 +10,10 @@
 namespace kubeloop::apiserver::etcd_driver {
 namespace {
 
+bool is_etcd_full(const etcd::Error& error) {
+  return error.kind == etcd::Error::Kind::kNoSpace || error.kind == etcd::Error::Kind::kFilledUp;
+}
+
 using Compare = etcd::Compare;
 
 // As in Kubernetes, a lease serves the writes of a twentieth of its time, at most of a minute, and is that much longer.
@@ -26,7 +30,7 @@ Status failed_write(DriverState& driver, const etcd::Error& error) {
     return api::timeout("etcd has not confirmed the write, so it may or may not be applied: " + error.message);
   }
   if (error.kind == kTooLarge) return api::too_large(error.message);
-  if (error.kind != kNoSpace && error.kind != kFilledUp) return etcd_unavailable(error.message);
+  if (!is_etcd_full(error)) return etcd_unavailable(error.message);
   driver.full = error.message;
   const char* doubt = error.kind == kFilledUp ? ", and the write may or may not be applied" : "";
   return Status(500, "InternalError", fmt::format("etcd is full{}: {}", doubt, error.message));
@@ -158,9 +162,7 @@ awaitable<Result<void>> compact_etcd(DriverPtr driver, Revision revision) {
   const Revision before = driver->heard;
   const auto claimed = co_await driver->client->transact(std::move(claim), driver->after(kWriteLimit));
   // A full etcd takes no claim, and needs the compaction most.
-  using enum etcd::Error::Kind;
-  const bool is_full = !claimed && (claimed.error().kind == kNoSpace || claimed.error().kind == kFilledUp);
-  if (!claimed && !is_full) co_return failure(etcd_unavailable(claimed.error().message));
+  if (!claimed && !is_etcd_full(claimed.error())) co_return failure(etcd_unavailable(claimed.error().message));
   if (claimed) {
     driver->hear(claimed->revision, before);
     if (!claimed->has_succeeded) {

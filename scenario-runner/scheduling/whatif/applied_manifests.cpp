@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "apiserver/admission/pod-security/standards.hpp"
+#include "apiserver/kinds/strategies/services/service_ranges.hpp"
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "clusters/import/immutable_fields.hpp"
 #include "clusters/import/imported_pods.hpp"
@@ -166,8 +167,7 @@ class Releases {
 
   // Fails as the API server would, if another Service has the cluster IP or a node port of the manifest.
   Result<void> take_addresses(const json& manifest) {
-    constexpr int kFirstNodePort = 30'000;
-    constexpr int kLastNodePort = 32'767;
+    const apiserver::ServiceRanges usual;
     if (dump_kind(manifest) != "Service") return {};
     const std::string name = errand_name(manifest);
     const auto wanted = exclusive_addresses(manifest);
@@ -181,7 +181,7 @@ class Releases {
       if (!is_new) continue;
       if (!address.is_number()) {
         note(what + " of", manifest, "the dump does not have the range for Services");
-      } else if (address < kFirstNodePort || address > kLastNodePort) {
+      } else if (address < usual.first_port || address > usual.last_port) {
         unknowns_.push_back(fmt::format("{}: {} is outside of the default range", name, what));
       }
     }
