@@ -108,16 +108,16 @@ class Programs(unittest.TestCase):
             ("s with stale:2", None)])
 
     def test_each_write_hits_its_write_however_often_others_are_repeated(self):
-        label = "kubectl patch configmap a -p 'data: {n: %s}'"
+        label = "kubectl patch configmap a -p 'data: {step: %s}'"
         self.write(f"echo >>runs; {CREATE} a; for run in $(seq $(wc -l <runs)); do {CREATE} a; {label % 'one'}; done;"
                    f"{label % 'two'}; {CREATE} done", START, exists("done"))
         text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=server-error:3", code=4)
         self.assertRegex(text, "FAIL server-error:3 +patch configmaps/default/a")
-        self.assertIn('data.n is "one" instead of "two"', text)
+        self.assertIn('data.step is "one" instead of "two"', text)
 
     def test_each_write_names_a_write_that_did_not_come(self):
-        self.write(f"echo >>runs; [ $(wc -l <runs) = 3 ] || {{ {CREATE} a; kubectl delete configmap a; }}; {CREATE} b",
-                   START, exists("b"))
+        apply = f"{CREATE} a --dry-run=client -o json | kubectl apply --server-side -f -"
+        self.write(f"echo >>runs; if [ $(wc -l <runs) = 3 ]; then {apply}; else {CREATE} a; fi", START, exists("a"))
         text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=kill:1", code=1)
         self.assertRegex(text, "skip kill:1 +this run did not create configmaps/default/a")
 
