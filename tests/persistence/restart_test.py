@@ -358,18 +358,22 @@ class Snapshots(Case):
         self.box.kubeloop("up")
         self.assertEqual(self.box.content(), content_after("monday"))
 
-    def test_exec_works_after_a_restore_of_etcd_from_before_a_restart(self):
-        box = self.box
-        box.create_box_cluster("--kubeadm")
-        box.ssh("kubeloop", "controlplane", "cd /etc/kubernetes/pki/etcd; "
-                "etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /b.db")
-        self.restart()
-        box.ssh("kubeloop", "controlplane",
-                "kubectl create configmap later && etcdutl snapshot restore /b.db --data-dir /r && "
-                "mv /r/member/snap/db /var/lib/etcd/member/snap/db && "
-                "until kubectl get configmap later 2>&1 | grep -q NotFound; do sleep 0.2; done")
-        exec_until_it_works = "for i in $(seq 40); do kubectl exec box -- echo works && break; sleep 1; done"
-        self.assertIn("works", box.ssh("kubeloop", "controlplane", exec_until_it_works))
+    def test_kubelets_are_reached_after_a_restore_of_nodes_with_another_port(self):
+        def on_control_plane(script):
+            return self.box.ssh("kubeloop", "controlplane", script)
+
+        def is_reached():
+            return self.box.get("/api/v1/nodes/node-1/proxy/pods")["kind"] == "PodList"
+
+        self.box.create_box_cluster("--kubeadm")
+        on_control_plane("kubectl annotate nodes --all --overwrite kubeloop.dev/served-at=127.0.0.1:1; "
+                         "cd /etc/kubernetes/pki/etcd; "
+                         "etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /b.db")
+        wait_until("the kubelet is reached", is_reached)
+        on_control_plane("kubectl create configmap later && etcdutl snapshot restore /b.db --data-dir /r && "
+                         "mv /r/member/snap/db /var/lib/etcd/member/snap/db && "
+                         "until kubectl get configmap later 2>&1 | grep -q NotFound; do sleep 0.2; done")
+        wait_until("the kubelet is reached after the restore", is_reached)
 
     def test_kubeadm_after_an_etcd_restore_and_into_a_new_cluster(self):
         box = self.box
