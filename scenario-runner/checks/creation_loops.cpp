@@ -2,6 +2,7 @@
 #include "scenario-runner/checks/creation_loops.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
@@ -10,7 +11,10 @@
 namespace kubeloop::simulator {
 namespace {
 
-constexpr Duration kEndOfCreations = 3s;  // longer than kLoopPause, so that a busy machine does not hide a loop
+constexpr int kEndlessCreates = 10;
+constexpr Duration kLongestCreationTurn = 10s;  // a pod has to terminate, or other objects come first
+constexpr Duration kRestBeforeTimer = 300ms;    // longer than the pause of a rate-limited client
+constexpr Duration kLateCreation = 3s;          // so that a busy machine does not hide a loop
 
 // Objects of one resource and namespace are of one sort if they share their owner, their generateName or their name.
 std::string sort_of_created(const RecordedChange& change) {
@@ -24,20 +28,32 @@ std::string sort_of_created(const RecordedChange& change) {
 
 }  // namespace
 
+bool is_marked_for_deletion(const RecordedChange& change) {
+  return change.object.contains(R"("deletionTimestamp")") &&
+         api::member_of(api::member_of(change.parsed(), "metadata"), "deletionTimestamp").is_string();
+}
+
 void CreationLoops::take_commit(const FlowEvent& commit, const RecordedChange& change) {
-  if (!is_external(commit)) {
-    // A scenario may delete an object as often as it likes, to see a controller create it again.
-    if (commit.actor().starts_with("kubeloop")) creators_.erase(change.key);
-    return;
+  // A scenario may delete an object as often as it likes, to see a controller create it again.
+  if (!is_external(commit) && commit.actor().starts_with("kubeloop")) creators_.erase(change.key);
+  if (change.type == "DELETED") {
+    terminating_.erase(change.key);
+  } else if (creators_.contains(change.key) && !terminating_.contains(change.key) && is_marked_for_deletion(change)) {
+    bounded_entry(terminating_, change.key) = commit.time;
   }
+  if (!is_external(commit)) return;
+  Client& client = bounded_entry(clients_, commit.actor());
+  if (commit.time - std::exchange(client.active_at, commit.time) > kRestBeforeTimer) client.timer_at = commit.time;
   if (change.type != "ADDED") return;
   bounded_entry(creators_, change.key) = commit.actor();
   Series& series = bounded_entry(series_, {commit.actor(), sort_of_created(change)});
   const Duration pause = commit.time - series.created_at;
-  if (series.first_object.empty() || pause > kEndOfCreations) {
-    series = {.first_object = change.key, .began = commit.time, .before = bounded_entry(received_, commit.actor())};
-  } else if (pause <= kLoopPause) {
-    ++series.quick_creates;
+  if (series.first_object.empty() || pause > kLongestCreationTurn) {
+    series = {.first_object = change.key, .began = commit.time, .before = client};
+  } else {
+    series.last_pause = pause;
+    ++series.creates;
+    if (pause <= kLoopPause || client.timer_at <= series.created_at) ++series.repeats;
   }
   series.created_at = commit.time;
 }
@@ -45,23 +61,39 @@ void CreationLoops::take_commit(const FlowEvent& commit, const RecordedChange& c
 void CreationLoops::take_delivery(const FlowEvent& delivery, bool is_echo) {
   const auto creator = creators_.find(delivery.object_name());
   const bool is_own = is_echo || (creator != creators_.end() && creator->second == delivery.actor());
-  Received& received = bounded_entry(received_, delivery.actor());
-  ++(is_own ? received.own : received.others);
+  Client& client = bounded_entry(clients_, delivery.actor());
+  ++(is_own ? client.own_events : client.other_events);
+  client.active_at = delivery.time;
 }
 
-std::vector<LoopFinding> CreationLoops::findings(WallTime now, Duration duration) const {
+std::int64_t CreationLoops::unexplained_creates(const std::string& actor, const Series& series, WallTime now) const {
+  const auto client = clients_.find(actor);
+  if (client == clients_.end() || now - series.created_at > kLateCreation + 2 * series.last_pause) return 0;
+  return std::min(series.repeats - (client->second.other_events - series.before.other_events),
+                  client->second.own_events - series.before.own_events);
+}
+
+std::vector<LoopFinding> CreationLoops::findings(WallTime now, Duration duration, WallTime since) const {
   std::vector<LoopFinding> found;
   for (const auto& [key, series] : series_) {
-    const auto received = received_.find(key.first);
-    if (now - series.created_at > kEndOfCreations || series.created_at - series.began < duration) continue;
-    if (received == received_.end()) continue;
-    const std::int64_t unexplained = series.quick_creates - (received->second.others - series.before.others);
-    if (std::min(unexplained, received->second.own - series.before.own) < kSelfTriggeredWrites) continue;
+    if (series.created_at - std::max(series.began, since) < duration) continue;
+    if (unexplained_creates(key.first, series, now) < kEndlessCreates) continue;
     const std::string seconds = std::to_string((series.created_at - series.began) / 1s);
-    found.push_back(
-        {LoopProblem::kEndlessCreation, {key.first}, series.first_object, seconds, series.quick_creates + 1});
+    found.push_back({LoopProblem::kEndlessCreation, {key.first}, series.first_object, seconds, series.creates});
   }
   return found;
+}
+
+bool CreationLoops::may_create_again(const std::string& actor, WallTime now) const {
+  const auto is_meant = [&actor](const std::string& client) { return actor.empty() || client == actor; };
+  const auto has_repeated = [&](const auto& entry) {
+    return is_meant(entry.first.first) && unexplained_creates(entry.first.first, entry.second, now) > 0;
+  };
+  const auto is_about_to_go = [&](const auto& entry) {
+    const auto creator = creators_.find(entry.first);
+    return now - entry.second < kLongestCreationTurn && creator != creators_.end() && is_meant(creator->second);
+  };
+  return std::ranges::any_of(series_, has_repeated) || std::ranges::any_of(terminating_, is_about_to_go);
 }
 
 }  // namespace kubeloop::simulator

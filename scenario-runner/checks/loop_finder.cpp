@@ -18,6 +18,7 @@
 namespace kubeloop::simulator {
 namespace {
 
+constexpr int kSelfTriggeredWrites = 15;
 constexpr int kSelfTriggeredRewrites = 30;  // of any fields; a correct controller may set many, one after the other
 constexpr Duration kFightPause = 1min;
 constexpr int kFightTurns = 6;
@@ -50,9 +51,8 @@ std::set<std::string> changed_leaves(const std::string& before, const std::strin
 
 // Of a terminating object. Those of Kubernetes only wait for other objects.
 std::vector<std::string> awaited_finalizers(const RecordedChange& change) {
-  if (change.type == "DELETED" || !change.object.contains(R"("deletionTimestamp")")) return {};
+  if (change.type == "DELETED" || !is_marked_for_deletion(change)) return {};
   const nlohmann::json metadata = api::member_of(change.parsed(), "metadata");
-  if (!api::member_of(metadata, "deletionTimestamp").is_string()) return {};
   std::vector<std::string> names;
   for (const auto& finalizer : api::member_of(metadata, "finalizers")) {
     const std::string name = finalizer.is_string() ? finalizer.get<std::string>() : "";
@@ -80,8 +80,8 @@ class LoopFinder::State {
     if (event.kind == FlowKind::kStage && event.code != 0) take_response(event, objects);
   }
 
-  [[nodiscard]] std::vector<LoopFinding> findings(WallTime now, Duration duration) const {
-    std::vector<LoopFinding> all = creations_.findings(now, duration);
+  [[nodiscard]] std::vector<LoopFinding> findings(WallTime now, Duration duration, WallTime since) const {
+    std::vector<LoopFinding> all = creations_.findings(now, duration, since);
     all.resize(std::min(all.size(), kMaxLoopFindings));
     for (const auto& [key, finding] : found_) all.push_back(finding);
     for (const auto& [key, wait] : terminating_) {
@@ -92,6 +92,8 @@ class LoopFinder::State {
     }
     return all;
   }
+
+  [[nodiscard]] const CreationLoops& creations() const { return creations_; }
 
  private:
   struct Client {
@@ -283,8 +285,12 @@ void LoopFinder::take(const FlowEvent& event, const ObjectRecord& objects) {
   state_->take(event, objects);
 }
 
-std::vector<LoopFinding> LoopFinder::findings(WallTime now, Duration wait) const {
-  return state_->findings(now, wait);
+std::vector<LoopFinding> LoopFinder::findings(WallTime now, Duration wait, WallTime since) const {
+  return state_->findings(now, wait, since);
+}
+
+bool LoopFinder::may_create_again(const std::string& actor, WallTime now) const {
+  return state_->creations().may_create_again(actor, now);
 }
 
 std::string loop_subject(const LoopFinding& finding) {

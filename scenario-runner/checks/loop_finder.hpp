@@ -38,8 +38,10 @@ class LoopFinder {
   // `objects` should already have the state that a commit has written. Of our own programs, only commits matter.
   void take(const FlowEvent& event, const ObjectRecord& objects);
   // What is wrong at `now`, including the finalizers and series of creates that have lasted for `wait`. Those, a denial
-  // and a short series of conflicts disappear from it when they end.
-  [[nodiscard]] std::vector<LoopFinding> findings(WallTime now, Duration wait) const;
+  // and a short series of conflicts disappear from it when they end. Only creates after `since` count for `wait`.
+  [[nodiscard]] std::vector<LoopFinding> findings(WallTime now, Duration wait, WallTime since = {}) const;
+  // Whether this client, or any for "", has just repeated a create, or waits for the removal of what it has created.
+  [[nodiscard]] bool may_create_again(const std::string& actor, WallTime now) const;
 
  private:
   class State;

@@ -8,7 +8,6 @@ namespace kubeloop::simulator {
 
 // A controller that rests longer has been woken by a timer.
 inline constexpr Duration kLoopPause = std::chrono::milliseconds(900);
-inline constexpr int kSelfTriggeredWrites = 15;
 inline constexpr std::size_t kMaxLoopEntries = 10'000;  // of each table, which then begins again
 
 template <class Map>

@@ -15,15 +15,20 @@ constexpr Duration kLoopPoll = 20ms;
 constexpr Duration kLoopLogTimeout = 10s;
 constexpr Duration kLoopStateTimeout = 2s;  // some states never come: they are older than the watch of their kind
 constexpr Duration kLoopEndTimeout = 30s;    // for a finalizer, or a series of creates
+constexpr Duration kLongestLoopWatch = 2min;  // enough for ten slow turns
 constexpr Duration kUnsettledPoll = 250ms;
 constexpr Duration kLoopRestTimeout = 15s;
 constexpr std::size_t kMaxShownLoopFindings = 10;
+
+bool is_forbidden(const ControlLoopsCheck& check, LoopProblem problem) {
+  return std::ranges::count(check.without, loop_problem_name(problem)) > 0;
+}
 
 std::vector<std::string> forbidden_findings(const ControlLoopsCheck& check, const std::vector<LoopFinding>& findings) {
   std::vector<std::string> sentences;
   for (const LoopFinding& finding : findings) {
     if (!check.actor.empty() && !finding.actors.empty() && !finding.actors.contains(check.actor)) continue;
-    if (std::ranges::count(check.without, loop_problem_name(finding.problem)) == 0) continue;
+    if (!is_forbidden(check, finding.problem)) continue;
     sentences.push_back(loop_subject(finding) + " " + loop_predicate(finding));
     if (sentences.size() == kMaxShownLoopFindings) break;
   }
@@ -101,16 +106,17 @@ awaitable<Result<std::string>> LoopWatch::problem(const ControlLoopsCheck& check
   for (;;) {
     const WallTime now = env_.clock.wall();
     const auto caught_up = co_await catch_up();
-    const auto found = forbidden_findings(check, finder_.findings(now, kLoopEndTimeout));
+    const auto found = forbidden_findings(check, finder_.findings(now, kLoopEndTimeout, asked));
     if (!found.empty()) co_return fmt::format("{}", fmt::join(found, "; "));
     if (!caught_up) co_return failure(caught_up.error());
     const bool is_starting = is_program_starting(check, flow_.events(), now);
     if (!is_starting && !check.actor.empty() && std::ranges::count(flow_.events(), check.actor, &FlowEvent::actor) == 0)
       co_return "no client named " + check.actor + " has sent a request; a client has the name of its ServiceAccount";
     const bool is_busy = now - asked < kLoopRestTimeout && (is_starting || is_client_busy(check, flow_.events(), now));
-    const bool awaits_end = now - asked < kLoopRestTimeout + kLoopEndTimeout &&
-                            !forbidden_findings(check, finder_.findings(now, Duration::zero())).empty();
-    if (!is_busy && !awaits_end) co_return std::string();
+    const bool awaits_finalizer = !forbidden_findings(check, finder_.findings(asked, Duration::zero(), now)).empty();
+    const bool awaits_create = now - asked < kLongestLoopWatch && is_forbidden(check, LoopProblem::kEndlessCreation) &&
+                               finder_.may_create_again(check.actor, now);
+    if (!is_busy && !awaits_finalizer && !awaits_create) co_return std::string();
     co_await sleep_for(env_, kUnsettledPoll);
   }
 }

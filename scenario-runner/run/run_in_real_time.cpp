@@ -98,8 +98,10 @@ void note_programs(RunReport& report, const ClusterWithPrograms& cluster) {
     std::string text = describe(aimed.fault);
     const bool is_listed = writes.size() < kMaxListedWrites || writes.size() == aimed.fault.at_write;
     if (aimed.status.began && !writes.empty() && is_listed) {
-      text = fmt::format("{} at write {} of {} ({})", client_fault_name(aimed.fault.kind), writes.size(),
-                         aimed.fault.target, writes.back().request);
+      // A sweep numbers the changes in its own way.
+      const std::string write = aimed.fault.change.empty() ? fmt::format("write {}", writes.size()) : "a write";
+      text = fmt::format("{} at {} of {} ({})", client_fault_name(aimed.fault.kind), write, aimed.fault.target,
+                         writes.back().request);
     }
     if (aimed.status.began) {
       report.faults.push_back({*aimed.status.began, (aimed.status.has_hit ? "" : "hit nothing: ") + text});

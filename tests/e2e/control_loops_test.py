@@ -149,31 +149,48 @@ class Cluster(Case):
     def test_creating_is_a_loop_only_if_it_does_not_end(self):
         stop = threading.Event()
 
-        def create(account, names, deletes):
+        def create(account, names, pause=0.2, deletes=False):
             self.allow(account)
             path = f"/api/v1/namespaces/{account}/configmaps"
             self.send("", "POST", "/api/v1/namespaces", named(account))
             stream = self.open(account, "GET", path + "?watch=true")
-            for metadata in itertools.takewhile(lambda _: not stop.wait(0.2), names):
+            for metadata in itertools.takewhile(lambda _: not stop.wait(pause), names):
                 made = self.send(account, "POST", path, {"metadata": metadata})
                 next(line for line in stream if revision(json.loads(line)["object"]) == revision(made))
                 if deletes:
                     self.send(account, "DELETE", f"{path}/{made['metadata']['name']}")
 
+        def replace_pod(account):
+            self.allow(account)
+            stream = self.open(account, "GET", PODS + "?watch=true&fieldSelector=metadata.name=slow")
+            hook = {"preStop": {"sleep": {"seconds": 2}}}
+            while not stop.is_set():
+                self.send(account, "POST", PODS, named("slow", spec={"containers": [{"name": "a", "image": "nginx", "lifecycle": hook}]}))
+                next(line for line in stream if json.loads(line)["object"]["status"]["phase"] == "Running")
+                self.send(account, "DELETE", PODS + "/slow")
+                next(line for line in stream if json.loads(line)["type"] == "DELETED")
+
         def judge(account, code):
-            until("it creates", lambda: "wrote configmaps" in self.kubeloop("flow", "--actor", account), 0.5)
+            until("it creates", lambda: "wrote " in self.kubeloop("flow", "--actor", account), 0.5)
             checks = {"checks": [{"controlLoops": {"actor": account}}]}
             return self.kubeloop("check", self.write("Checks", checks, account), code=code)
 
-        with concurrent.futures.ThreadPoolExecutor(6) as pool:
+        with concurrent.futures.ThreadPoolExecutor(12) as pool:
             try:
-                pool.submit(create, "replacer", itertools.repeat({"name": "page"}), True)
-                pool.submit(create, "runaway", itertools.repeat({"generateName": "page-"}), False)
-                finite = pool.submit(create, "finite", [{"generateName": "page-"}] * 25, False)
-                replacer, runaway, _ = pool.map(judge, ["replacer", "runaway", "finite"], [4, 4, 0])
-                finite.result()
+                pool.submit(create, "replacer", itertools.repeat({"name": "page"}), deletes=True)
+                pool.submit(create, "runaway", itertools.repeat({"generateName": "page-"}))
+                pool.submit(create, "juggler", itertools.cycle({"generateName": f"{n}-"} for n in range(20)), 0.05)
+                pool.submit(replace_pod, "restarter")
+                correct = [pool.submit(create, "finite", [{"generateName": "page-"}] * 25),
+                           pool.submit(create, "timer", itertools.repeat({"generateName": "page-"}), 2)]
+                accounts = ["replacer", "runaway", "juggler", "restarter", "finite", "timer"]
+                replacer, runaway, juggler, restarter, *_ = pool.map(judge, accounts, [4, 4, 4, 4, 0, 0])
             finally:
                 stop.set()
+        for client in correct:
+            client.result()
+        self.assertIn("juggler keeps creating configmaps/juggler/", juggler)
+        self.assertIn("restarter keeps creating pods/default/slow or", restarter)
         self.assertIn("replacer keeps creating configmaps/replacer/page or", replacer)
         self.assertIn("runaway keeps creating configmaps/runaway/page-", runaway)
 
