@@ -53,7 +53,8 @@ void CreationLoops::take_commit(const FlowEvent& commit, const RecordedChange& c
   } else {
     series.last_pause = pause;
     ++series.creates;
-    if (pause <= kLoopPause || client.timer_at <= series.created_at) ++series.repeats;
+    if (pause > kLoopPause && client.timer_at > series.created_at) series.timer_at = commit.time;
+    if (commit.time - series.timer_at > kLoopPause) ++series.repeats;
   }
   series.created_at = commit.time;
 }

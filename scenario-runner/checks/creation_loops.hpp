@@ -30,6 +30,7 @@ class CreationLoops {
     std::string first_object;
     WallTime began{};
     WallTime created_at{};
+    WallTime timer_at{};  // the last create by a timer, which may be the first of a batch
     Duration last_pause{};
     std::int64_t creates = 1;
     std::int64_t repeats = 0;  // the creates that no timer explains

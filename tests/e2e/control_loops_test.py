@@ -149,12 +149,14 @@ class Cluster(Case):
     def test_creating_is_a_loop_only_if_it_does_not_end(self):
         stop = threading.Event()
 
-        def create(account, names, pause=0.2, deletes=False):
+        def create(account, names, pauses=(0.2,), deletes=False):
             self.allow(account)
             path = f"/api/v1/namespaces/{account}/configmaps"
             self.send("", "POST", "/api/v1/namespaces", named(account))
             stream = self.open(account, "GET", path + "?watch=true")
-            for metadata in itertools.takewhile(lambda _: not stop.wait(pause), names):
+            for metadata, pause in zip(names, itertools.cycle(pauses)):
+                if stop.wait(pause):
+                    return
                 made = self.send(account, "POST", path, {"metadata": metadata})
                 next(line for line in stream if revision(json.loads(line)["object"]) == revision(made))
                 if deletes:
@@ -171,7 +173,10 @@ class Cluster(Case):
                 next(line for line in stream if json.loads(line)["type"] == "DELETED")
 
         def judge(account, code):
-            until("it creates", lambda: "wrote " in self.kubeloop("flow", "--actor", account), 0.5)
+            def has_created_again():
+                return sum(event["kind"] == "commit" and event["verb"] == "create" for event in self.flow("--actor", account)) > 1
+
+            until("it has created twice", has_created_again, 1)
             checks = {"checks": [{"controlLoops": {"actor": account}}]}
             return self.kubeloop("check", self.write("Checks", checks, account), code=code)
 
@@ -179,10 +184,10 @@ class Cluster(Case):
             try:
                 pool.submit(create, "replacer", itertools.repeat({"name": "page"}), deletes=True)
                 pool.submit(create, "runaway", itertools.repeat({"generateName": "page-"}))
-                pool.submit(create, "juggler", itertools.cycle({"generateName": f"{n}-"} for n in range(20)), 0.05)
+                pool.submit(create, "juggler", itertools.cycle({"generateName": f"{n}-"} for n in range(20)), [0.05])
                 pool.submit(replace_pod, "restarter")
                 correct = [pool.submit(create, "finite", [{"generateName": "page-"}] * 25),
-                           pool.submit(create, "timer", itertools.repeat({"generateName": "page-"}), 2)]
+                           pool.submit(create, "timer", itertools.repeat({"generateName": "page-"}), [2, 0, 0])]
                 accounts = ["replacer", "runaway", "juggler", "restarter", "finite", "timer"]
                 replacer, runaway, juggler, restarter, *_ = pool.map(judge, accounts, [4, 4, 4, 4, 0, 0])
             finally:
