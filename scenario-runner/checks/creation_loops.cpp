@@ -49,12 +49,13 @@ void CreationLoops::take_commit(const FlowEvent& commit, const RecordedChange& c
   Series& series = bounded_entry(series_, {commit.actor(), sort_of_created(change)});
   const Duration pause = commit.time - series.created_at;
   if (series.first_object.empty() || pause > kLongestCreationTurn) {
-    series = {.first_object = change.key, .began = commit.time, .before = client};
+    series = {.first_object = change.key, .began = commit.time, .timer_at = commit.time, .before = client};
   } else {
     series.last_pause = pause;
     ++series.creates;
     if (pause > kLoopPause && client.timer_at > series.created_at) series.timer_at = commit.time;
-    if (commit.time - series.timer_at > kLoopPause) ++series.repeats;
+    const bool is_in_batch = commit.time - series.timer_at <= kLoopPause;
+    series.repeats = std::max<std::int64_t>(series.repeats + (is_in_batch ? -1 : 1), 0);
   }
   series.created_at = commit.time;
 }

@@ -30,10 +30,10 @@ class CreationLoops {
     std::string first_object;
     WallTime began{};
     WallTime created_at{};
-    WallTime timer_at{};  // the last create by a timer, which may be the first of a batch
+    WallTime timer_at{};  // its first create, or the last one by a timer; each may begin a batch
     Duration last_pause{};
     std::int64_t creates = 1;
-    std::int64_t repeats = 0;  // the creates that no timer explains
+    std::int64_t repeats = 0;  // the creates outside of batches, less those within
     Client before;
   };
   using SeriesKey = std::pair<std::string, std::string>;  // the client, and the sort of object
