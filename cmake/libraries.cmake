@@ -8,8 +8,8 @@ if(KUBELOOP_HOT_FILES)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${KUBELOOP_HOT_FILES})
 endif()
 
-# Inlining strings and containers takes a quarter of the compiler's time, and pays only in tight loops.
-set(with_tight_loops libs/base libs/http libs/api scheduler)
+# Inlining strings and containers takes a quarter of the compiler's time. It pays in what every request and pod passes.
+set(fully_inlined libs/base libs/http libs/api libs/client apiserver scheduler controller-manager kubelet-sim)
 if(KUBELOOP_OPTIMISE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   set(little_inlining "SHELL:-mllvm -inline-threshold=20 -mllvm -inlinehint-threshold=20"
                       "SHELL:-mllvm -inline-cold-callsite-threshold=0")
@@ -57,7 +57,7 @@ function(kubeloop_library name path dependency)
     target_include_directories(${name}_hot PRIVATE ${CMAKE_SOURCE_DIR})
     target_link_libraries(${name}_hot PRIVATE ${dependency} ${ARGN})
     kubeloop_compile(${name}_hot hot ${name})
-    if(NOT path IN_LIST with_tight_loops)
+    if(NOT path IN_LIST fully_inlined)
       target_compile_options(${name}_hot PRIVATE ${little_inlining})
     endif()
     kubeloop_add_hot_objects(${name} $<TARGET_OBJECTS:${name}_hot>)
