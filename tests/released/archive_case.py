@@ -149,6 +149,25 @@ class Released(unittest.TestCase):
         self.wait_for_pods(cluster, "shop")
         return home
 
+    def upgrade(self, cluster, minors=("37",)):
+        for minor in minors:
+            self.home.kubeloop("up", "--name", cluster, "--kubernetes-version", f"1.{minor}")
+            self.assertEqual(self.home.request(cluster, "/version")["emulationMinor"], minor)
+            self.assertEqual(self.home.read(f"state/{cluster}/cluster.json")["format"], 4)
+            wait_until("the kubelets report it", lambda minor=minor: all(
+                node["status"]["nodeInfo"]["kubeletVersion"].startswith(f"v1.{minor}.0")
+                for node in self.home.request(cluster, "/api/v1/nodes")["items"]))
+
+    def assert_objects_beside_kubeadm(self, cluster):
+        """`kubeadm upgrade` replaces the pods of kube-system, and changes what they are made from."""
+        released = stored_content(self.home.read(f"expected/{cluster}.json"))
+        for key, item in list(released.items()):
+            if key.startswith("Pod/kube-system/"):
+                del released[key]
+            elif "/kube-system/" in key:
+                released[key] = {"metadata": {"uid": item["metadata"]["uid"]}}
+        self.assert_kept(released, stored_content(self.home.objects(cluster)))
+
     def assert_node_files(self, cluster, listing):
         for node, files in self.home.read(f"expected/{listing}.json").items():
             for file in files.values():

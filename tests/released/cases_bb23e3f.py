@@ -56,10 +56,15 @@ class Version136(Archive):
     def test_plain_cluster_upgrades_to_1_37(self):
         self.resume("plain", 4)
         self.home.run("kubectl", "-n", "shop", "delete", "widgets.example.com", "new")  # resume() has created it
-        self.home.kubeloop("up", "--name=plain", "--kubernetes-version=1.37")
-        self.assertEqual(self.home.request("plain", "/version")["emulationMinor"], "37")
+        self.upgrade("plain")
         self.assert_objects("plain")
         self.assert_policy_applies("plain")
+
+    def test_other_clusters_upgrade_to_1_37(self):
+        self.unpack("state/kubeadm", "state/lab-stepwise", "state/exam*", "state/archive.*")
+        for cluster in ("kubeadm", "lab-stepwise", "exam-1", "exam-2"):
+            self.upgrade(cluster)
+            self.assert_objects_beside_kubeadm(cluster)
 
     def test_kubeadm_cluster(self):
         self.resume("kubeadm", 4)
