@@ -108,6 +108,8 @@ class LoopFinder::State {
     int turns = 0;    // how often the writer has changed
     int repeats = 0;  // writes of this writer without a pause
     Client at_first;  // the writer before them
+
+    std::string looping_writer;  // who was reported for waking itself with this field
   };
   // An object that an external client has updated.
   struct Updated {
@@ -183,6 +185,9 @@ class LoopFinder::State {
     any.writer = event.actor();
     any.written_at = event.time;
     if (count_echoed_write(event, is_first, any) < kSelfTriggeredRewrites || repeats_field) return;
+    // A finding that names the looping field stays, also if the client changes another field in between.
+    const auto is_named = [&](const auto& entry) { return entry.second.looping_writer == event.actor(); };
+    if (std::ranges::any_of(object.fields, is_named)) return;
     const std::string example = "fields such as " + field_of_pointer(*pointers.rbegin());
     report(change.key, {LoopProblem::kSelfTrigger, {event.actor()}, change.key, example, any.repeats});
   }
@@ -213,6 +218,7 @@ class LoopFinder::State {
     }
     if (!is_external(commit)) return;
     if (count_echoed_write(commit, writer != previous || pause > kLoopPause, field) >= kSelfTriggeredWrites) {
+      field.looping_writer = writer;
       report(object, {LoopProblem::kSelfTrigger, {writer}, object, field_of_pointer(pointer), field.repeats});
     }
   }

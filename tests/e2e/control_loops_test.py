@@ -146,6 +146,11 @@ class Cluster(Case):
             receive(self.send("appender", "PATCH", MAPS + "/growing", {"data": {f"line-{turn}": "seen"}}))
         self.assertIn("it has changed fields such as data.line-", self.check(4, actor="appender"))
 
+    def test_another_write_does_not_hide_the_looping_field(self):
+        self.wake_itself("ticker")
+        self.send("ticker", "PATCH", MAPS + "/ticker", {"data": {"phase": "Ready"}})
+        self.assertIn("it has changed data.at of", self.check(4, actor="ticker"))
+
     def test_creating_is_a_loop_only_if_it_does_not_end(self):
         stop = threading.Event()
 
