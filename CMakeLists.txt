@@ -99,23 +99,23 @@ kubeloop_library(kubeloop_kubelet_sim kubelet-sim kubeloop_client kubeloop_cel k
 kubeloop_library(kubeloop_clusters clusters kubeloop_kubelet_sim kubeloop_apiserver kubeloop_scheduler
                  kubeloop_controller_manager kubeloop_sim_loop kubeloop_power_loss kubeloop_cel)
 kubeloop_library(kubeloop_scenario_runner scenario-runner kubeloop_clusters)
-kubeloop_library(kubeloop_lab_runner lab-runner kubeloop_scenario_runner)
 
 # Embeds the tables of the schema and of the known images in the binary.
 include(cmake/embed_tables.cmake)
-# Embeds the page of the HTML report in the binary.
-include(cmake/embed_page.cmake)
 include(cmake/embed_files.cmake)
 include(cmake/version.cmake)
 
+if(NOT EMSCRIPTEN)
+  kubeloop_library(kubeloop_cli kubeloop kubeloop_scenario_runner)
+  kubeloop_embed(kubeloop_cli built_in "the labs, questions and scenarios"
+                 labs/* questions/* scenarios/* docs/*.schema.json)
+  kubeloop_embed(kubeloop_cli manual "the manual" docs/*.md docs/examples/*.yaml docs/examples/*.sh)
+endif()
+include(features/features.cmake)
 if(EMSCRIPTEN)
-  include(cmake/playground.cmake)
   return()
 endif()
 
-kubeloop_library(kubeloop_cli kubeloop kubeloop_lab_runner)
-kubeloop_embed(kubeloop_cli built_in "the labs, questions and scenarios" labs/* questions/* scenarios/* docs/*.schema.json)
-kubeloop_embed(kubeloop_cli manual "the manual" docs/*.md docs/examples/*.yaml docs/examples/*.sh)
 kubeloop_program(apiserver kubeloop_apiserver kubeloop_daemon_malloc)
 kubeloop_program(scheduler kubeloop_scheduler kubeloop_daemon_malloc)
 kubeloop_program(controller-manager kubeloop_controller_manager kubeloop_daemon_malloc)

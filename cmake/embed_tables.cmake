@@ -26,14 +26,6 @@ embed_tables(kubeloop_api libs/api/schema/tables/*.schema libs/api/schema/table_
 embed_tables(kubeloop_api libs/api/flags/*.table libs/api/flags/feature_gates.hpp kubeloop::api GateTable embedded_gates)
 embed_tables(kubeloop_os libs/os/images/tables/*.images libs/os/images/catalogue.hpp
              kubeloop::kubelet_sim EmbeddedImages embedded_images)
-embed_tables(kubeloop_kubelet_sim kubelet-sim/programs/console/*.files kubelet-sim/programs/console/node_files.hpp
-             kubeloop::kubelet_sim EmbeddedNodeFiles embedded_node_files)
-embed_tables(kubeloop_kubelet_sim kubelet-sim/programs/addons/manifests/*.yaml kubelet-sim/programs/kubeadm/addons.hpp
-             kubeloop::kubelet_sim::kubeadm EmbeddedAddon embedded_addons)
-embed_tables(kubeloop_kubelet_sim kubelet-sim/programs/kubectl/*.help kubelet-sim/programs/kubectl/help.hpp
-             kubeloop::kubelet_sim::kubectl EmbeddedHelp embedded_kubectl_help)
-embed_tables(kubeloop_kubelet_sim kubelet-sim/programs/helm/*.chart kubelet-sim/programs/helm/commands.hpp
-             kubeloop::kubelet_sim::helm EmbeddedChart embedded_charts)
 embed_tables(kubeloop_scheduler scheduler/config/*.schema scheduler/config/configuration.hpp kubeloop::scheduler
              NamedTable configuration_tables)
 embed_tables(kubeloop_apiserver apiserver/authorization/tables/*.roles apiserver/authorization/default_policy.hpp

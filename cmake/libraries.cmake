@@ -10,18 +10,25 @@ if(KUBELOOP_HOT_FILES)
 endif()
 
 # Inlining strings and containers takes a quarter of the compiler's time. It pays in what every request and pod passes.
-set(fully_inlined libs/base libs/http libs/api libs/client apiserver scheduler controller-manager kubelet-sim)
+set(fully_inlined libs/base libs/http libs/api libs/client apiserver scheduler controller-manager kubelet-sim
+                  features/toolbox)
 if(KUBELOOP_OPTIMISE AND CMAKE_CXX_COMPILER_ID MATCHES Clang AND NOT KUBELOOP_PROFILE)
   set(little_inlining "SHELL:-mllvm -inline-threshold=20 -mllvm -inlinehint-threshold=20"
                       "SHELL:-mllvm -inline-cold-callsite-threshold=0")
 endif()
 
-# kubeloop_library(name path dependencies...): one .cpp file, or those in a directory, except main.cpp and the files of
-# earlier libraries. The first dependency provides the precompiled header.
+# kubeloop_library(name path dependencies...): one .cpp file, or those in a directory, except main.cpp, a feature's
+# commands, and the files of earlier libraries. `path` may be a list.
+# The first dependency provides the precompiled header.
 function(kubeloop_library name path dependency)
   set(sources ${CMAKE_SOURCE_DIR}/${path})
-  if(IS_DIRECTORY ${sources})
-    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${path}/*.cpp)
+  if(NOT path MATCHES "\\.cpp$")
+    list(TRANSFORM path REPLACE "(.+)" "${CMAKE_SOURCE_DIR}/\\1/*.cpp" OUTPUT_VARIABLE patterns)
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
+  endif()
+  list(GET path 0 path)
+  if(path MATCHES "^features/[a-z]+$")
+    list(FILTER sources EXCLUDE REGEX "/${path}/commands/")
   endif()
   get_property(taken GLOBAL PROPERTY KUBELOOP_SOURCES)
   list(REMOVE_ITEM sources ${CMAKE_SOURCE_DIR}/${path}/main.cpp ${taken})
@@ -91,6 +98,15 @@ endfunction()
 # code with the precompiled header of the first. Where several objects have a copy of a template, the linker takes the
 # first, so the hot objects come before all others. kubeloop_mistakes replaces the units with planted mistakes.
 function(kubeloop_link program kind)
+  # TEMPORARY
+  kubeloop_libraries_below(libraries ${ARGN})
+  if(kubeloop_cli IN_LIST libraries)
+    list(APPEND ARGN kubeloop_feature_commands)
+  elseif(kubeloop_clusters IN_LIST libraries)
+    list(APPEND ARGN kubeloop_labs)
+  elseif(kubeloop_kubelet_sim IN_LIST libraries)
+    list(APPEND ARGN kubeloop_toolbox)
+  endif()
   target_link_libraries(${program} PRIVATE ${ARGN})
   kubeloop_compile(${program} ${kind} ${ARGV2})
   kubeloop_libraries_below(libraries ${ARGN})

@@ -1,15 +1,16 @@
 # The engine of the playground: bin/engine.wasm, and bin/engine.mjs, which loads it in a Worker or in Node.js.
 # docs/decisions/0020-the-playground.md explains the options.
-kubeloop_library(kubeloop_playground playground kubeloop_lab_runner)
+kubeloop_library(kubeloop_playground features/playground kubeloop_labs)
 kubeloop_embed(kubeloop_playground built_in "the labs, questions and scenarios" labs/* questions/* scenarios/*)
 
 # These matter less for speed than the API server and its libraries, and -Oz makes them a quarter smaller.
-foreach(library os cel scheduler controller_manager kubelet_sim clusters scenario_runner lab_runner playground)
+foreach(library os cel scheduler controller_manager kubelet_sim clusters scenario_runner python toolbox static_pods web
+                manifests scheduling labs playground)
   target_compile_options(kubeloop_${library} PRIVATE -Oz)
 endforeach()
 
 add_executable(engine $<TARGET_OBJECTS:kubeloop_playground>)
-target_link_libraries(engine PRIVATE kubeloop_lab_runner)
+target_link_libraries(engine PRIVATE kubeloop_labs)
 # The linker takes the first copy of a template, which should be a fast one.
 foreach(library base http api apiserver)
   target_link_options(engine PRIVATE $<TARGET_OBJECTS:kubeloop_${library}>)

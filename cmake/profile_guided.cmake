@@ -8,12 +8,12 @@ endif()
 set(optimised_paths
     libs/base/ libs/http/ libs/api/ libs/client/ apiserver/ scheduler/ controller-manager/
     kubelet-sim/[^/]*$ kubelet-sim/kubelet/ kubelet-sim/runtime/ kubelet-sim/traffic/
-    clusters/cluster/ clusters/flow/ clusters/import/ clusters/observe/ clusters/spec/
+    clusters/cluster/ clusters/flow/ features/scheduling/import/ clusters/observe/ clusters/spec/
     scenario-runner/checks/ scenario-runner/run/ scenario-runner/steps/ scenario-runner/views/moments/
-    scenario-runner/views/story/ scenario-runner/scheduling/replay/ scenario-runner/scheduling/whatif/)
+    scenario-runner/views/story/ features/scheduling/replay/ features/scheduling/whatif/)
 list(JOIN optimised_paths "|" pattern)
 file(GLOB_RECURSE KUBELOOP_MORE_HOT_FILES RELATIVE ${CMAKE_SOURCE_DIR} libs/*.cpp apiserver/*.cpp scheduler/*.cpp
-     controller-manager/*.cpp kubelet-sim/*.cpp clusters/*.cpp scenario-runner/*.cpp)
+     controller-manager/*.cpp kubelet-sim/*.cpp clusters/*.cpp scenario-runner/*.cpp features/*.cpp)
 list(FILTER KUBELOOP_MORE_HOT_FILES INCLUDE REGEX "^(${pattern})")
 
 # A profile names a file-local function by the path of its unit. Without this, that path would have the build directory

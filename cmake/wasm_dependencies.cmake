@@ -2,7 +2,7 @@
 set(KUBELOOP_HEADER_FOLDERS ${KUBELOOP_WASM_LIBRARIES}/include)
 include_directories(SYSTEM ${KUBELOOP_HEADER_FOLDERS})
 add_compile_definitions(BOOST_HAS_PTHREADS FMT_HEADER_ONLY SPDLOG_FMT_EXTERNAL)
-add_compile_options(-Wno-unused-command-line-argument -includeplayground/platform/libcxx_gaps.hpp)
+add_compile_options(-Wno-unused-command-line-argument -includefeatures/playground/platform/libcxx_gaps.hpp)
 
 # Every byte is downloaded, so all code is optimised for size; some more so in playground.cmake.
 add_compile_options(-Os)
@@ -30,7 +30,9 @@ endforeach()
 # Matches the sources that need Linux. The linker fails if the engine can reach a function of theirs.
 set(native_paths
     libs/base/processes libs/os/kernel/fiber
-    clusters/envtest/ clusters/launcher/process clusters/programs/
-    scenario-runner/manifests/find/ scenario-runner/manifests/render/ scenario-runner/manifests/check/
-    scenario-runner/sweep/ scenario-runner/scheduling/)
+    features/operators/ features/[a-z]*/commands/ clusters/launcher/process clusters/programs/
+    features/manifests/find/ features/manifests/render/ features/manifests/check/
+    scenario-runner/sweep/ scenario-runner/language/path_contents
+    features/scheduling/batch/ features/scheduling/cases/ features/scheduling/regression/ features/scheduling/replay/
+    features/scheduling/whatif/)
 list(JOIN native_paths "|" KUBELOOP_NATIVE_ONLY)

@@ -9,6 +9,8 @@
 #include <nlohmann/json.hpp>
 #include <unordered_map>
 
+#include "features/toolbox/console/machine.hpp"
+#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/kubelet/metrics/node_pages.hpp"
 #include "kubelet-sim/kubelet/node/node_agent.hpp"
 #include "kubelet-sim/kubelet/node/pod_certificates.hpp"
@@ -16,8 +18,6 @@
 #include "kubelet-sim/kubelet/node/token_request.hpp"
 #include "kubelet-sim/object_watch.hpp"
 #include "kubelet-sim/persistence.hpp"
-#include "kubelet-sim/programs/console/machine.hpp"
-#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/traffic/api_gateway.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"

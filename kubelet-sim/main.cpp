@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <memory>
 
+#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/persistence.hpp"
-#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/rotating_transport.hpp"
 #include "kubelet-sim/runtime/snapshot.hpp"
 #include "libs/base/processes.hpp"

@@ -1,8 +1,8 @@
 // The nodes that kubelet-sim begins with (Options in kubelet_sim.hpp).
 #include <fmt/format.h>
 
+#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 
 namespace kubeloop::kubelet_sim {
 

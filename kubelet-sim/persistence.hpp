@@ -4,7 +4,7 @@
 #pragma once
 #include <future>
 
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 #include "kubelet-sim/runtime/saved_records.hpp"
 #include "libs/base/env.hpp"
 

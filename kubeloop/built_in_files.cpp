@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "clusters/launcher/cluster_directory.hpp"
-#include "lab-runner/attempt.hpp"
+#include "features/labs/attempt.hpp"
 
 namespace kubeloop::cli {
 namespace {

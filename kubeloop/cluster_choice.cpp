@@ -8,8 +8,8 @@
 #include "clusters/flow/flow_record.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
+#include "features/labs/attempt.hpp"
 #include "kubeloop/command_runtime.hpp"
-#include "lab-runner/attempt.hpp"
 #include "libs/base/cancellable.hpp"
 
 namespace kubeloop::cli {

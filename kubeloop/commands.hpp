@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "clusters/launcher/store_options.hpp"
+#include "features/manifests/options.hpp"
 #include "libs/base/command_line.hpp"
-#include "scenario-runner/manifests/options.hpp"
 #include "scenario-runner/views/questions/why.hpp"
 #include "scheduler/explain/question.hpp"
 

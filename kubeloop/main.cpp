@@ -3,11 +3,11 @@
 #include <cstdio>
 #include <string_view>
 
+#include "features/labs/commands/exam_rules.hpp"
 #include "kubeloop/about/help_screens.hpp"
 #include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/former_names.hpp"
 #include "kubeloop/habits.hpp"
-#include "kubeloop/learn/exam_rules.hpp"
 #include "kubeloop/options.hpp"
 #include "kubeloop/output_rules.hpp"
 #include "kubeloop/results/confidential_values.hpp"

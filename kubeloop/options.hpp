@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
+#include "features/operators/commands/envtest.hpp"
+#include "features/operators/commands/fault.hpp"
+#include "features/web/commands/ui.hpp"
 #include "kubeloop/cluster/balance.hpp"
 #include "kubeloop/cluster/snapshot.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/inspect/export_logs.hpp"
-#include "kubeloop/operator/envtest.hpp"
-#include "kubeloop/operator/fault.hpp"
-#include "kubeloop/run/ui.hpp"
 #include "libs/base/command_line.hpp"
 
 namespace kubeloop::cli {

@@ -4,7 +4,7 @@
 
 # ./check leaves these suites to CI, which runs them if their inputs have changed: they take long, or need what
 # `tools/install_packages --ci` installs.
-set(left_to_ci e2e/html_page stage/diagnosis stage/live stage/recording stage/sharing stage/story
+set(left_to_ci e2e/html_page web/diagnosis web/live web/recording web/sharing web/story
                tools/benchmark tools/coverage tools/lint e2e/beside_kubectl e2e/kubectl_reading e2e/kubectl_writing
                persistence/crash_life persistence/crash_snapshots persistence/crash_labs persistence/crash_upgrades)
 
@@ -88,7 +88,8 @@ kubeloop_test(kubelet-sim kubeloop_kubelet_sim kubeloop_apiserver kubeloop_sim_l
 kubeloop_test(contract kubeloop_client kubeloop_apiserver kubeloop_power_loss kubeloop_sim_loop)
 kubeloop_long_test(clusters kubeloop_clusters)
 kubeloop_long_test(scenario-runner kubeloop_scenario_runner)
-kubeloop_test(lab-runner kubeloop_lab_runner)
+kubeloop_test(labs kubeloop_labs)
+kubeloop_test(operators kubeloop_operators)
 kubeloop_test(kubeloop kubeloop_cli)
 target_sources(test_kubeloop PRIVATE scenario-runner/json_schema.cpp)
 kubeloop_long_test(simulation kubeloop_scenario_runner kubeloop_malloc kubeloop_mistakes)
@@ -145,7 +146,7 @@ endif()
 
 # kubeloop_script_test(suite [FILE file] [ARGS arguments...] [ENVIRONMENT variables...]): a suite in Python that runs the
 # programs. Its file is <suite>_test.py, unless another is named. A long suite runs in parts: SUITE, SUITE/2 and SUITE/3.
-set(long_suites diagnosis e2e/programs persistence/restart released/formats scheduling/whatif)
+set(long_suites manifests/diagnosis e2e/programs persistence/restart released/formats scheduling/whatif)
 set(python_tests ${Python3_EXECUTABLE} -B -W ignore)
 function(kubeloop_script_test suite)
   cmake_parse_arguments(PARSE_ARGV 1 "" "" FILE "ARGS;ENVIRONMENT")
@@ -165,10 +166,10 @@ function(kubeloop_script_test suite)
 endfunction()
 
 # `./check GROUP` builds the target test_GROUP.
-foreach(group authentication diagnosis etcd_store labs persistence released scheduling stage tools)
+foreach(group authentication etcd_store manifests persistence released scheduling tools web)
   add_custom_target(test_${group})
 endforeach()
-foreach(group authentication diagnosis etcd etcd_store labs os persistence released scheduling stage)
+foreach(group authentication etcd etcd_store labs manifests os persistence released scheduling web)
   add_dependencies(test_${group} apiserver scheduler controller-manager kubelet-sim kubeloop)
 endforeach()
 
@@ -186,19 +187,19 @@ foreach(suite IN LISTS suites)
   kubeloop_script_test(${suite})
 endforeach()
 kubeloop_script_test(scheduling/mutants ARGS Configurations)
-kubeloop_script_test(diagnosis FILE diagnosis/diagnosis_test.py)
-kubeloop_script_test(diagnosis/places)
-kubeloop_script_test(diagnosis/findings)
-kubeloop_script_test(diagnosis/deploy)
-kubeloop_script_test(diagnosis/references)
-kubeloop_script_test(diagnosis/provided)
+kubeloop_script_test(manifests/diagnosis)
+kubeloop_script_test(manifests/places)
+kubeloop_script_test(manifests/findings)
+kubeloop_script_test(manifests/deploy)
+kubeloop_script_test(manifests/references)
+kubeloop_script_test(manifests/provided)
 
 add_test(NAME authentication COMMAND ${python_tests} -m unittest credentials_test hostile_test)
 set_tests_properties(authentication PROPERTIES LABELS e2e ENVIRONMENT
                      "APISERVER=$<TARGET_FILE:apiserver>;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/authentication")
 
-add_test(NAME stage/model COMMAND node --test ${CMAKE_CURRENT_SOURCE_DIR}/stage/model_test.mjs)
-foreach(suite stage/diagnosis stage/recording stage/live stage/sharing stage/story)
+add_test(NAME web/model COMMAND node --test ${CMAKE_CURRENT_SOURCE_DIR}/web/model_test.mjs)
+foreach(suite web/diagnosis web/recording web/live web/sharing web/story)
   kubeloop_script_test(${suite} ENVIRONMENT SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots)
 endforeach()
 

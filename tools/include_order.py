@@ -7,6 +7,7 @@ import re
 API = ["libs/base", "libs/http", "libs/api"]
 CLIENT = [*API, "libs/client", "libs/cel"]
 COMPONENTS = [*CLIENT, "libs/etcd", "libs/os", "apiserver", "scheduler", "controller-manager", "kubelet-sim"]
+CORE = [*COMPONENTS, "clusters", "scenario-runner", "kubeloop"]
 
 # Each library, and the others that it may include. None: all.
 LAYERS: dict[str, list[str] | None] = {
@@ -24,25 +25,33 @@ LAYERS: dict[str, list[str] | None] = {
     "kubelet-sim": [*CLIENT, "libs/os"],
     "clusters": COMPONENTS,
     "scenario-runner": [*COMPONENTS, "clusters"],
-    "lab-runner": [*CLIENT, "libs/os", "kubelet-sim", "apiserver", "clusters", "scenario-runner"],
-    "kubeloop": [*COMPONENTS, "clusters", "scenario-runner", "lab-runner"],
-    "playground": [*COMPONENTS, "clusters", "scenario-runner", "lab-runner", "kubeloop"],  # only its embedded files
+    "kubeloop": CORE[:-1],
+    "features/toolbox": CORE,
+    "features/web": CORE,
+    "features/operators": [*CORE, "features/toolbox"],
+    "features/manifests": [*CORE, "features/toolbox", "features/web"],
+    "features/scheduling": [*CORE, "features/toolbox", "features/web", "features/manifests"],
+    "features/labs": [*CORE, "features/toolbox", "features/web", "features/manifests", "features/scheduling"],
+    "features/playground": [*CORE, "features/toolbox", "features/web", "features/manifests", "features/scheduling",
+                            "features/labs"],
     "tests": None,
 }
 
 # The subdirectories of a directory. Each may include only those before it. Where no order is given, any will do, as
 # long as there is no cycle.
 INNER_ORDER = {
-    "libs/os": "archive images kernel terminal shell commands python",
+    "libs/os": "archive images kernel terminal shell commands",
     "apiserver": "request kinds storage hub authentication authorization audit fairness admission registry system "
                  "aggregation endpoints faults filters server",
     "apiserver/kinds": "strategies printers custom",
     "controller-manager": "framework controllers",
     "kubelet-sim": "runtime traffic kubelet programs",
-    "kubelet-sim/programs": "clients servers console kubectl helm docker security addons test-images control-plane kubeadm",
-    "clusters": "spec flow import launcher balancer envtest faults observe cluster programs schedulers",
-    "scenario-runner": "language lint checks diagnosis steps views run sweep manifests scheduling",
-    "scenario-runner/manifests": "provided find render references install report check",
+    "kubelet-sim/programs": "clients servers",
+    "clusters": "spec flow launcher balancer faults observe cluster programs",
+    "scenario-runner": "language lint checks diagnosis steps views run sweep",
+    "features/toolbox": "python console kubectl helm docker security addons test-images control-plane kubeadm "
+                        "static-pods commands",
+    "features/manifests": "provided find render references install report check commands",
 }
 
 INCLUDE = re.compile(r'\s*#\s*include\s*["<]([^">]+)[">]')

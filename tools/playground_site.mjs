@@ -9,12 +9,12 @@ import path from 'node:path';
 import {pathToFileURL} from 'node:url';
 import {gzipSync} from 'node:zlib';
 
-import {startModule} from '../playground/page/module.js';
-import {OTHER_TOPIC, TOPICS} from '../playground/page/topics.js';
+import {startModule} from '../features/playground/page/module.js';
+import {OTHER_TOPIC, TOPICS} from '../features/playground/page/topics.js';
 
 const [built, cache, output] = process.argv.slice(2);
 const checkout = path.join(import.meta.dirname, '..');
-const page = path.join(checkout, 'playground/page');
+const page = path.join(checkout, 'features/playground/page');
 const esbuild = createRequire(page + '/')('esbuild');
 const read = (...parts) => fs.readFileSync(path.join(...parts), 'utf8');
 const filesIn = (folder) =>
@@ -36,15 +36,15 @@ function bundle(name) {
 }
 
 function styles() {
-  const views = path.join(checkout, 'scenario-runner/views');
-  const xterm = path.join(checkout, 'playground/node_modules/@xterm/xterm/css/xterm.css');
+  const views = path.join(checkout, 'features/web');
+  const xterm = path.join(checkout, 'features/playground/node_modules/@xterm/xterm/css/xterm.css');
   const files = [views + '/report/page/page.css', ...filesIn(views + '/stage/page/style'), xterm, page + '/style.css'];
   files.push(page + '/saved_work.css');
   return files.map((file) => read(file)).join('\n');
 }
 
 function notices() {
-  const locked = Object.entries(JSON.parse(read(checkout, 'playground/package-lock.json')).packages);
+  const locked = Object.entries(JSON.parse(read(checkout, 'features/playground/package-lock.json')).packages);
   const ofPackages = locked
     .filter(([folder, about]) => folder && !about.dev)
     .map(([folder]) => {
@@ -93,14 +93,14 @@ function editableText(file) {
 
 /**
  * @param {{name: string, question: string, path: string}[]} scenarios
- * @returns {import('../playground/page/types.js').ScenarioEntry[]}
+ * @returns {import('../features/playground/page/types.js').ScenarioEntry[]}
  */
 function byTopic(scenarios) {
   const topics = new Map(
     Object.entries(TOPICS).flatMap(([topic, all]) => all.split(/\s+/).map((name) => [name, topic])));
   return [...new Set([...topics.keys(), ...scenarios.map(({name}) => name)])].map((name) => {
     const scenario = scenarios.find((each) => each.name === name);
-    if (!scenario) throw new Error(`playground/page/topics.js names ${name}, which is no scenario in virtual time`);
+    if (!scenario) throw new Error(`features/playground/page/topics.js names ${name}, which is no scenario in virtual time`);
     const topic = topics.get(name) ?? OTHER_TOPIC;
     return {name, topic, question: scenario.question, text: editableText(scenario.path)};
   });

@@ -14,8 +14,8 @@
 #include <nlohmann/json.hpp>
 
 #include "clusters/launcher/moved_state.hpp"
-#include "kubelet-sim/programs/control-plane/local_daemons.hpp"
-#include "kubelet-sim/programs/control-plane/release_mark.hpp"
+#include "features/toolbox/control-plane/local_daemons.hpp"
+#include "features/toolbox/control-plane/release_mark.hpp"
 #include "libs/base/printable.hpp"
 
 namespace kubeloop::simulator {

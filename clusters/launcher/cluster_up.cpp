@@ -10,7 +10,6 @@
 #include <filesystem>
 #include <set>
 
-#include "clusters/import/import.hpp"
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/cluster_snapshot.hpp"
 #include "clusters/launcher/credentials.hpp"
@@ -23,7 +22,8 @@
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/program_launch.hpp"
 #include "clusters/spec/scaling_pools.hpp"
-#include "kubelet-sim/programs/control-plane/release_mark.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/toolbox/control-plane/release_mark.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -7,8 +7,8 @@
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/running_cluster.hpp"
 #include "clusters/spec/kubeadm_objects.hpp"
+#include "features/toolbox/control-plane/local_daemons.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "kubelet-sim/programs/control-plane/local_daemons.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -43,7 +43,7 @@ struct NodePool {
 // Name without leading dashes, and value: {"node-monitor-period", "1s"}.
 using Flag = std::pair<std::string, std::string>;
 
-// A scheduler that is a program of its own (clusters/schedulers/).
+// A scheduler that is a program of its own (features/scheduling/schedulers/).
 struct SchedulerCommand {
   std::string line;             // its words, quoted as in a shell; "" = there is none
   std::string folder = ".";     // in which it runs
@@ -58,7 +58,7 @@ struct ComponentSetup {
   SchedulerCommand program;  // scheduler only: decides in its place
 };
 
-// The objects of another cluster, with which this one begins (clusters/import/).
+// The objects of another cluster, with which this one begins (features/scheduling/import/).
 struct StateFile {
   std::string path;                   // "" = the cluster begins empty
   std::set<std::string> rescheduled;  // the pods of these schedulers begin without a node

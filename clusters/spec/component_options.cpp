@@ -8,7 +8,7 @@
 #include "apiserver/admission/options.hpp"
 #include "clusters/spec/scaling_pools.hpp"
 #include "controller-manager/framework/options.hpp"
-#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
+#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
 #include "libs/base/user_file.hpp"

@@ -1,4 +1,4 @@
-// Creates the objects of kubelet-sim/programs/kubeadm/, and asks whether their pods are ready.
+// Creates the objects of features/toolbox/kubeadm/, and asks whether their pods are ready.
 #include "clusters/spec/kubeadm_objects.hpp"
 
 #include <nlohmann/json.hpp>

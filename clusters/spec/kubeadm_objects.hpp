@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-#include "kubelet-sim/programs/kubeadm/install.hpp"
+#include "features/toolbox/kubeadm/install.hpp"
 #include "libs/client/api_client.hpp"
 
 namespace kubeloop::simulator {

@@ -1,19 +1,19 @@
 // Begins, finds and ends attempts at labs: their files and their processes.
-#include "lab-runner/attempt.hpp"
+#include "features/labs/attempt.hpp"
 
 #include <fmt/format.h>
 
 #include <csignal>
 #include <filesystem>
 
-#include "clusters/import/import.hpp"
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/moved_state.hpp"
-#include "lab-runner/daemons/daemon_lab.hpp"
-#include "lab-runner/daemons/handover.hpp"
-#include "lab-runner/node_console.hpp"
-#include "lab-runner/steps.hpp"
+#include "features/labs/daemons/daemon_lab.hpp"
+#include "features/labs/daemons/handover.hpp"
+#include "features/labs/node_console.hpp"
+#include "features/labs/steps.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/client/api_client.hpp"
 

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "clusters/launcher/cluster_directory.hpp"
-#include "lab-runner/lab.hpp"
-#include "lab-runner/results/results.hpp"
+#include "features/labs/lab.hpp"
+#include "features/labs/results/results.hpp"
 #include "libs/base/env.hpp"
 
 namespace kubeloop::lab {

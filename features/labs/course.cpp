@@ -1,5 +1,5 @@
 // Orders the labs of directories by their structure.json, and tells labs of one name apart.
-#include "lab-runner/course.hpp"
+#include "features/labs/course.hpp"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <set>
 
-#include "lab-runner/killercoda/scenario.hpp"
-#include "lab-runner/lab.hpp"
+#include "features/labs/killercoda/scenario.hpp"
+#include "features/labs/lab.hpp"
 #include "libs/api/codec/json_file.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"

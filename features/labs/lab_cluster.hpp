@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "lab-runner/attempt.hpp"
+#include "features/labs/attempt.hpp"
 #include "libs/http/transport.hpp"
 #include "scenario-runner/checks/ask_containers.hpp"
 

@@ -1,12 +1,12 @@
 // Turns scripts and files into calls of a node's console. They travel as input, so that they leave no trace there.
-#include "lab-runner/node_console.hpp"
+#include "features/labs/node_console.hpp"
 
 #include <fmt/format.h>
 
 #include <set>
 
-#include "lab-runner/grading/health/health_reader.hpp"
-#include "lab-runner/grading/node_files.hpp"
+#include "features/labs/grading/health/health_reader.hpp"
+#include "features/labs/grading/node_files.hpp"
 #include "scenario-runner/language/text_check.hpp"
 
 namespace kubeloop::lab {

@@ -3,7 +3,7 @@
 #pragma once
 #include <string>
 
-#include "lab-runner/lab_cluster.hpp"
+#include "features/labs/lab_cluster.hpp"
 
 namespace kubeloop::lab {
 

@@ -1,12 +1,12 @@
 // Says which checks count in a step, and moves an attempt from step to step.
-#include "lab-runner/steps.hpp"
+#include "features/labs/steps.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "lab-runner/node_console.hpp"
-#include "lab-runner/trials/trial.hpp"
+#include "features/labs/node_console.hpp"
+#include "features/labs/trials/trial.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/text_check.hpp"
 

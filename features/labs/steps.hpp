@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "lab-runner/lab_cluster.hpp"
+#include "features/labs/lab_cluster.hpp"
 
 namespace kubeloop::lab {
 

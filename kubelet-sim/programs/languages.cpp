@@ -5,12 +5,12 @@
 #include <array>
 #include <charconv>
 
+#include "features/toolbox/python/python.hpp"
 #include "kubelet-sim/programs/clients/databases.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/commands/guessed_code.hpp"
-#include "libs/os/python/python.hpp"
 #include "libs/os/shell/commands.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <unordered_map>
 
-#include "kubelet-sim/programs/console/sudoers.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/control-plane/etcdctl.hpp"
-#include "kubelet-sim/programs/control-plane/server_tls.hpp"
-#include "kubelet-sim/programs/kubeadm/node_programs.hpp"
+#include "features/toolbox/console/sudoers.hpp"
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/control-plane/etcdctl.hpp"
+#include "features/toolbox/control-plane/server_tls.hpp"
+#include "features/toolbox/kubeadm/node_programs.hpp"
 #include "kubelet-sim/programs/node_support.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/base/text.hpp"

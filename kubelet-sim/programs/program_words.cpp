@@ -1,8 +1,8 @@
 // Completes the arguments of programs: their verbs, units and nodes. kubectl is asked itself.
 #include <algorithm>
 
+#include "features/toolbox/kubectl/completion.hpp"
 #include "kubelet-sim/programs/clients/clients.hpp"
-#include "kubelet-sim/programs/kubectl/completion.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/prompt.hpp"

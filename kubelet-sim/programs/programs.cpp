@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <array>
 
-#include "kubelet-sim/programs/addons/network_addons.hpp"
+#include "features/toolbox/addons/network_addons.hpp"
+#include "features/toolbox/control-plane/pod_scheduler.hpp"
+#include "features/toolbox/control-plane/programs.hpp"
 #include "kubelet-sim/programs/clients/databases.hpp"
-#include "kubelet-sim/programs/control-plane/pod_scheduler.hpp"
-#include "kubelet-sim/programs/control-plane/programs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/api/quantity.hpp"

@@ -6,10 +6,10 @@
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
+#include "features/labs/results/results.hpp"
 #include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "lab-runner/results/results.hpp"
 #include "libs/api/codec/yaml.hpp"
 
 namespace kubeloop::cli {

@@ -9,10 +9,10 @@
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/restore_journal.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
+#include "features/labs/attempt.hpp"
 #include "kubeloop/cluster/owner.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "lab-runner/attempt.hpp"
 
 namespace kubeloop::cli {
 namespace {

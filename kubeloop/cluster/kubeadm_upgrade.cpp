@@ -5,8 +5,8 @@
 
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/credentials.hpp"
+#include "features/labs/daemons/daemon_lab.hpp"
 #include "kubelet-sim/runtime/control_plane.hpp"
-#include "lab-runner/daemons/daemon_lab.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/task_group.hpp"

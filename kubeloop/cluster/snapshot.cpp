@@ -7,10 +7,10 @@
 #include "clusters/launcher/cluster_snapshot.hpp"
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/restore_journal.hpp"
+#include "features/labs/attempt.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/options.hpp"
 #include "kubeloop/results/result_file.hpp"
-#include "lab-runner/attempt.hpp"
 
 namespace kubeloop::cli {
 namespace {

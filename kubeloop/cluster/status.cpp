@@ -16,10 +16,10 @@
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/restore_journal.hpp"
 #include "clusters/spec/component_options.hpp"
+#include "features/labs/attempt.hpp"
 #include "kubeloop/cluster/kubeadm_upgrade.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "lab-runner/attempt.hpp"
 #include "libs/base/printable.hpp"
 
 namespace kubeloop::cli {

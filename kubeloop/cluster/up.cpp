@@ -16,13 +16,13 @@
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
 #include "clusters/spec/component_options.hpp"
+#include "features/labs/attempt.hpp"
 #include "kubeloop/cluster/kubeadm_upgrade.hpp"
 #include "kubeloop/cluster/owner.hpp"
 #include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/run/run.hpp"
-#include "lab-runner/attempt.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -7,8 +7,8 @@
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/base/text.hpp"
+#include "scenario-runner/views/questions/answers.hpp"
 #include "scenario-runner/views/questions/workload.hpp"
-#include "scenario-runner/views/ui/answers.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -6,17 +6,17 @@
 #include <cstdio>
 #include <filesystem>
 
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/parsing/lint_files.hpp"
+#include "features/manifests/provided/project_file.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/editor_schemas.hpp"
-#include "kubeloop/lab_commands.hpp"
 #include "kubeloop/run/path_advice.hpp"
-#include "lab-runner/parsing/lint_files.hpp"
 #include "libs/base/printable.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/lint.hpp"
-#include "scenario-runner/manifests/provided/project_file.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/find/path_contents.hpp"
+#include "scenario-runner/language/path_contents.hpp"
 
 namespace kubeloop::cli {
 

@@ -6,12 +6,12 @@
 #include <cstring>
 
 #include "clusters/spec/component_options.hpp"
+#include "features/web/commands/ui.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/run/play.hpp"
 #include "kubeloop/run/run.hpp"
-#include "kubeloop/run/ui.hpp"
 #include "kubeloop/story_output.hpp"
 #include "libs/base/real_clock.hpp"
 #include "scenario-runner/language/workload.hpp"

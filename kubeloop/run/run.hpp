@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
+#include "features/manifests/report/repository_report.hpp"
+#include "features/manifests/request.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/results/reports.hpp"
 #include "libs/base/result.hpp"
 #include "scenario-runner/language/scenario.hpp"
-#include "scenario-runner/manifests/report/repository_report.hpp"
-#include "scenario-runner/manifests/request.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::cli {

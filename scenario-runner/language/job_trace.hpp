@@ -36,7 +36,7 @@ struct JobTrace {
   std::vector<std::string> ignored_columns;  // of the file
   GroupKind groups = GroupKind::kNone;
   bool is_for_kueue = false;  // Jobs are created suspended, with Kueue's labels
-  // See Pace in clusters/schedulers/paced_programs.hpp. Absent: what suits the programs.
+  // See Pace in features/scheduling/schedulers/paced_programs.hpp. Absent: what suits the programs.
   std::optional<Duration> quiet;
   std::optional<Duration> requeue_delay;
 };

@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "clusters/flow/input_observer.hpp"
-#include "kubelet-sim/programs/kubectl/command_line.hpp"
+#include "features/toolbox/kubectl/command_line.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"

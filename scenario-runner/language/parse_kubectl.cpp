@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "clusters/spec/program_launch.hpp"
-#include "kubelet-sim/programs/kubectl/command_line.hpp"
+#include "features/toolbox/kubectl/command_line.hpp"
 #include "kubelet-sim/programs/node_support.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"

@@ -1,11 +1,12 @@
 // Applies the rule of path_contents.hpp. To tell a scenario's own manifests from others, it looks for their names in
 // the scenarios.
-#include "scenario-runner/manifests/find/path_contents.hpp"
+#include "scenario-runner/language/path_contents.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <set>
 
+#include "features/manifests/provided/project_file.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
@@ -13,7 +14,6 @@
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/matrix.hpp"
 #include "scenario-runner/language/scenario_folders.hpp"
-#include "scenario-runner/manifests/provided/project_file.hpp"
 
 namespace kubeloop::simulator {
 namespace {

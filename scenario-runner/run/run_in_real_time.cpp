@@ -19,7 +19,7 @@
 #include "libs/base/task_group.hpp"
 #include "scenario-runner/language/workload.hpp"
 #include "scenario-runner/run/live_story.hpp"
-#include "scenario-runner/views/ui/answers.hpp"
+#include "scenario-runner/views/questions/answers.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-#include "clusters/import/import.hpp"
 #include "clusters/observe/observer.hpp"
-#include "clusters/schedulers/scheduler_program.hpp"
-#include "clusters/schedulers/verdicts.hpp"
 #include "clusters/sim_loop.hpp"
 #include "clusters/spec/component_options.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/schedulers/scheduler_program.hpp"
+#include "features/scheduling/schedulers/verdicts.hpp"
 #include "libs/base/invariant.hpp"
 #include "libs/base/printable.hpp"
 #include "scenario-runner/language/run_size.hpp"

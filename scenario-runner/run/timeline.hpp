@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "clusters/cluster/virtual_cluster.hpp"
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Runs the step `drain`: evicts the pods of a node as `kubectl drain` does. Declared in step_actions.hpp.
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/api/codec/object_parts.hpp"
 #include "scenario-runner/steps/step_actions.hpp"
 

@@ -1,4 +1,4 @@
-// What the steps ask of the installation of manifests. scenario-runner/manifests/install/ implements it.
+// What the steps ask of the installation of manifests. features/manifests/install/ implements it.
 #pragma once
 #include <memory>
 

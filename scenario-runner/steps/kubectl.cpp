@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <deque>
 
-#include "kubelet-sim/programs/kubectl/command_line.hpp"
+#include "features/toolbox/kubectl/command_line.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
 #include "libs/api/codec/json.hpp"

@@ -11,7 +11,7 @@ import statistics
 import sys
 import time
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "stage"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "web"))
 from stage_page import Home  # noqa: E402
 
 # Resolves with the time of the first frame that has the object.

@@ -140,7 +140,7 @@ def main():
     workloads.add_cached_tools_to_path()
     for work, writers in TRAINING.items():
         began = time.monotonic()
-        workloads.cpu_seconds(work, programs, [ROOT / "tests/manifests/workloads.yaml"])
+        workloads.cpu_seconds(work, programs, [ROOT / "tests/e2e/manifests/workloads.yaml"])
         if profiles:
             collect_profiles(profiles, work.__name__, writers)
         print(f"{work.__name__}: {time.monotonic() - began:.0f} s", flush=True)

@@ -135,7 +135,7 @@ def main():
     parser.add_argument("--programs", type=absolute, default=ROOT / "build/bin", help="with schedule_bench among them")
     parser.add_argument("--baseline", type=absolute, help="other programs, which take turns with those")
     parser.add_argument("--runs", type=int, default=1)
-    parser.add_argument("--manifests", type=absolute, nargs="+", default=[ROOT / "tests/manifests/workloads.yaml"])
+    parser.add_argument("--manifests", type=absolute, nargs="+", default=[ROOT / "tests/e2e/manifests/workloads.yaml"])
     options = parser.parse_args()
     if unknown := set(options.names) - set(WORKLOADS):
         parser.error(f"there is no workload {min(unknown)}; choose from: {', '.join(WORKLOADS)}")

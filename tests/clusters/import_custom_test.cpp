@@ -1,7 +1,7 @@
 // Tests what an import keeps of CustomResourceDefinitions and their objects.
 #include <doctest/doctest.h>
 
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,12 +1,12 @@
 // Compares what an import keeps with the schemas of the releases. Each kind and field that a release adds to the oldest
-// one fails here until it is in clusters/import/kept_fields.cpp, or in the list below of what scheduling does not read.
+// one fails here until it is in kept_fields.cpp, or in the list below of what scheduling does not read.
 #include <doctest/doctest.h>
 
 #include <set>
 #include <string>
 #include <string_view>
 
-#include "clusters/import/kept_fields.hpp"
+#include "features/scheduling/import/kept_fields.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/text.hpp"
 

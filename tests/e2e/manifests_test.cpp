@@ -1,4 +1,4 @@
-// Applies all of tests/manifests/ with the newest installed kubectl, in both ways, as people do again and again: the
+// Applies all of manifests/ with the newest installed kubectl, in both ways, as people do again and again: the
 // second time nothing may change, and `kubectl diff` finds nothing.
 #include <doctest/doctest.h>
 
@@ -85,7 +85,7 @@ std::string other_lines(const std::string& output, const std::string& ending) {
 
 void apply_twice(const std::string& kubectl, bool is_server_side) {
   const ManifestHub hub(kubectl);
-  const std::string folder = source_folder() + "/tests/manifests";
+  const std::string folder = source_folder() + "/tests/e2e/manifests";
   std::vector<std::string> apply = {"apply", "--validate=strict", "-f", folder};
   if (is_server_side) apply.emplace_back("--server-side");
   const auto first = hub.run(apply);

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Lets our API server and Kubernetes' take turns on one etcd: each must serve what the other has written.
 
-usage: same_data.py BIN_FOLDER KUBE_APISERVER [MANIFEST.yaml...]      (default: tests/manifests and definitions.yaml)
+usage: same_data.py BIN_FOLDER KUBE_APISERVER [MANIFEST.yaml...]      (default: tests/e2e/manifests and definitions.yaml)
 It runs in a network namespace with only loopback. Needs PyYAML, openssl, etcd, unshare and ip.
 For each direction and each encryption provider it checks that both servers serve the same objects with the same
 revisions, and accept them as updates. It also names those for which such an update is written. Kubernetes' server
@@ -85,7 +85,7 @@ def main():
     parser.add_argument("bin")
     parser.add_argument("kube_apiserver")
     parser.add_argument("manifests", nargs="*", type=pathlib.Path,
-                        default=[*sorted(HERE.parent.glob("manifests/*.yaml")), HERE / "definitions.yaml"])
+                        default=[*sorted(HERE.parent.glob("e2e/manifests/*.yaml")), HERE / "definitions.yaml"])
     parser.add_argument("--providers", default="aesgcm,aescbc")
     arguments = parser.parse_args()
     enter_own_network()

@@ -1,10 +1,10 @@
 // The configuration files of the kubelet and kubeadm, beside the verdicts of the real programs of v1.34.
-#include "kubelet-sim/programs/console/config_check.hpp"
+#include "features/toolbox/console/config_check.hpp"
 
 #include <fstream>
 
-#include "kubelet-sim/programs/console/config_containerd.hpp"
-#include "kubelet-sim/programs/console/kubelet_settings.hpp"
+#include "features/toolbox/console/config_containerd.hpp"
+#include "features/toolbox/console/kubelet_settings.hpp"
 #include "tests/kubelet-sim/node_shell.hpp"
 #include "tests/kubelet-sim/setup_world.hpp"
 #include "tests/support/command.hpp"

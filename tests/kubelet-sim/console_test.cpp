@@ -1,6 +1,6 @@
 // The console of a node: what its commands print, and what they do to the cluster.
+#include "features/toolbox/console/machine.hpp"
 #include "kubelet-sim/kubelet/requests/session.hpp"
-#include "kubelet-sim/programs/console/machine.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -1,7 +1,7 @@
 // The interpreter of Go templates. tests/e2e/kubectl_reading_test.py compares more of it with the real kubectl.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/programs/kubectl/go-template/template.hpp"
+#include "features/toolbox/kubectl/go-template/template.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::go_template {
 namespace {

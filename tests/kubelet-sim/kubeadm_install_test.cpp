@@ -1,9 +1,9 @@
 // The files with which a node of a kubeadm cluster begins, and what their certificates say.
 #include <doctest/doctest.h>
 
-#include "kubelet-sim/programs/console/installed_packages.hpp"
-#include "kubelet-sim/programs/kubeadm/pki.hpp"
-#include "kubelet-sim/programs/kubeadm/static_pods.hpp"
+#include "features/toolbox/console/installed_packages.hpp"
+#include "features/toolbox/kubeadm/pki.hpp"
+#include "features/toolbox/kubeadm/static_pods.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/issuing.hpp"
 

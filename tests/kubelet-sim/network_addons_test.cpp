@@ -2,7 +2,7 @@
 // tests/simulation/containers/kubeadm-*.yaml test what they do in a cluster.
 #include "kubelet-sim/traffic/corefile.hpp"
 
-#include "kubelet-sim/programs/kubeadm/addons.hpp"
+#include "features/toolbox/kubeadm/addons.hpp"
 #include "libs/os/images/mistakes.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 #include "tests/support/command.hpp"

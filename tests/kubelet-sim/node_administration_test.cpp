@@ -1,5 +1,5 @@
 // What the tasks of kubernetes.io do on a node: the kubelet's configuration and certificates, /proc, logs, iptables.
-#include "kubelet-sim/programs/console/kubelet_settings.hpp"
+#include "features/toolbox/console/kubelet_settings.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "tests/kubelet-sim/node_shell.hpp"
 #include "tests/kubelet-sim/setup_world.hpp"

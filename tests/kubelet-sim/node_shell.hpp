@@ -1,7 +1,7 @@
 // A cluster of two nodes in virtual time, with a shell on node-1: for scripts, or at a terminal.
 #pragma once
+#include "features/toolbox/console/machine.hpp"
 #include "kubelet-sim/kubelet/requests/session.hpp"
-#include "kubelet-sim/programs/console/machine.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -9,7 +9,7 @@ import re
 import subprocess
 import tempfile
 
-SCHEMAS = pathlib.Path(__file__).resolve().parents[2] / "kubelet-sim/programs/console/config_schemas.hpp"
+SCHEMAS = pathlib.Path(__file__).resolve().parents[2] / "features/toolbox/console/config_schemas.hpp"
 RIGHT = {"": "a", "b": False, "i": 1, "f": 0.5, "d": "1m", "x": None}
 WRONG = {"": 1, "b": "flase", "i": "1", "f": "1", "d": "soon", "x": None}
 

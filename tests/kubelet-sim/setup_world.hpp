@@ -1,8 +1,8 @@
 // A kubeadm cluster in virtual time, with a shell on each node.
 #pragma once
+#include "features/toolbox/console/machine.hpp"
+#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/kubelet/requests/session.hpp"
-#include "kubelet-sim/programs/console/machine.hpp"
-#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "libs/base/crypto/issuing.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 

@@ -1,8 +1,8 @@
 // Tests static pods: the mirror at the API server, and that the containers belong to the manifest on the node.
 #include <doctest/doctest.h>
 
+#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/kubelet/node/static_pods.hpp"
-#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 
 namespace kubeloop::kubelet_sim {

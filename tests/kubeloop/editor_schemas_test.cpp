@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 #include "scenario-runner/language/cluster_file.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/parse.hpp"

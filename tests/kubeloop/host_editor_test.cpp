@@ -1,5 +1,5 @@
 // What a node sends for the user's editor chooses neither a program, nor an argument, nor a path.
-#include "kubeloop/inspect/host_editor.hpp"
+#include "features/toolbox/commands/host_editor.hpp"
 
 #include <doctest/doctest.h>
 

@@ -3,11 +3,11 @@
 
 #include <filesystem>
 
-#include "lab-runner/contents/lab_contents.hpp"
-#include "lab-runner/learner/next_lab.hpp"
-#include "lab-runner/learner/standing.hpp"
-#include "lab-runner/results/class_report.hpp"
-#include "lab-runner/results/csv.hpp"
+#include "features/labs/contents/lab_contents.hpp"
+#include "features/labs/learner/next_lab.hpp"
+#include "features/labs/learner/standing.hpp"
+#include "features/labs/results/class_report.hpp"
+#include "features/labs/results/csv.hpp"
 #include "libs/base/whole_files.hpp"
 #include "tests/support/command.hpp"
 

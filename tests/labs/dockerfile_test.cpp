@@ -1,5 +1,5 @@
 // Tests how a Dockerfile is read for a lab's checks.
-#include "lab-runner/grading/dockerfile.hpp"
+#include "features/labs/grading/dockerfile.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // Tests the draw of exams, on the built-in labs and on generated sets of labs.
-#include "lab-runner/learner/exam_plan.hpp"
+#include "features/labs/learner/exam_plan.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>

@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "lab-runner/lab.hpp"
-#include "lab-runner/results/csv.hpp"
-#include "lab-runner/results/handed_in.hpp"
+#include "features/labs/lab.hpp"
+#include "features/labs/results/csv.hpp"
+#include "features/labs/results/handed_in.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::lab {

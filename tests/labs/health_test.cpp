@@ -1,12 +1,12 @@
 // Tests the constraint `keepHealthy`: how checks.yaml switches it on, and what it calls broken.
-#include "lab-runner/grading/health/health.hpp"
+#include "features/labs/grading/health/health.hpp"
 
 #include <doctest/doctest.h>
 
 #include <filesystem>
 #include <fstream>
 
-#include "lab-runner/grading/judge.hpp"
+#include "features/labs/grading/judge.hpp"
 #include "libs/api/time.hpp"
 #include "tests/support/command.hpp"
 

@@ -1,8 +1,8 @@
 // Tests `keepHealthy` and `kubeloop-next-start` on a cluster in virtual time.
 #include <doctest/doctest.h>
 
-#include "lab-runner/grading/health/health.hpp"
-#include "tests/lab-runner/sloppy_lab.hpp"
+#include "features/labs/grading/health/health.hpp"
+#include "tests/labs/sloppy_lab.hpp"
 
 namespace kubeloop::lab {
 namespace {

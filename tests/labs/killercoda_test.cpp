@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "lab-runner/killercoda/commands.hpp"
-#include "lab-runner/killercoda/index.hpp"
-#include "lab-runner/killercoda/needs.hpp"
+#include "features/labs/killercoda/commands.hpp"
+#include "features/labs/killercoda/index.hpp"
+#include "features/labs/killercoda/needs.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::lab::killercoda {

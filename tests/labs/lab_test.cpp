@@ -5,13 +5,13 @@
 #include <filesystem>
 #include <fstream>
 
-#include "lab-runner/attempt.hpp"
-#include "lab-runner/daemons/handover.hpp"
-#include "lab-runner/grading/judge.hpp"
-#include "lab-runner/grading/stored_corefile.hpp"
-#include "lab-runner/learner/coverage.hpp"
-#include "lab-runner/results/class_report.hpp"
-#include "lab-runner/results/csv.hpp"
+#include "features/labs/attempt.hpp"
+#include "features/labs/daemons/handover.hpp"
+#include "features/labs/grading/judge.hpp"
+#include "features/labs/grading/stored_corefile.hpp"
+#include "features/labs/learner/coverage.hpp"
+#include "features/labs/results/class_report.hpp"
+#include "features/labs/results/csv.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 #include "tests/support/command.hpp"

@@ -1,5 +1,5 @@
 // Tests the check `canOnly`: how it is written, and which permissions it calls excessive.
-#include "lab-runner/grading/least_privilege.hpp"
+#include "features/labs/grading/least_privilege.hpp"
 
 #include <doctest/doctest.h>
 

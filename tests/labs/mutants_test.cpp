@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "lab-runner/mutants/mutants.hpp"
+#include "features/labs/mutants/mutants.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -1,9 +1,9 @@
 // Tests the cost of a constraint, and the feedback of a check with several conditions.
 #include <doctest/doctest.h>
 
-#include "lab-runner/grading/judge.hpp"
-#include "lab-runner/steps.hpp"
-#include "tests/lab-runner/sloppy_lab.hpp"
+#include "features/labs/grading/judge.hpp"
+#include "features/labs/steps.hpp"
+#include "tests/labs/sloppy_lab.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "lab-runner/quiz/mock_exam.hpp"
+#include "features/labs/quiz/mock_exam.hpp"
 
 namespace kubeloop::quiz {
 namespace {

@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "lab-runner/virtual-time/virtual_trials.hpp"
+#include "features/labs/virtual-time/virtual_trials.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::lab {

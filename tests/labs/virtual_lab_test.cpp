@@ -1,10 +1,10 @@
 // Tests a lab in virtual time: the learner's machine, its program kubeloop, and the trials of solutions and mutants.
 #include <doctest/doctest.h>
 
-#include "lab-runner/grading/judge.hpp"
-#include "lab-runner/mutants/lab_mutants.hpp"
-#include "lab-runner/virtual-time/mutant_trials.hpp"
-#include "tests/lab-runner/sloppy_lab.hpp"
+#include "features/labs/grading/judge.hpp"
+#include "features/labs/mutants/lab_mutants.hpp"
+#include "features/labs/virtual-time/mutant_trials.hpp"
+#include "tests/labs/sloppy_lab.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures how often the diagnosis finds a mistake that is planted in real manifests. Needs PyYAML.
 
-usage: KUBELOOP=build/bin/kubeloop tests/diagnosis/break_manifests.py RENDERED.yaml...
+usage: KUBELOOP=build/bin/kubeloop tests/manifests/break_manifests.py RENDERED.yaml...
 
 In each file that passes, it breaks one random field of each kind, one at a time. A mistake counts as found if a new
 finding names its line. For a text of several lines, that is the line of its key.

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "apiserver/faults/change_pattern.hpp"
-#include "scenario-runner/sweep/creations.hpp"
-#include "scenario-runner/sweep/final_objects.hpp"
+#include "features/operators/each-write/creations.hpp"
+#include "features/operators/each-write/final_objects.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,7 +1,7 @@
 // The editor alone, for vim_test.py, which plays the part of the engine.
-import {answerEditor, openEditor} from '../../playground/page/editor.js';
-import {NAMED_KEYS} from '../../playground/page/vim/keys.js';
-import {REGISTERS} from '../../playground/page/vim/vim.js';
+import {answerEditor, openEditor} from '../../features/playground/page/editor.js';
+import {NAMED_KEYS} from '../../features/playground/page/vim/keys.js';
+import {REGISTERS} from '../../features/playground/page/vim/vim.js';
 
 const root = document.querySelector('.p-editor');
 const settled = () => new Promise((done) => setTimeout(done));

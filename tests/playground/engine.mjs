@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {pathToFileURL} from 'node:url';
 
-import {startModule} from '../../playground/page/module.js';
+import {startModule} from '../../features/playground/page/module.js';
 
 export const ROOT = path.join(import.meta.dirname, '../..');
 export const KUBELOOP = process.env.KUBELOOP ?? path.join(ROOT, 'build/bin/kubeloop');

@@ -8,7 +8,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {fileURLToPath} from 'node:url';
 
-import {REGISTERS, Vim} from '../../playground/page/vim/vim.js';
+import {REGISTERS, Vim} from '../../features/playground/page/vim/vim.js';
 
 const [count = 300, firstSeed = 1] = process.argv.slice(2).map(Number);
 const MAX_SHOWN = 40; // differences

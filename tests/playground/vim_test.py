@@ -57,7 +57,7 @@ class Editor(unittest.TestCase):
     def setUpClass(cls):
         site = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         (site / "index.html").write_text(PAGE)
-        subprocess.run([ROOT / "playground/node_modules/esbuild/bin/esbuild", HERE / "editor_page.mjs", "--bundle",
+        subprocess.run([ROOT / "features/playground/node_modules/esbuild/bin/esbuild", HERE / "editor_page.mjs", "--bundle",
                         "--log-level=warning", f"--outfile={site}/editor.js"], check=True)
         cls.tab = Tab(types.SimpleNamespace(url=site.as_uri() + "/"))
         cls.addClassCleanup(cls.tab.close)

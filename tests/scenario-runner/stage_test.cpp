@@ -1,14 +1,14 @@
 // Tests the pure parts of the stage and of its server: diffs, phases, the order of happenings, the feed, and who may
-// enter. tests/simulation/stage_test.cpp has whole runs, tests/stage/ the page.
+// enter. tests/simulation/stage_test.cpp has whole runs, tests/web/ the page.
 #include <doctest/doctest.h>
 
+#include "features/web/stage/director.hpp"
+#include "features/web/stage/pod_progress.hpp"
+#include "features/web/stage/yaml_diff.hpp"
+#include "features/web/ui/feed.hpp"
+#include "features/web/ui/gatekeeper.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
 #include "scenario-runner/views/moments/sequencer.hpp"
-#include "scenario-runner/views/stage/director.hpp"
-#include "scenario-runner/views/stage/pod_progress.hpp"
-#include "scenario-runner/views/stage/yaml_diff.hpp"
-#include "scenario-runner/views/ui/feed.hpp"
-#include "scenario-runner/views/ui/gatekeeper.hpp"
 
 namespace kubeloop::simulator {
 namespace {

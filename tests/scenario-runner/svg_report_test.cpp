@@ -1,4 +1,4 @@
-// Tests the sequence diagram in SVG. tests/stage/sharing_test.py opens it, and measures its text in a browser.
+// Tests the sequence diagram in SVG. tests/web/sharing_test.py opens it, and measures its text in a browser.
 #include <doctest/doctest.h>
 
 #include <string>

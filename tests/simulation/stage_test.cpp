@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "clusters/cluster/virtual_cluster.hpp"
+#include "features/web/stage/printed_row.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
-#include "scenario-runner/views/stage/printed_row.hpp"
 #include "tests/simulation/tested_scenarios.hpp"
 #include "tests/support/effort.hpp"
 

@@ -1,19 +1,19 @@
-// Tests the model of the stage without a browser: node --test tests/stage/model_test.mjs
+// Tests the model of the stage without a browser: node --test tests/web/model_test.mjs
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 
-import {layOut, treeOf} from '../../scenario-runner/views/stage/page/model/layout.js';
-import {pictureAfter} from '../../scenario-runner/views/stage/page/model/picture.js';
-import {Player} from '../../scenario-runner/views/stage/page/model/player.js';
-import {beginningOf} from '../../scenario-runner/views/stage/page/model/problems.js';
-import {backOffLeft, lifeOf, verdictsOf} from '../../scenario-runner/views/stage/page/model/pod_life.js';
-import {policyWords} from '../../scenario-runner/views/stage/page/model/policy_words.js';
-import {labelsOfRevision} from '../../scenario-runner/views/stage/page/model/revisions.js';
-import {routeOf} from '../../scenario-runner/views/stage/page/model/route.js';
-import {stopsOf} from '../../scenario-runner/views/stage/page/model/stops.js';
-import {bearerOfRemark} from '../../scenario-runner/views/stage/page/model/story.js';
-import {Timeline} from '../../scenario-runner/views/stage/page/model/timeline.js';
-import {printable, shortened} from '../../scenario-runner/views/stage/page/model/words.js';
+import {layOut, treeOf} from '../../features/web/stage/page/model/layout.js';
+import {pictureAfter} from '../../features/web/stage/page/model/picture.js';
+import {Player} from '../../features/web/stage/page/model/player.js';
+import {beginningOf} from '../../features/web/stage/page/model/problems.js';
+import {backOffLeft, lifeOf, verdictsOf} from '../../features/web/stage/page/model/pod_life.js';
+import {policyWords} from '../../features/web/stage/page/model/policy_words.js';
+import {labelsOfRevision} from '../../features/web/stage/page/model/revisions.js';
+import {routeOf} from '../../features/web/stage/page/model/route.js';
+import {stopsOf} from '../../features/web/stage/page/model/stops.js';
+import {bearerOfRemark} from '../../features/web/stage/page/model/story.js';
+import {Timeline} from '../../features/web/stage/page/model/timeline.js';
+import {printable, shortened} from '../../features/web/stage/page/model/words.js';
 
 const card = (uid, more) => ({kind: 'X', uid, columns: ['STATUS'], cells: ['Ready'], ...more});
 const write = (actor, about, rev, cause, more) => ({

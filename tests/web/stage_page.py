@@ -189,7 +189,7 @@ class Home:
 
 def broken_shop(home):
     """The URL of the report of shop.yaml, and of a second version whose probe has a wrong port."""
-    text = (ROOT / "tests" / "stage" / "shop.yaml").read_text()
+    text = (ROOT / "tests" / "web" / "shop.yaml").read_text()
     (home.folder / "shop.yaml").write_text(text)
     (home.folder / "shop-v2.yaml").write_text(text.replace("httpGet: {port: 80}", "httpGet: {port: 8080}"))
     home.kubeloop("run", "shop.yaml", "--then", "shop-v2.yaml", "--report", "html=shop.html", code=4)

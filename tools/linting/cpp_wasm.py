@@ -2,7 +2,7 @@
 from linting.cpp import tidy_unit
 from linting.programs import CACHE, CannotLint, Job, Result
 
-FOLDER = "playground/platform/"
+FOLDER = "features/playground/platform/"
 
 
 def clang_tidy_for_wasm(job: Job) -> Result:

@@ -20,14 +20,14 @@ export default [
     },
   },
   {
-    files: ['scenario-runner/**', 'playground/**'],
+    files: ['features/web/**', 'features/playground/**'],
     rules: {
       'no-restricted-properties': ['error', ...['innerHTML', 'outerHTML', 'insertAdjacentHTML'].map((property) =>
         ({property, message: 'text from the cluster must never become markup'}))],
     },
   },
   {
-    files: ['scenario-runner/**'],
+    files: ['features/web/**'],
     rules: {
       'no-restricted-syntax': ['error', ...[
         'ImportDefaultSpecifier', 'ImportNamespaceSpecifier', 'ImportExpression', 'ExportSpecifier',

@@ -1,5 +1,5 @@
 // Recognises the format of an archive, and turns its entries into a tree that is safe to write.
-#include "lab-runner/archive/archive.hpp"
+#include "features/labs/archive/archive.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "lab-runner/contents/lab_contents.hpp"
+#include "features/labs/contents/lab_contents.hpp"
 #include "libs/os/archive/tar_format.hpp"
 
 namespace kubeloop::lab {

@@ -1,7 +1,7 @@
 // Writes the files of an archive, and looks for its labs.
-#include "lab-runner/archive/unpack.hpp"
+#include "features/labs/archive/unpack.hpp"
 
-#include "lab-runner/course.hpp"
+#include "features/labs/course.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 

@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <string>
 
-#include "lab-runner/contents/lab_contents.hpp"
+#include "features/labs/contents/lab_contents.hpp"
 
 namespace kubeloop::lab {
 

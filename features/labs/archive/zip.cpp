@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "lab-runner/archive/archive.hpp"
+#include "features/labs/archive/archive.hpp"
 #include "libs/base/utf8.hpp"
 #include "libs/os/archive/gzip.hpp"
 

@@ -6,12 +6,12 @@
 
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/moved_state.hpp"
-#include "kubeloop/lab_commands.hpp"
-#include "kubeloop/learn/exam_tasks.hpp"
-#include "kubeloop/learn/lab_history.hpp"
-#include "lab-runner/contents/lab_contents.hpp"
-#include "lab-runner/learner/coverage.hpp"
-#include "lab-runner/learner/exam_plan.hpp"
+#include "features/labs/commands/exam_tasks.hpp"
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/commands/lab_history.hpp"
+#include "features/labs/contents/lab_contents.hpp"
+#include "features/labs/learner/coverage.hpp"
+#include "features/labs/learner/exam_plan.hpp"
 #include "libs/api/codec/format_mark.hpp"
 
 namespace kubeloop::cli {

@@ -1,8 +1,8 @@
 // Names the commands that an exam does not allow.
-#include "kubeloop/learn/exam_rules.hpp"
+#include "features/labs/commands/exam_rules.hpp"
 
+#include "features/labs/attempt.hpp"
 #include "kubeloop/command_runtime.hpp"
-#include "lab-runner/attempt.hpp"
 
 namespace kubeloop::cli {
 

@@ -1,5 +1,5 @@
 // The scripts of a lab's shell.
-#include "kubeloop/learn/exam_shell.hpp"
+#include "features/labs/commands/exam_shell.hpp"
 
 #include <array>
 #include <filesystem>

@@ -1,13 +1,13 @@
 // Checks a teacher's list of labs, or draws tasks with the learner's history.
-#include "kubeloop/learn/exam_tasks.hpp"
+#include "features/labs/commands/exam_tasks.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <set>
 
-#include "kubeloop/learn/lab_history.hpp"
-#include "lab-runner/learner/coverage.hpp"
+#include "features/labs/commands/lab_history.hpp"
+#include "features/labs/learner/coverage.hpp"
 
 namespace kubeloop::cli {
 namespace {

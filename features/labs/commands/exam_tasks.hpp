@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "kubeloop/lab_commands.hpp"
-#include "lab-runner/learner/exam_plan.hpp"
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/learner/exam_plan.hpp"
 
 namespace kubeloop::cli {
 

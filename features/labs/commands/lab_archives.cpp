@@ -6,13 +6,13 @@
 
 #include <filesystem>
 
+#include "features/labs/archive/archive.hpp"
+#include "features/labs/archive/unpack.hpp"
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/course.hpp"
 #include "kubeloop/built_in_files.hpp"
-#include "kubeloop/lab_commands.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "kubeloop/run/run.hpp"
-#include "lab-runner/archive/archive.hpp"
-#include "lab-runner/archive/unpack.hpp"
-#include "lab-runner/course.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"

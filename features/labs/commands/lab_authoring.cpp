@@ -4,14 +4,14 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/killercoda/scenario.hpp"
+#include "features/labs/killercoda/trial.hpp"
+#include "features/labs/mutants/lab_mutants.hpp"
+#include "features/labs/virtual-time/mutant_trials.hpp"
+#include "features/labs/virtual-time/virtual_trials.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/editor_schemas.hpp"
-#include "kubeloop/lab_commands.hpp"
-#include "lab-runner/killercoda/scenario.hpp"
-#include "lab-runner/killercoda/trial.hpp"
-#include "lab-runner/mutants/lab_mutants.hpp"
-#include "lab-runner/virtual-time/mutant_trials.hpp"
-#include "lab-runner/virtual-time/virtual_trials.hpp"
 
 namespace kubeloop::cli {
 namespace {

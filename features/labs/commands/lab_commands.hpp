@@ -2,10 +2,10 @@
 // code. lab_options.cpp lists them; lab.cpp has those for learners, lab_authoring.cpp those for teachers, exam.cpp the
 // exam, quiz.cpp the quiz.
 #pragma once
+#include "features/labs/attempt.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/results/reports.hpp"
-#include "lab-runner/attempt.hpp"
 
 namespace kubeloop::cli {
 

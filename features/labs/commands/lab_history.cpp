@@ -1,13 +1,13 @@
 // Keeps the learner's history up to date, and has `kubeloop lab next`, `lab status` and `exam standing`, which read it.
-#include "kubeloop/learn/lab_history.hpp"
+#include "features/labs/commands/lab_history.hpp"
 
 #include <fmt/format.h>
 
 #include <map>
 
+#include "features/labs/learner/next_lab.hpp"
+#include "features/labs/learner/standing.hpp"
 #include "kubeloop/run/run.hpp"
-#include "lab-runner/learner/next_lab.hpp"
-#include "lab-runner/learner/standing.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::cli {

@@ -1,8 +1,8 @@
-// Connects the commands of labs and exams with the learner's history (lab-runner/learner/history.hpp).
+// Connects the commands of labs and exams with the learner's history (features/labs/learner/history.hpp).
 #pragma once
-#include "kubeloop/lab_commands.hpp"
-#include "lab-runner/learner/history.hpp"
-#include "lab-runner/quiz/practice.hpp"
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/learner/history.hpp"
+#include "features/labs/quiz/practice.hpp"
 
 namespace kubeloop::cli {
 

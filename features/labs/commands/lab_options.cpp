@@ -6,10 +6,10 @@
 #include <map>
 
 #include "clusters/launcher/cluster_health.hpp"
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/commands/lab_history.hpp"
+#include "features/labs/commands/lab_steps.hpp"
 #include "kubeloop/built_in_files.hpp"
-#include "kubeloop/lab_commands.hpp"
-#include "kubeloop/learn/lab_history.hpp"
-#include "kubeloop/learn/lab_steps.hpp"
 #include "kubeloop/options.hpp"
 #include "kubeloop/version_option.hpp"
 #include "libs/base/text.hpp"

@@ -3,10 +3,10 @@
 
 #include <filesystem>
 
-#include "kubeloop/lab_commands.hpp"
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/results/results.hpp"
 #include "kubeloop/results/reports.hpp"
 #include "kubeloop/results/result_file.hpp"
-#include "lab-runner/results/results.hpp"
 
 namespace kubeloop::cli {
 namespace {

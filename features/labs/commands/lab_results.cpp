@@ -3,12 +3,12 @@
 
 #include <algorithm>
 
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/contents/lab_contents.hpp"
+#include "features/labs/results/class_report.hpp"
+#include "features/labs/results/csv.hpp"
+#include "features/labs/results/handed_in.hpp"
 #include "kubeloop/built_in_files.hpp"
-#include "kubeloop/lab_commands.hpp"
-#include "lab-runner/contents/lab_contents.hpp"
-#include "lab-runner/results/class_report.hpp"
-#include "lab-runner/results/csv.hpp"
-#include "lab-runner/results/handed_in.hpp"
 #include "libs/base/printable.hpp"
 
 namespace kubeloop::cli {

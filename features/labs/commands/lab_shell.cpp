@@ -8,8 +8,8 @@
 #include <cstring>
 #include <filesystem>
 
-#include "kubeloop/lab_commands.hpp"
-#include "kubeloop/learn/exam_shell.hpp"
+#include "features/labs/commands/exam_shell.hpp"
+#include "features/labs/commands/lab_commands.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 

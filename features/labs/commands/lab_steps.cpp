@@ -1,11 +1,11 @@
 // Leads a learner from step to step.
-#include "kubeloop/learn/lab_steps.hpp"
+#include "features/labs/commands/lab_steps.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>
 
-#include "lab-runner/daemons/step_entry.hpp"
-#include "lab-runner/steps.hpp"
+#include "features/labs/daemons/step_entry.hpp"
+#include "features/labs/steps.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::cli {

@@ -2,13 +2,13 @@
 #pragma once
 #include <string>
 
-#include "kubeloop/lab_commands.hpp"
+#include "features/labs/commands/lab_commands.hpp"
 
 namespace kubeloop::cli {
 
 // The verb that leaves a step without its points.
 AttemptVerb lab_skip;
-// Begins the next step, or finishes what an interrupted command has begun (lab-runner/daemons/step_entry.hpp).
+// Begins the next step, or finishes what an interrupted command has begun (features/labs/daemons/step_entry.hpp).
 awaitable<Result<void>> enter_next_step(LabCall& call, lab::Attempt& attempt, bool is_passed);
 // The same, and then prints the step unless the output is JSON. Returns the exit code.
 awaitable<Result<int>> show_next_step(LabCall& call, lab::Attempt& attempt, bool is_passed);

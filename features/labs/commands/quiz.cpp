@@ -6,12 +6,12 @@
 #include <cstdio>
 #include <filesystem>
 
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/commands/lab_history.hpp"
+#include "features/labs/quiz/mock_exam.hpp"
 #include "kubeloop/built_in_files.hpp"
-#include "kubeloop/lab_commands.hpp"
-#include "kubeloop/learn/lab_history.hpp"
 #include "kubeloop/results/standard_streams.hpp"
 #include "kubeloop/run/run.hpp"
-#include "lab-runner/quiz/mock_exam.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 

@@ -1,5 +1,5 @@
 // Lists the flags that a lab may give the API server, and looks for paths and addresses in its scenarios.
-#include "lab-runner/contents/confinement.hpp"
+#include "features/labs/contents/confinement.hpp"
 
 #include <fmt/format.h>
 

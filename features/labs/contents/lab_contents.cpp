@@ -1,11 +1,11 @@
 // Walks the folder of a lab within limits, and hashes its files.
-#include "lab-runner/contents/lab_contents.hpp"
+#include "features/labs/contents/lab_contents.hpp"
 
 #include <fmt/format.h>
 
 #include <filesystem>
 
-#include "lab-runner/contents/confinement.hpp"
+#include "features/labs/contents/confinement.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"

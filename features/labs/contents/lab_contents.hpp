@@ -3,7 +3,7 @@
 #include <map>
 #include <string>
 
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 
 namespace kubeloop::lab {
 

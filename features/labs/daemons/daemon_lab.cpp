@@ -1,10 +1,10 @@
 // Connects to the daemons of an attempt, reads its files, and runs the commands of its solutions.
-#include "lab-runner/daemons/daemon_lab.hpp"
+#include "features/labs/daemons/daemon_lab.hpp"
 
 #include <fmt/format.h>
 
 #include "clusters/launcher/credentials.hpp"
-#include "lab-runner/daemons/handover.hpp"
+#include "features/labs/daemons/handover.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/base/cancellable.hpp"
 #include "scenario-runner/checks/exec_client.hpp"

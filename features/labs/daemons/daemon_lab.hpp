@@ -1,7 +1,7 @@
 // Implements LabCluster for an attempt: its daemons, and the files in its directory. Its run_as_learner() runs a real
 // bash on the host.
 #pragma once
-#include "lab-runner/lab_cluster.hpp"
+#include "features/labs/lab_cluster.hpp"
 
 namespace kubeloop::lab {
 

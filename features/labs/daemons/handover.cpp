@@ -1,5 +1,5 @@
 // Runs the setup of a lab in virtual time, and takes from the virtual cluster what real processes need to go on.
-#include "lab-runner/daemons/handover.hpp"
+#include "features/labs/daemons/handover.hpp"
 
 #include <fmt/format.h>
 

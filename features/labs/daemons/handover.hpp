@@ -8,7 +8,7 @@
 #include "apiserver/storage/store.hpp"
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/spec/cluster_view.hpp"
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 #include "scenario-runner/views/report/run_report.hpp"
 
 namespace kubeloop::lab {

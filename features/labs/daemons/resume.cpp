@@ -4,9 +4,9 @@
 
 #include "clusters/launcher/cluster_snapshot.hpp"
 #include "clusters/launcher/node_disks.hpp"
+#include "features/labs/attempt.hpp"
+#include "features/labs/daemons/handover.hpp"
 #include "kubelet-sim/runtime/saved_records.hpp"
-#include "lab-runner/attempt.hpp"
-#include "lab-runner/daemons/handover.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/object_state.hpp"
 

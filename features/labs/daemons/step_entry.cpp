@@ -1,13 +1,13 @@
 // Keeps a mark in the attempt's directory while a step begins, and a record of each script on the script's node.
-#include "lab-runner/daemons/step_entry.hpp"
+#include "features/labs/daemons/step_entry.hpp"
 
 #include <fmt/format.h>
 
 #include <cstdio>
 
-#include "lab-runner/daemons/daemon_lab.hpp"
-#include "lab-runner/node_console.hpp"
-#include "lab-runner/steps.hpp"
+#include "features/labs/daemons/daemon_lab.hpp"
+#include "features/labs/node_console.hpp"
+#include "features/labs/steps.hpp"
 #include "libs/os/shell/quoting.hpp"
 
 namespace kubeloop::lab {

@@ -2,7 +2,7 @@
 // run on their nodes without the command that started them, and a later command waits for the same run. A script that
 // was cut off with its node runs again, past the errors that its first run causes, and the step warns of that.
 #pragma once
-#include "lab-runner/attempt.hpp"
+#include "features/labs/attempt.hpp"
 
 namespace kubeloop::lab {
 

@@ -1,9 +1,9 @@
 // Describes the stages of a parsed Dockerfile, with the user and the commands of each step.
-#include "lab-runner/grading/dockerfile.hpp"
+#include "features/labs/grading/dockerfile.hpp"
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/docker/dockerfile.hpp"
+#include "features/toolbox/docker/dockerfile.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/images/catalogue.hpp"
 #include "libs/os/shell/text_format.hpp"

@@ -1,5 +1,5 @@
 // Compares a learner's answers and cluster with what a lab expects, and adds up the points.
-#include "lab-runner/grading/judge.hpp"
+#include "features/labs/grading/judge.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <cmath>
 #include <set>
 
-#include "lab-runner/grading/dockerfile.hpp"
+#include "features/labs/grading/dockerfile.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "lab-runner/lab.hpp"
-#include "lab-runner/results/results.hpp"
+#include "features/labs/lab.hpp"
+#include "features/labs/results/results.hpp"
 
 namespace kubeloop::lab {
 

@@ -1,5 +1,5 @@
 // Splits each rule that is bound to a subject into single permissions, and looks for an allowed rule that covers each.
-#include "lab-runner/grading/least_privilege.hpp"
+#include "features/labs/grading/least_privilege.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Lists a node's files as lines of "FACT PATH", and compares two such lists.
-#include "lab-runner/grading/node_files.hpp"
+#include "features/labs/grading/node_files.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Follows the first container's mounts to the keys of ConfigMaps, and gives them to the simulation's own parser.
-#include "lab-runner/grading/stored_corefile.hpp"
+#include "features/labs/grading/stored_corefile.hpp"
 
 #include <map>
 

@@ -1,13 +1,13 @@
 // Follows the code blocks of a page as somebody does who types them, with an editor and a second node.
-#include "lab-runner/killercoda/commands.hpp"
+#include "features/labs/killercoda/commands.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 
-#include "lab-runner/killercoda/needs.hpp"
-#include "lab-runner/trials/script_commands.hpp"
+#include "features/labs/killercoda/needs.hpp"
+#include "features/labs/trials/script_commands.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/images/catalogue.hpp"
 #include "libs/os/shell/quoting.hpp"

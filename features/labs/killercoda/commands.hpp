@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/killercoda/page.hpp"
-#include "lab-runner/lab.hpp"
+#include "features/labs/killercoda/page.hpp"
+#include "features/labs/lab.hpp"
 
 namespace kubeloop::lab::killercoda {
 

@@ -1,5 +1,5 @@
 // The table of Killercoda's images, and the shell code around a scenario's scripts.
-#include "lab-runner/killercoda/environment.hpp"
+#include "features/labs/killercoda/environment.hpp"
 
 #include <fmt/format.h>
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "lab-runner/killercoda/index.hpp"
+#include "features/labs/killercoda/index.hpp"
 
 namespace kubeloop::lab::killercoda {
 

@@ -1,5 +1,5 @@
 // Parses index.json, and reads its pages, scripts and assets.
-#include "lab-runner/killercoda/index.hpp"
+#include "features/labs/killercoda/index.hpp"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <set>
 
-#include "lab-runner/contents/confinement.hpp"
-#include "lab-runner/killercoda/commands.hpp"
+#include "features/labs/contents/confinement.hpp"
+#include "features/labs/killercoda/commands.hpp"
 #include "libs/api/codec/json_file.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 
 namespace kubeloop::lab::killercoda {
 

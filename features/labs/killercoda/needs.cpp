@@ -1,5 +1,5 @@
 // Walks the syntax tree of a script, and looks each command up in the tables of programs.
-#include "lab-runner/killercoda/needs.hpp"
+#include "features/labs/killercoda/needs.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,9 +9,9 @@
 #include <optional>
 #include <span>
 
+#include "features/labs/mutants/script_steps.hpp"
 #include "kubelet-sim/programs/addon_manifests.hpp"
 #include "kubelet-sim/programs/node_support.hpp"
-#include "lab-runner/mutants/script_steps.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "lab-runner/killercoda/page.hpp"
+#include "features/labs/killercoda/page.hpp"
 
 namespace kubeloop::lab::killercoda {
 

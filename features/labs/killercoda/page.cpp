@@ -1,5 +1,5 @@
 // Goes through a page line by line, and knows fences, code spans, comments and <details>.
-#include "lab-runner/killercoda/page.hpp"
+#include "features/labs/killercoda/page.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Puts the parts of a scenario together as a lab, and decides whether it can run.
-#include "lab-runner/killercoda/scenario.hpp"
+#include "features/labs/killercoda/scenario.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,11 +8,11 @@
 #include <filesystem>
 #include <set>
 
-#include "lab-runner/contents/confinement.hpp"
-#include "lab-runner/course.hpp"
-#include "lab-runner/killercoda/commands.hpp"
-#include "lab-runner/killercoda/environment.hpp"
-#include "lab-runner/killercoda/needs.hpp"
+#include "features/labs/contents/confinement.hpp"
+#include "features/labs/course.hpp"
+#include "features/labs/killercoda/commands.hpp"
+#include "features/labs/killercoda/environment.hpp"
+#include "features/labs/killercoda/needs.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/quoting.hpp"
 #include "scenario-runner/language/input_files.hpp"

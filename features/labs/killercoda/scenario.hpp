@@ -3,7 +3,7 @@
 #pragma once
 #include <string>
 
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 
 namespace kubeloop::lab::killercoda {
 

@@ -1,14 +1,14 @@
 // Takes a scenario step by step, and types its commands on the nodes.
-#include "lab-runner/killercoda/trial.hpp"
+#include "features/labs/killercoda/trial.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
 
-#include "lab-runner/daemons/daemon_lab.hpp"
-#include "lab-runner/node_console.hpp"
-#include "lab-runner/steps.hpp"
+#include "features/labs/daemons/daemon_lab.hpp"
+#include "features/labs/node_console.hpp"
+#include "features/labs/steps.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/quoting.hpp"
 #include "scenario-runner/language/text_check.hpp"

@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "lab-runner/lab_cluster.hpp"
+#include "features/labs/lab_cluster.hpp"
 
 namespace kubeloop::lab::killercoda {
 

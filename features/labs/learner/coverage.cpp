@@ -1,5 +1,5 @@
 // Finds the labs of each objective, adds up the weights, and writes that as text and as JSON.
-#include "lab-runner/learner/coverage.hpp"
+#include "features/labs/learner/coverage.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Draws the tasks of an exam by its domains and objectives, and finds the labs that can be tasks.
-#include "lab-runner/learner/exam_plan.hpp"
+#include "features/labs/learner/exam_plan.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <array>
 #include <tuple>
 
-#include "lab-runner/quiz/practice.hpp"
+#include "features/labs/quiz/practice.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/base/whole_files.hpp"

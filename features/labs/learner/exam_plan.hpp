@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/lab.hpp"
-#include "lab-runner/learner/history.hpp"
+#include "features/labs/lab.hpp"
+#include "features/labs/learner/history.hpp"
 
 namespace kubeloop::lab {
 

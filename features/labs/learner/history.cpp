@@ -1,10 +1,10 @@
 // Reads and writes the files of a learner's history.
-#include "lab-runner/learner/history.hpp"
+#include "features/labs/learner/history.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
-#include "lab-runner/results/results.hpp"
+#include "features/labs/results/results.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/user_file.hpp"

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 
 namespace kubeloop::lab {
 

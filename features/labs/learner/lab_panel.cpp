@@ -1,14 +1,14 @@
 // Grades the attempt for each request, and gives away no more than `kubeloop lab check` does.
-#include "lab-runner/learner/lab_panel.hpp"
+#include "features/labs/learner/lab_panel.hpp"
 
 #include <algorithm>
 
-#include "lab-runner/daemons/handover.hpp"
-#include "lab-runner/steps.hpp"
+#include "features/labs/daemons/handover.hpp"
+#include "features/labs/steps.hpp"
+#include "features/web/ui/page_server.hpp"
 #include "libs/http/url.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 #include "scenario-runner/views/story/ascii_json.hpp"
-#include "scenario-runner/views/ui/page_server.hpp"
 
 namespace kubeloop::lab {
 namespace {

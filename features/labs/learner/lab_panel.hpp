@@ -4,7 +4,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
-#include "lab-runner/attempt.hpp"
+#include "features/labs/attempt.hpp"
 #include "libs/http/message.hpp"
 #include "scenario-runner/views/report/run_report.hpp"
 

@@ -1,5 +1,5 @@
 // Rates the objectives of an exam by the learner's latest grades, and says why it has chosen one.
-#include "lab-runner/learner/next_lab.hpp"
+#include "features/labs/learner/next_lab.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,7 +8,7 @@
 #include <array>
 #include <tuple>
 
-#include "lab-runner/learner/exam_plan.hpp"
+#include "features/labs/learner/exam_plan.hpp"
 
 namespace kubeloop::lab {
 namespace {

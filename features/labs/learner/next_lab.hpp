@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/learner/coverage.hpp"
-#include "lab-runner/learner/history.hpp"
+#include "features/labs/learner/coverage.hpp"
+#include "features/labs/learner/history.hpp"
 
 namespace kubeloop::lab {
 

@@ -1,5 +1,5 @@
 // Sums up the result of an exam, and reads and writes past-exams.json.
-#include "lab-runner/learner/past_exams.hpp"
+#include "features/labs/learner/past_exams.hpp"
 
 #include <map>
 

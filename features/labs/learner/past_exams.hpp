@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/results/results.hpp"
+#include "features/labs/results/results.hpp"
 
 namespace kubeloop::lab {
 

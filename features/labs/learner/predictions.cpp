@@ -1,11 +1,11 @@
 // Takes the answers to a lab's questions, and tells the story that shows whether they were right.
-#include "lab-runner/learner/predictions.hpp"
+#include "features/labs/learner/predictions.hpp"
 
 #include <fmt/format.h>
 
-#include "lab-runner/daemons/handover.hpp"
-#include "lab-runner/grading/judge.hpp"
-#include "lab-runner/steps.hpp"
+#include "features/labs/daemons/handover.hpp"
+#include "features/labs/grading/judge.hpp"
+#include "features/labs/steps.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::lab {

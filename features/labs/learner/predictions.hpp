@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "lab-runner/attempt.hpp"
+#include "features/labs/attempt.hpp"
 
 namespace kubeloop::lab {
 

@@ -1,12 +1,12 @@
 // Adds up a learner's grades by domain, and writes their standing as tables, text and JSON.
-#include "lab-runner/learner/standing.hpp"
+#include "features/labs/learner/standing.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <span>
 
-#include "lab-runner/learner/next_lab.hpp"
+#include "features/labs/learner/next_lab.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/learner/history.hpp"
-#include "lab-runner/learner/past_exams.hpp"
-#include "lab-runner/quiz/practice.hpp"
+#include "features/labs/learner/history.hpp"
+#include "features/labs/learner/past_exams.hpp"
+#include "features/labs/quiz/practice.hpp"
 
 namespace kubeloop::lab {
 

@@ -1,5 +1,5 @@
 // Knows the commands that only reach the cluster. What it does not know is taken to reach the host.
-#include "lab-runner/mutants/host_safety.hpp"
+#include "features/labs/mutants/host_safety.hpp"
 
 #include <algorithm>
 

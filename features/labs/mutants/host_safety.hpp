@@ -3,7 +3,7 @@
 #include <string_view>
 #include <vector>
 
-#include "lab-runner/mutants/operators.hpp"
+#include "features/labs/mutants/operators.hpp"
 
 namespace kubeloop::lab {
 

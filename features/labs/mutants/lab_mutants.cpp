@@ -1,13 +1,13 @@
 // Reads the scripts of a lab without the values of its variables, and the records of its mutants.
-#include "lab-runner/mutants/lab_mutants.hpp"
+#include "features/labs/mutants/lab_mutants.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "lab-runner/mutants/operators.hpp"
-#include "lab-runner/trials/trial.hpp"
+#include "features/labs/mutants/operators.hpp"
+#include "features/labs/trials/trial.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/input_files.hpp"
 

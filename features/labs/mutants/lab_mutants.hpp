@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "lab-runner/mutants/mutants.hpp"
+#include "features/labs/mutants/mutants.hpp"
 
 namespace kubeloop::lab {
 

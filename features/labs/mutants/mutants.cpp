@@ -1,5 +1,5 @@
 // Leads the operators through the steps of each script, and makes a named mutant of each of their edits.
-#include "lab-runner/mutants/mutants.hpp"
+#include "features/labs/mutants/mutants.hpp"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include <span>
 #include <tuple>
 
-#include "lab-runner/mutants/host_safety.hpp"
-#include "lab-runner/mutants/operators.hpp"
+#include "features/labs/mutants/host_safety.hpp"
+#include "features/labs/mutants/operators.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/syntax.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 
 namespace kubeloop::lab {
 

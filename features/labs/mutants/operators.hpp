@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "lab-runner/mutants/script_steps.hpp"
+#include "features/labs/mutants/script_steps.hpp"
 
 namespace kubeloop::lab {
 

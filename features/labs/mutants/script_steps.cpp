@@ -1,5 +1,5 @@
 // Scans a script for words, operators and here-documents, and knows which commands change nothing.
-#include "lab-runner/mutants/script_steps.hpp"
+#include "features/labs/mutants/script_steps.hpp"
 
 #include <algorithm>
 

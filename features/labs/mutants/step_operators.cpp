@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <span>
 
-#include "lab-runner/mutants/operators.hpp"
+#include "features/labs/mutants/operators.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::lab {

@@ -4,7 +4,7 @@
 #include <cctype>
 #include <optional>
 
-#include "lab-runner/mutants/operators.hpp"
+#include "features/labs/mutants/operators.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::lab {

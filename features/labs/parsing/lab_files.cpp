@@ -6,11 +6,11 @@
 #include <charconv>
 #include <filesystem>
 
-#include "lab-runner/contents/confinement.hpp"
-#include "lab-runner/course.hpp"
-#include "lab-runner/killercoda/scenario.hpp"
-#include "lab-runner/lab.hpp"
-#include "lab-runner/results/results.hpp"
+#include "features/labs/contents/confinement.hpp"
+#include "features/labs/course.hpp"
+#include "features/labs/killercoda/scenario.hpp"
+#include "features/labs/lab.hpp"
+#include "features/labs/results/results.hpp"
 #include "libs/base/invisible_characters.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"

@@ -7,8 +7,8 @@
 #include <array>
 #include <filesystem>
 
-#include "lab-runner/killercoda/scenario.hpp"
-#include "lab-runner/lab.hpp"
+#include "features/labs/killercoda/scenario.hpp"
+#include "features/labs/lab.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/input_files.hpp"

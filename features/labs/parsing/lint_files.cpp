@@ -1,5 +1,5 @@
 // Runs the parsers of labs and cluster files, and returns what they report as findings.
-#include "lab-runner/parsing/lint_files.hpp"
+#include "features/labs/parsing/lint_files.hpp"
 
 #include <algorithm>
 #include <array>

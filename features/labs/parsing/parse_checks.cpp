@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "lab-runner/grading/health/health.hpp"
-#include "lab-runner/grading/health/side_effects.hpp"
-#include "lab-runner/grading/least_privilege.hpp"
-#include "lab-runner/lab.hpp"
+#include "features/labs/grading/health/health.hpp"
+#include "features/labs/grading/health/side_effects.hpp"
+#include "features/labs/grading/least_privilege.hpp"
+#include "features/labs/lab.hpp"
 #include "libs/os/shell/patterns.hpp"
 #include "scenario-runner/checks/track.hpp"
 #include "scenario-runner/language/expression.hpp"

@@ -1,7 +1,7 @@
 // Reads steps/ of a lab: 1.md, 2.md and so on, and scripts such as 2.node-1.sh. Declared in lab.hpp.
 #include <fmt/format.h>
 
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::lab {

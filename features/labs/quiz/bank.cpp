@@ -1,5 +1,5 @@
 // Finds and parses files of questions, and runs a question's scenario as the play of a lab.
-#include "lab-runner/quiz/bank.hpp"
+#include "features/labs/quiz/bank.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "lab-runner/contents/confinement.hpp"
-#include "lab-runner/contents/lab_contents.hpp"
-#include "lab-runner/daemons/handover.hpp"
+#include "features/labs/contents/confinement.hpp"
+#include "features/labs/contents/lab_contents.hpp"
+#include "features/labs/daemons/handover.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/input_files.hpp"

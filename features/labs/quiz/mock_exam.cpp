@@ -1,5 +1,5 @@
 // Draws a mock exam, takes the learner's input, grades it, and converts it to and from JSON.
-#include "lab-runner/quiz/mock_exam.hpp"
+#include "features/labs/quiz/mock_exam.hpp"
 
 #include <fmt/format.h>
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "lab-runner/quiz/practice.hpp"
-#include "lab-runner/results/results.hpp"
+#include "features/labs/quiz/practice.hpp"
+#include "features/labs/results/results.hpp"
 
 namespace kubeloop::quiz {
 

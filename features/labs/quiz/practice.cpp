@@ -1,5 +1,5 @@
 // Orders questions by the learner's latest answers, counts those, and lays out the texts.
-#include "lab-runner/quiz/practice.hpp"
+#include "features/labs/quiz/practice.hpp"
 
 #include <fmt/format.h>
 

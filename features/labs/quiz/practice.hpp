@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "lab-runner/quiz/bank.hpp"
+#include "features/labs/quiz/bank.hpp"
 
 namespace kubeloop::quiz {
 

@@ -1,5 +1,5 @@
 // Compares results with the teacher's labs, picks the one that counts for each learner, and adds them up.
-#include "lab-runner/results/class_report.hpp"
+#include "features/labs/results/class_report.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,5 +1,5 @@
 // Quotes the cells of a table, and recognises text that a spreadsheet would not leave as it is.
-#include "lab-runner/results/csv.hpp"
+#include "features/labs/results/csv.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-#include "lab-runner/results/results.hpp"
+#include "features/labs/results/results.hpp"
 
 namespace kubeloop::lab {
 

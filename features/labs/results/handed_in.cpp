@@ -1,5 +1,5 @@
 // Reads the folder of a class.
-#include "lab-runner/results/handed_in.hpp"
+#include "features/labs/results/handed_in.hpp"
 
 #include <filesystem>
 #include <set>

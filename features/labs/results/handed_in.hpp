@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/results/results.hpp"
+#include "features/labs/results/results.hpp"
 
 namespace kubeloop::lab {
 

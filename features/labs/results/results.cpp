@@ -1,5 +1,5 @@
 // Writes the results of labs and exams for people and for programs, and reads them back for the table of a class.
-#include "lab-runner/results/results.hpp"
+#include "features/labs/results/results.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/codec/json_file.hpp"
 #include "libs/base/crypto/encoding.hpp"

@@ -6,9 +6,9 @@
 
 #include <csignal>
 
-#include "lab-runner/daemons/daemon_lab.hpp"
-#include "lab-runner/daemons/handover.hpp"
-#include "lab-runner/trials/trial.hpp"
+#include "features/labs/daemons/daemon_lab.hpp"
+#include "features/labs/daemons/handover.hpp"
+#include "features/labs/trials/trial.hpp"
 #include "libs/base/crypto/signing.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/base/text.hpp"

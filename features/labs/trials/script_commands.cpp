@@ -1,5 +1,5 @@
 // Adds lines to a command until the shell's parser says that it is complete.
-#include "lab-runner/trials/script_commands.hpp"
+#include "features/labs/trials/script_commands.hpp"
 
 #include "libs/base/text.hpp"
 #include "libs/os/shell/syntax.hpp"

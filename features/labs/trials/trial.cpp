@@ -1,13 +1,13 @@
 // Runs a solution of a lab on a cluster of either kind, command by command, and grades what it leaves.
-#include "lab-runner/trials/trial.hpp"
+#include "features/labs/trials/trial.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <filesystem>
 
-#include "lab-runner/steps.hpp"
-#include "lab-runner/trials/script_commands.hpp"
+#include "features/labs/steps.hpp"
+#include "features/labs/trials/script_commands.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/lint.hpp"
 

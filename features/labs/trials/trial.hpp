@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/lab_cluster.hpp"
+#include "features/labs/lab_cluster.hpp"
 
 namespace kubeloop::lab {
 

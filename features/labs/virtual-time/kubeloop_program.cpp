@@ -1,20 +1,20 @@
 // Reads the command line in the simulated process. The work is done by a coroutine, with the code of the real commands.
-#include "lab-runner/virtual-time/kubeloop_program.hpp"
+#include "features/labs/virtual-time/kubeloop_program.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
-#include "lab-runner/learner/predictions.hpp"
-#include "lab-runner/steps.hpp"
-#include "lab-runner/virtual-time/virtual_lab.hpp"
+#include "features/labs/learner/predictions.hpp"
+#include "features/labs/steps.hpp"
+#include "features/labs/virtual-time/virtual_lab.hpp"
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 #include "libs/base/text.hpp"
+#include "scenario-runner/views/questions/answers.hpp"
 #include "scenario-runner/views/questions/explain.hpp"
 #include "scenario-runner/views/questions/whole_cluster.hpp"
 #include "scenario-runner/views/questions/why.hpp"
 #include "scenario-runner/views/questions/workload.hpp"
-#include "scenario-runner/views/ui/answers.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -1,5 +1,5 @@
 // Makes the credentials of a lab in virtual time, and sends requests with those of a kubeconfig.
-#include "lab-runner/virtual-time/lab_credentials.hpp"
+#include "features/labs/virtual-time/lab_credentials.hpp"
 
 #include <fmt/format.h>
 

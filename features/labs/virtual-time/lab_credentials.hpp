@@ -5,7 +5,7 @@
 #include <string>
 
 #include "apiserver/authentication/options.hpp"
-#include "lab-runner/virtual-time/learner_machine.hpp"
+#include "features/labs/virtual-time/learner_machine.hpp"
 
 namespace kubeloop::lab {
 

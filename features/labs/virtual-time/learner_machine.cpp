@@ -1,10 +1,10 @@
 // Makes the learner's machine from the parts of a node, without its services, and runs programs on either.
-#include "lab-runner/virtual-time/learner_machine.hpp"
+#include "features/labs/virtual-time/learner_machine.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/kubeadm/node_programs.hpp"
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/kubeadm/node_programs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/traffic/api_gateway.hpp"
 #include "libs/base/text.hpp"

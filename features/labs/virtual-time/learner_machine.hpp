@@ -6,8 +6,8 @@
 #include <memory>
 #include <string>
 
-#include "kubelet-sim/programs/console/machine.hpp"
-#include "lab-runner/lab_cluster.hpp"
+#include "features/labs/lab_cluster.hpp"
+#include "features/toolbox/console/machine.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/os/kernel/programs.hpp"
 

@@ -1,10 +1,10 @@
 // Runs each right solution as its mutants will be run, and then the mutants, each in a VirtualLab of its own. On
 // daemons, the mutants follow the solutions in the same trials.
-#include "lab-runner/virtual-time/mutant_trials.hpp"
+#include "features/labs/virtual-time/mutant_trials.hpp"
 
 #include <fmt/format.h>
 
-#include "lab-runner/mutants/lab_mutants.hpp"
+#include "features/labs/mutants/lab_mutants.hpp"
 
 namespace kubeloop::lab {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/mutants/mutants.hpp"
-#include "lab-runner/trials/trial.hpp"
-#include "lab-runner/virtual-time/virtual_lab.hpp"
+#include "features/labs/mutants/mutants.hpp"
+#include "features/labs/trials/trial.hpp"
+#include "features/labs/virtual-time/virtual_lab.hpp"
 
 namespace kubeloop::lab {
 

@@ -1,5 +1,5 @@
 // Turns flags into the options of a hub, and writes its audit log to the learner's machine.
-#include "lab-runner/virtual-time/server_flags.hpp"
+#include "features/labs/virtual-time/server_flags.hpp"
 
 #include "apiserver/audit/auditor.hpp"
 #include "clusters/spec/component_options.hpp"

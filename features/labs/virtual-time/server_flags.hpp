@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "apiserver/hub/hub.hpp"
-#include "lab-runner/virtual-time/learner_machine.hpp"
+#include "features/labs/virtual-time/learner_machine.hpp"
 
 namespace kubeloop::lab {
 

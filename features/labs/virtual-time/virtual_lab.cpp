@@ -1,19 +1,19 @@
 // Starts a virtual cluster from the situation of a lab, and stops and starts its components as the launcher does with
 // daemons.
-#include "lab-runner/virtual-time/virtual_lab.hpp"
+#include "features/labs/virtual-time/virtual_lab.hpp"
 
 #include <fmt/format.h>
 
 #include <ranges>
 
-#include "clusters/cluster/static-pods/manifest_control_plane.hpp"
 #include "clusters/sim_loop.hpp"
+#include "features/labs/node_console.hpp"
+#include "features/labs/steps.hpp"
+#include "features/labs/virtual-time/kubeloop_program.hpp"
+#include "features/labs/virtual-time/lab_credentials.hpp"
+#include "features/labs/virtual-time/server_flags.hpp"
+#include "features/toolbox/static-pods/manifest_control_plane.hpp"
 #include "kubelet-sim/persistence.hpp"
-#include "lab-runner/node_console.hpp"
-#include "lab-runner/steps.hpp"
-#include "lab-runner/virtual-time/kubeloop_program.hpp"
-#include "lab-runner/virtual-time/lab_credentials.hpp"
-#include "lab-runner/virtual-time/server_flags.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/invariant.hpp"
 

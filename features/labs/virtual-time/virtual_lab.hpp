@@ -7,8 +7,8 @@
 #include <string>
 
 #include "clusters/cluster/virtual_cluster.hpp"
-#include "lab-runner/daemons/handover.hpp"
-#include "lab-runner/virtual-time/learner_machine.hpp"
+#include "features/labs/daemons/handover.hpp"
+#include "features/labs/virtual-time/learner_machine.hpp"
 #include "libs/base/crypto/seeded_randomness.hpp"
 
 namespace kubeloop::lab {

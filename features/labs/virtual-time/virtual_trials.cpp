@@ -1,7 +1,7 @@
 // Starts a VirtualLab for each solution.
-#include "lab-runner/virtual-time/virtual_trials.hpp"
+#include "features/labs/virtual-time/virtual_trials.hpp"
 
-#include "lab-runner/virtual-time/server_flags.hpp"
+#include "features/labs/virtual-time/server_flags.hpp"
 
 namespace kubeloop::lab {
 

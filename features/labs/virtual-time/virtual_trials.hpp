@@ -3,8 +3,8 @@
 #pragma once
 #include <string>
 
-#include "lab-runner/trials/trial.hpp"
-#include "lab-runner/virtual-time/virtual_lab.hpp"
+#include "features/labs/trials/trial.hpp"
+#include "features/labs/virtual-time/virtual_lab.hpp"
 
 namespace kubeloop::lab {
 

@@ -1,7 +1,7 @@
 // The search begins with what nothing else uses: the kustomizations, charts and directories that no kustomization
 // lists and no deployer names. It renders them, follows their deployers, and so on. What is left then belongs to a
 // deployer that deploys itself, or that lies outside the named paths, and the search goes on from there.
-#include "scenario-runner/manifests/check/application_search.hpp"
+#include "features/manifests/check/application_search.hpp"
 
 #include <fmt/format.h>
 
@@ -12,14 +12,14 @@
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/check/created_namespaces.hpp"
+#include "features/manifests/find/application_inputs.hpp"
+#include "features/manifests/find/deployer_mistakes.hpp"
+#include "features/manifests/find/deployers.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/assumed_secrets.hpp"
 #include "scenario-runner/language/deployer.hpp"
-#include "scenario-runner/manifests/check/created_namespaces.hpp"
-#include "scenario-runner/manifests/find/application_inputs.hpp"
-#include "scenario-runner/manifests/find/deployer_mistakes.hpp"
-#include "scenario-runner/manifests/find/deployers.hpp"
 
 namespace kubeloop::simulator {
 namespace {

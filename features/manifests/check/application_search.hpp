@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/check/worker_messages.hpp"
-#include "scenario-runner/manifests/find/application.hpp"
-#include "scenario-runner/manifests/render/application_rendering.hpp"
+#include "features/manifests/check/worker_messages.hpp"
+#include "features/manifests/find/application.hpp"
+#include "features/manifests/render/application_rendering.hpp"
 
 namespace kubeloop::simulator {
 

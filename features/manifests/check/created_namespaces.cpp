@@ -1,5 +1,5 @@
 // Compares the namespaces that an application uses with those of the whole repository.
-#include "scenario-runner/manifests/check/created_namespaces.hpp"
+#include "features/manifests/check/created_namespaces.hpp"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/find/deployer_mistakes.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/names.hpp"
 #include "libs/base/printable.hpp"
-#include "scenario-runner/manifests/find/deployer_mistakes.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/check/application_search.hpp"
-#include "scenario-runner/manifests/provided/needs.hpp"
-#include "scenario-runner/manifests/provided/project_file.hpp"
+#include "features/manifests/check/application_search.hpp"
+#include "features/manifests/provided/needs.hpp"
+#include "features/manifests/provided/project_file.hpp"
 
 namespace kubeloop::simulator {
 

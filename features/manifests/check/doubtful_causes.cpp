@@ -1,5 +1,5 @@
 // An object that was rejected for a made-up value is missing for all others, so their findings about it go too.
-#include "scenario-runner/manifests/check/doubtful_causes.hpp"
+#include "features/manifests/check/doubtful_causes.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -3,9 +3,9 @@
 #include <set>
 #include <string>
 
+#include "features/manifests/find/application.hpp"
+#include "features/manifests/render/application_rendering.hpp"
 #include "scenario-runner/diagnosis/diagnosis.hpp"
-#include "scenario-runner/manifests/find/application.hpp"
-#include "scenario-runner/manifests/render/application_rendering.hpp"
 
 namespace kubeloop::simulator {
 

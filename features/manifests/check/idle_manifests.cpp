@@ -1,5 +1,5 @@
 // Looks at the kinds, and at the field names of custom resources.
-#include "scenario-runner/manifests/check/idle_manifests.hpp"
+#include "features/manifests/check/idle_manifests.hpp"
 
 #include <fmt/format.h>
 
@@ -7,12 +7,12 @@
 #include <string>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/find/repository.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
-#include "scenario-runner/manifests/find/repository.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,6 +1,6 @@
 // Makes a scenario of plain manifests: each version is applied, and then diagnosed. A kubectl command comes last, and
 // is diagnosed too.
-#include "scenario-runner/manifests/check/manifest_scenario.hpp"
+#include "features/manifests/check/manifest_scenario.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -11,6 +11,14 @@
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/check/idle_manifests.hpp"
+#include "features/manifests/find/deployers.hpp"
+#include "features/manifests/install/choose_deployer.hpp"
+#include "features/manifests/install/step_object.hpp"
+#include "features/manifests/provided/project_file.hpp"
+#include "features/manifests/render/application_rendering.hpp"
+#include "features/manifests/render/helm_release.hpp"
+#include "features/manifests/render/rendering.hpp"
 #include "libs/api/names.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/utf8.hpp"
@@ -20,14 +28,6 @@
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/parse.hpp"
 #include "scenario-runner/language/run_size.hpp"
-#include "scenario-runner/manifests/check/idle_manifests.hpp"
-#include "scenario-runner/manifests/find/deployers.hpp"
-#include "scenario-runner/manifests/install/choose_deployer.hpp"
-#include "scenario-runner/manifests/install/step_object.hpp"
-#include "scenario-runner/manifests/provided/project_file.hpp"
-#include "scenario-runner/manifests/render/application_rendering.hpp"
-#include "scenario-runner/manifests/render/helm_release.hpp"
-#include "scenario-runner/manifests/render/rendering.hpp"
 #include "scenario-runner/sweep/shrink.hpp"
 
 namespace kubeloop::simulator {

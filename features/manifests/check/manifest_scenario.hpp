@@ -1,10 +1,10 @@
 // Makes a scenario of one application's manifests.
 #pragma once
+#include "features/manifests/provided/project_file.hpp"
+#include "features/manifests/request.hpp"
 #include "scenario-runner/language/finding_rules.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/scenario.hpp"
-#include "scenario-runner/manifests/provided/project_file.hpp"
-#include "scenario-runner/manifests/request.hpp"
 
 namespace kubeloop::simulator {
 

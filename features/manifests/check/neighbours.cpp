@@ -1,6 +1,6 @@
 // An object is borrowed if its name is a word of the manifests. That needs no list of the fields that refer to objects,
 // and finds a Service in an address too.
-#include "scenario-runner/manifests/check/neighbours.hpp"
+#include "features/manifests/check/neighbours.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/check/application_search.hpp"
+#include "features/manifests/check/application_search.hpp"
 
 namespace kubeloop::simulator {
 

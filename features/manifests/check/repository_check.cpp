@@ -1,5 +1,5 @@
 // All applications are rendered before the first runs, because each may need objects of the others.
-#include "scenario-runner/manifests/check/repository_check.hpp"
+#include "features/manifests/check/repository_check.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,17 +10,17 @@
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/check/created_namespaces.hpp"
+#include "features/manifests/check/doubtful_causes.hpp"
+#include "features/manifests/check/manifest_scenario.hpp"
+#include "features/manifests/check/neighbours.hpp"
+#include "features/manifests/find/application_inputs.hpp"
+#include "features/manifests/find/deployer_mistakes.hpp"
+#include "features/manifests/find/deployers.hpp"
+#include "features/manifests/render/helm_release.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/printable.hpp"
 #include "scenario-runner/diagnosis/diagnose.hpp"
-#include "scenario-runner/manifests/check/created_namespaces.hpp"
-#include "scenario-runner/manifests/check/doubtful_causes.hpp"
-#include "scenario-runner/manifests/check/manifest_scenario.hpp"
-#include "scenario-runner/manifests/check/neighbours.hpp"
-#include "scenario-runner/manifests/find/application_inputs.hpp"
-#include "scenario-runner/manifests/find/deployer_mistakes.hpp"
-#include "scenario-runner/manifests/find/deployers.hpp"
-#include "scenario-runner/manifests/render/helm_release.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -4,10 +4,10 @@
 #include <functional>
 #include <optional>
 
-#include "scenario-runner/manifests/check/worker_messages.hpp"
-#include "scenario-runner/manifests/provided/project_file.hpp"
-#include "scenario-runner/manifests/report/repository_report.hpp"
-#include "scenario-runner/manifests/request.hpp"
+#include "features/manifests/check/worker_messages.hpp"
+#include "features/manifests/provided/project_file.hpp"
+#include "features/manifests/report/repository_report.hpp"
+#include "features/manifests/request.hpp"
 
 namespace kubeloop::simulator {
 

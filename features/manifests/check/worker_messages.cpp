@@ -1,5 +1,5 @@
 // A worker's message begins with what its job has read.
-#include "scenario-runner/manifests/check/worker_messages.hpp"
+#include "features/manifests/check/worker_messages.hpp"
 
 #include <set>
 

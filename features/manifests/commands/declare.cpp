@@ -1,5 +1,5 @@
 // `kubeloop run --declare`, and the note that points to it. Declared in run.hpp.
-#include "scenario-runner/manifests/provided/declare.hpp"
+#include "features/manifests/provided/declare.hpp"
 
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/run/run.hpp"

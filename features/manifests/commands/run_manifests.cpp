@@ -1,6 +1,6 @@
-// Hands the manifests of `kubeloop run` to scenario-runner/manifests/. Declared in run.hpp.
+// Hands the manifests of `kubeloop run` to features/manifests/. Declared in run.hpp.
+#include "features/manifests/check/manifest_scenario.hpp"
 #include "kubeloop/run/run.hpp"
-#include "scenario-runner/manifests/check/manifest_scenario.hpp"
 
 namespace kubeloop::cli {
 namespace {

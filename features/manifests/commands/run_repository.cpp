@@ -7,13 +7,13 @@
 #include <utility>
 
 #include "clusters/spec/component_options.hpp"
+#include "features/manifests/check/repository_check.hpp"
+#include "features/manifests/provided/declare.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/run/run.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
-#include "scenario-runner/manifests/check/repository_check.hpp"
-#include "scenario-runner/manifests/find/path_contents.hpp"
-#include "scenario-runner/manifests/provided/declare.hpp"
+#include "scenario-runner/language/path_contents.hpp"
 
 namespace kubeloop::cli {
 namespace {

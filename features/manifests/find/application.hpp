@@ -8,8 +8,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "features/manifests/find/repository.hpp"
 #include "scenario-runner/language/finding_rules.hpp"
-#include "scenario-runner/manifests/find/repository.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Walks the keys of kustomizations that name files, and the files of charts.
-#include "scenario-runner/manifests/find/application_inputs.hpp"
+#include "features/manifests/find/application_inputs.hpp"
 
 #include <fmt/format.h>
 

@@ -1,7 +1,7 @@
 // Finds out what Helm and Kustomize would read for an application, before they run. It is the guard for those that
 // the user has not named: they download nothing, start no program, and read nothing outside the repository.
 #pragma once
-#include "scenario-runner/manifests/find/application.hpp"
+#include "features/manifests/find/application.hpp"
 
 namespace kubeloop::simulator {
 

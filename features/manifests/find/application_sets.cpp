@@ -7,11 +7,11 @@
 #include <filesystem>
 #include <utility>
 
+#include "features/manifests/find/deployers.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
-#include "scenario-runner/manifests/find/deployers.hpp"
 
 namespace kubeloop::simulator {
 namespace {

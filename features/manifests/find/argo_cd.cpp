@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/find/deployers.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/manifests/find/deployers.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,6 +1,6 @@
 // New releases of Flux and Argo CD add keys, and a cluster may have objects that the repository lacks. So an unknown
 // key or name is a finding only if it is a slip away from a known one.
-#include "scenario-runner/manifests/find/deployer_mistakes.hpp"
+#include "features/manifests/find/deployer_mistakes.hpp"
 
 #include <fmt/format.h>
 
@@ -9,12 +9,12 @@
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/provided/needs.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
-#include "scenario-runner/manifests/provided/needs.hpp"
 
 namespace kubeloop::simulator {
 namespace {

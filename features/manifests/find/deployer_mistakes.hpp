@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "features/manifests/find/deployers.hpp"
 #include "scenario-runner/language/finding_rules.hpp"
-#include "scenario-runner/manifests/find/deployers.hpp"
 
 namespace kubeloop::simulator {
 

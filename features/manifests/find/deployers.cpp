@@ -1,5 +1,5 @@
 // What following Flux and following Argo CD have in common.
-#include "scenario-runner/manifests/find/deployers.hpp"
+#include "features/manifests/find/deployers.hpp"
 
 #include <fmt/format.h>
 

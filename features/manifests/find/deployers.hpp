@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/find/application.hpp"
+#include "features/manifests/find/application.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Walks the directories, and tells manifests from the files of other tools by their top-level keys.
-#include "scenario-runner/manifests/find/repository.hpp"
+#include "features/manifests/find/repository.hpp"
 
 #include <fmt/format.h>
 #include <fnmatch.h>

@@ -1,11 +1,11 @@
 // One function for each tool that has annotations of its own.
-#include "scenario-runner/manifests/install/apply_method.hpp"
+#include "features/manifests/install/apply_method.hpp"
 
 #include <algorithm>
 #include <string>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "kubelet-sim/programs/helm/hooks.hpp"
+#include "features/toolbox/helm/hooks.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/scenario.hpp"
 

@@ -3,7 +3,7 @@
 #pragma once
 #include <cstdint>
 
-#include "scenario-runner/manifests/install/step_object.hpp"
+#include "features/manifests/install/step_object.hpp"
 #include "scenario-runner/steps/apply.hpp"
 
 namespace kubeloop::simulator {

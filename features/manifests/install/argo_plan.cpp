@@ -1,5 +1,5 @@
 // Groups the objects by phase and wave. Each group is applied at once, and must be healthy before the next begins.
-#include "scenario-runner/manifests/install/argo_plan.hpp"
+#include "features/manifests/install/argo_plan.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 #pragma once
 #include <vector>
 
-#include "scenario-runner/manifests/install/install_plan.hpp"
+#include "features/manifests/install/install_plan.hpp"
 
 namespace kubeloop::simulator {
 

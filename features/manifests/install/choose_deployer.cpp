@@ -1,12 +1,12 @@
 // Asks `helm version` only where the answer is needed.
-#include "scenario-runner/manifests/install/choose_deployer.hpp"
+#include "features/manifests/install/choose_deployer.hpp"
 
 #include <chrono>
 #include <string>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/install/step_object.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
-#include "scenario-runner/manifests/install/step_object.hpp"
 #include "scenario-runner/steps/apply.hpp"
 
 namespace kubeloop::simulator {

@@ -3,8 +3,8 @@
 #include <optional>
 #include <vector>
 
+#include "features/manifests/request.hpp"
 #include "scenario-runner/language/scenario.hpp"
-#include "scenario-runner/manifests/request.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,11 +1,11 @@
 // Creates or updates the placeholder of a declared Secret, and marks a StorageClass as a stand-in.
-#include "scenario-runner/manifests/install/declared_secrets.hpp"
+#include "features/manifests/install/declared_secrets.hpp"
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/provided/stand_ins.hpp"
 #include "libs/api/views/storage.hpp"
 #include "libs/http/url.hpp"
 #include "scenario-runner/language/assumed_secrets.hpp"
-#include "scenario-runner/manifests/provided/stand_ins.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -7,14 +7,14 @@
 #include <utility>
 
 #include "clusters/spec/object_reference.hpp"
+#include "features/manifests/install/declared_secrets.hpp"
+#include "features/manifests/install/installation.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
 #include "libs/api/views/apps.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
-#include "scenario-runner/manifests/install/declared_secrets.hpp"
-#include "scenario-runner/manifests/install/installation.hpp"
 
 namespace kubeloop::simulator {
 namespace {

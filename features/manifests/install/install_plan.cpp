@@ -1,5 +1,5 @@
 // Puts the hooks of charts around their other objects, and finds what an upgrade removes.
-#include "scenario-runner/manifests/install/install_plan.hpp"
+#include "features/manifests/install/install_plan.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -8,11 +8,11 @@
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "kubelet-sim/programs/helm/hooks.hpp"
+#include "features/manifests/install/apply_method.hpp"
+#include "features/manifests/install/argo_plan.hpp"
+#include "features/toolbox/helm/hooks.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/scenario.hpp"
-#include "scenario-runner/manifests/install/apply_method.hpp"
-#include "scenario-runner/manifests/install/argo_plan.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -7,7 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "scenario-runner/manifests/install/step_object.hpp"
+#include "features/manifests/install/step_object.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,14 +1,14 @@
 // Remembers what was applied, and waits until a diagnosis of it is final.
-#include "scenario-runner/manifests/install/installation.hpp"
+#include "features/manifests/install/installation.hpp"
 
 #include "clusters/spec/object_reference.hpp"
+#include "features/manifests/install/pod_storm.hpp"
+#include "features/manifests/provided/stand_ins.hpp"
+#include "features/manifests/references/references.hpp"
 #include "libs/api/time.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/source.hpp"
-#include "scenario-runner/manifests/install/pod_storm.hpp"
-#include "scenario-runner/manifests/provided/stand_ins.hpp"
-#include "scenario-runner/manifests/references/references.hpp"
 
 namespace kubeloop::simulator {
 

@@ -3,9 +3,9 @@
 #include <map>
 #include <set>
 
+#include "features/manifests/install/install_plan.hpp"
+#include "features/manifests/install/tool_findings.hpp"
 #include "scenario-runner/diagnosis/diagnose.hpp"
-#include "scenario-runner/manifests/install/install_plan.hpp"
-#include "scenario-runner/manifests/install/tool_findings.hpp"
 #include "scenario-runner/steps/apply.hpp"
 #include "scenario-runner/steps/installer.hpp"
 

@@ -1,5 +1,5 @@
 // Watches the flow log for a storm of pods, and deals with what it leaves unfinished.
-#include "scenario-runner/manifests/install/pod_storm.hpp"
+#include "features/manifests/install/pod_storm.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,11 +1,11 @@
 // Reads the origin of a manifest from Helm's comment, or from the annotations of a saved scenario.
-#include "scenario-runner/manifests/install/step_object.hpp"
+#include "features/manifests/install/step_object.hpp"
 
 #include <algorithm>
 #include <string_view>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "kubelet-sim/programs/helm/hooks.hpp"
+#include "features/toolbox/helm/hooks.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/helm_templates.hpp"
 #include "scenario-runner/language/manifest_file.hpp"

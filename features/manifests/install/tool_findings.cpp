@@ -1,5 +1,5 @@
 // The messages of Helm that these findings quote are those of Helm 3.19 and 4.2.
-#include "scenario-runner/manifests/install/tool_findings.hpp"
+#include "features/manifests/install/tool_findings.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,14 +10,14 @@
 #include <utility>
 
 #include "clusters/spec/object_reference.hpp"
-#include "kubelet-sim/programs/helm/hooks.hpp"
+#include "features/manifests/install/argo_plan.hpp"
+#include "features/toolbox/helm/hooks.hpp"
 #include "libs/api/apply/slot.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "scenario-runner/diagnosis/causes.hpp"
 #include "scenario-runner/language/scenario.hpp"
 #include "scenario-runner/language/source.hpp"
 #include "scenario-runner/lint/lint_passes.hpp"
-#include "scenario-runner/manifests/install/argo_plan.hpp"
 
 namespace kubeloop::simulator {
 namespace {

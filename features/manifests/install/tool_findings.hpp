@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "features/manifests/install/apply_method.hpp"
 #include "scenario-runner/diagnosis/diagnosis.hpp"
-#include "scenario-runner/manifests/install/apply_method.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // The table of what can be declared, and the parser that follows it.
-#include "scenario-runner/manifests/provided/declarations.hpp"
+#include "features/manifests/provided/declarations.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Words the entries of .kubeloop.yaml, their comments, and the summary for the terminal.
-#include "scenario-runner/manifests/provided/declare.hpp"
+#include "features/manifests/provided/declare.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,14 +10,14 @@
 #include <set>
 #include <utility>
 
+#include "features/manifests/provided/project_file.hpp"
+#include "features/manifests/provided/yaml_appending.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 #include "libs/base/word_wrap.hpp"
 #include "scenario-runner/language/parse.hpp"
-#include "scenario-runner/manifests/provided/project_file.hpp"
-#include "scenario-runner/manifests/provided/yaml_appending.hpp"
 
 namespace kubeloop::simulator {
 namespace {

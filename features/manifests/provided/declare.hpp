@@ -2,8 +2,8 @@
 #pragma once
 #include <string>
 
+#include "features/manifests/provided/needs.hpp"
 #include "libs/base/result.hpp"
-#include "scenario-runner/manifests/provided/needs.hpp"
 
 namespace kubeloop::simulator {
 

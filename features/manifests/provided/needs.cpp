@@ -1,5 +1,5 @@
 // Compares the references of manifests with what exists.
-#include "scenario-runner/manifests/provided/needs.hpp"
+#include "features/manifests/provided/needs.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -9,14 +9,14 @@
 
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/object_reference.hpp"
+#include "features/manifests/provided/node_needs.hpp"
+#include "features/manifests/provided/references.hpp"
+#include "features/manifests/provided/stand_ins.hpp"
 #include "kubelet-sim/kubelet/node/node_pods.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "libs/os/images/mistakes.hpp"
 #include "scenario-runner/language/assumed_secrets.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
-#include "scenario-runner/manifests/provided/node_needs.hpp"
-#include "scenario-runner/manifests/provided/references.hpp"
-#include "scenario-runner/manifests/provided/stand_ins.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "features/manifests/provided/declarations.hpp"
 #include "scenario-runner/language/scenario.hpp"
-#include "scenario-runner/manifests/provided/declarations.hpp"
 
 namespace kubeloop::simulator {
 

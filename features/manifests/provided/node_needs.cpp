@@ -1,5 +1,5 @@
 // Turns each workload into a demand, tries the demands on the nodes, and describes a pool for each that fails.
-#include "scenario-runner/manifests/provided/node_needs.hpp"
+#include "features/manifests/provided/node_needs.hpp"
 
 #include <algorithm>
 #include <bit>
@@ -11,11 +11,11 @@
 
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/object_reference.hpp"
+#include "features/manifests/provided/references.hpp"
 #include "libs/api/names.hpp"
 #include "libs/api/node_rules.hpp"
 #include "libs/api/quota/amounts.hpp"
 #include "scenario-runner/diagnosis/causes.hpp"
-#include "scenario-runner/manifests/provided/references.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "scenario-runner/manifests/provided/needs.hpp"
+#include "features/manifests/provided/needs.hpp"
 
 namespace kubeloop::simulator {
 

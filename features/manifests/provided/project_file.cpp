@@ -1,5 +1,5 @@
 // Parses .kubeloop.yaml, and turns it into ordinary steps, so that a saved scenario does not need the file.
-#include "scenario-runner/manifests/provided/project_file.hpp"
+#include "features/manifests/provided/project_file.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,12 +8,12 @@
 
 #include "clusters/flow/input_observer.hpp"
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/provided/stand_ins.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "scenario-runner/language/host_access.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/parse.hpp"
-#include "scenario-runner/manifests/provided/stand_ins.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,8 +1,8 @@
 // Reads .kubeloop.yaml, which tells a check of manifests what the target cluster provides and which findings to ignore
 // (docs/guides/manifests-in-ci.md).
 #pragma once
+#include "features/manifests/provided/declarations.hpp"
 #include "scenario-runner/language/scenario.hpp"
-#include "scenario-runner/manifests/provided/declarations.hpp"
 
 namespace kubeloop::simulator {
 

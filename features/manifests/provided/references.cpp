@@ -1,5 +1,5 @@
 // Reads the references of pods, PVCs, Ingresses, routes and bindings.
-#include "scenario-runner/manifests/provided/references.hpp"
+#include "features/manifests/provided/references.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "clusters/spec/object_reference.hpp"
+#include "features/manifests/provided/service_addresses.hpp"
 #include "libs/os/images/contents.hpp"
 #include "libs/os/kernel/files.hpp"
 #include "libs/os/shell/text_format.hpp"
 #include "scenario-runner/diagnosis/causes.hpp"
-#include "scenario-runner/manifests/provided/service_addresses.hpp"
 
 namespace kubeloop::simulator {
 namespace {

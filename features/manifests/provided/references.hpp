@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "features/manifests/provided/declarations.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/manifests/provided/declarations.hpp"
 
 namespace kubeloop::simulator {
 

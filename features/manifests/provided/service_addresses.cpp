@@ -1,5 +1,5 @@
 // Joins the addresses that the diagnosis finds in settings with the operands of the usual network clients.
-#include "scenario-runner/manifests/provided/service_addresses.hpp"
+#include "features/manifests/provided/service_addresses.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -1,5 +1,5 @@
 // One function for each kind of stand-in.
-#include "scenario-runner/manifests/provided/stand_ins.hpp"
+#include "features/manifests/provided/stand_ins.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -12,12 +12,12 @@
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/object_reference.hpp"
 #include "controller-manager/controllers/storage-driver/plan.hpp"
+#include "features/manifests/provided/needs.hpp"
+#include "features/manifests/provided/references.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "scenario-runner/diagnosis/volumes.hpp"
 #include "scenario-runner/language/assumed_secrets.hpp"
-#include "scenario-runner/manifests/provided/needs.hpp"
-#include "scenario-runner/manifests/provided/references.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/provided/declarations.hpp"
+#include "features/manifests/provided/declarations.hpp"
 
 namespace kubeloop::simulator {
 

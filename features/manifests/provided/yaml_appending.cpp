@@ -1,5 +1,5 @@
 // Finds the place for new text by the positions that the parser reports, and checks the result by parsing it again.
-#include "scenario-runner/manifests/provided/yaml_appending.hpp"
+#include "features/manifests/provided/yaml_appending.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

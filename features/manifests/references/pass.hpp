@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "features/manifests/references/references.hpp"
 #include "scenario-runner/diagnosis/causes.hpp"
-#include "scenario-runner/manifests/references/references.hpp"
 
 namespace kubeloop::simulator::references {
 

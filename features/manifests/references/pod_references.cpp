@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "scenario-runner/manifests/references/pass.hpp"
+#include "features/manifests/references/pass.hpp"
 
 namespace kubeloop::simulator::references {
 namespace {

@@ -2,8 +2,8 @@
 #include <span>
 #include <utility>
 
+#include "features/manifests/references/pass.hpp"
 #include "libs/api/schema/custom_groups.hpp"
-#include "scenario-runner/manifests/references/pass.hpp"
 
 namespace kubeloop::simulator::references {
 namespace {

@@ -1,14 +1,14 @@
 // Chooses the checks for each kind, and merges their findings with those of the simulation.
-#include "scenario-runner/manifests/references/references.hpp"
+#include "features/manifests/references/references.hpp"
 
 #include <utility>
 
 #include "clusters/spec/object_reference.hpp"
+#include "features/manifests/references/pass.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
 #include "scenario-runner/language/assumed_secrets.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
-#include "scenario-runner/manifests/references/pass.hpp"
 
 namespace kubeloop::simulator::references {
 namespace {

@@ -3,8 +3,8 @@
 #include <string_view>
 #include <utility>
 
+#include "features/manifests/references/pass.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
-#include "scenario-runner/manifests/references/pass.hpp"
 
 namespace kubeloop::simulator::references {
 namespace {

@@ -1,6 +1,6 @@
 // A deployer's patches become a kustomization on top of the application, in a temporary directory, and its values
 // become files there. The repository is never written to.
-#include "scenario-runner/manifests/render/application_rendering.hpp"
+#include "features/manifests/render/application_rendering.hpp"
 
 #include <fmt/format.h>
 
@@ -12,10 +12,10 @@
 
 #include "clusters/flow/input_observer.hpp"
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/render/unknown_values.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
-#include "scenario-runner/manifests/render/unknown_values.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/find/application.hpp"
-#include "scenario-runner/manifests/render/rendering.hpp"
+#include "features/manifests/find/application.hpp"
+#include "features/manifests/render/rendering.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Both need the chart's files as Helm reads them, after .helmignore. `helm package` gives exactly those.
-#include "scenario-runner/manifests/render/helm_release.hpp"
+#include "features/manifests/render/helm_release.hpp"
 
 #include <fmt/format.h>
 

@@ -3,8 +3,8 @@
 #include <optional>
 #include <string>
 
+#include "features/manifests/request.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
-#include "scenario-runner/manifests/request.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Calls `helm template` and `kubectl kustomize`. Neither gets a kubeconfig.
-#include "scenario-runner/manifests/render/rendering.hpp"
+#include "features/manifests/render/rendering.hpp"
 
 #include <fmt/format.h>
 #include <sys/mman.h>
@@ -10,10 +10,10 @@
 #include <list>
 
 #include "clusters/launcher/process.hpp"
+#include "features/manifests/render/helm_release.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/manifests/render/helm_release.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -3,10 +3,10 @@
 #include <string>
 #include <vector>
 
+#include "features/manifests/render/tracing.hpp"
+#include "features/manifests/request.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/path_kind.hpp"
-#include "scenario-runner/manifests/render/tracing.hpp"
-#include "scenario-runner/manifests/request.hpp"
 
 namespace kubeloop::simulator {
 

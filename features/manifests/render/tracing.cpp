@@ -1,5 +1,5 @@
 // Connects manifests with the sources of their chart or kustomization.
-#include "scenario-runner/manifests/render/tracing.hpp"
+#include "features/manifests/render/tracing.hpp"
 
 #include <fmt/format.h>
 
@@ -12,12 +12,12 @@
 #include <optional>
 #include <utility>
 
+#include "features/manifests/render/origins/helm_errors.hpp"
+#include "features/manifests/render/origins/kustomize_errors.hpp"
+#include "features/manifests/render/origins/kustomize_sources.hpp"
+#include "features/manifests/render/origins/rendered_line.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
-#include "scenario-runner/manifests/render/origins/helm_errors.hpp"
-#include "scenario-runner/manifests/render/origins/kustomize_errors.hpp"
-#include "scenario-runner/manifests/render/origins/kustomize_sources.hpp"
-#include "scenario-runner/manifests/render/origins/rendered_line.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "features/manifests/request.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/path_kind.hpp"
-#include "scenario-runner/manifests/request.hpp"
 
 namespace kubeloop::simulator {
 

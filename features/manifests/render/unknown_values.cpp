@@ -1,5 +1,5 @@
 // Works on parsed objects, so that each value keeps its line.
-#include "scenario-runner/manifests/render/unknown_values.hpp"
+#include "features/manifests/render/unknown_values.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,12 +7,12 @@
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/find/application.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/assumed_secrets.hpp"
-#include "scenario-runner/manifests/find/application.hpp"
 
 namespace kubeloop::simulator {
 namespace {

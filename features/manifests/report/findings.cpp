@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "features/manifests/report/placed_findings.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
-#include "scenario-runner/manifests/report/placed_findings.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {

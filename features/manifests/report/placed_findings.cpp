@@ -1,5 +1,5 @@
 // Chooses the place of each finding, merges equal ones, and computes their fingerprints.
-#include "scenario-runner/manifests/report/placed_findings.hpp"
+#include "features/manifests/report/placed_findings.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,5 +1,5 @@
 // Groups the causes of all applications by their rule and place, and writes the sections of the report.
-#include "scenario-runner/manifests/report/repository_report.hpp"
+#include "features/manifests/report/repository_report.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

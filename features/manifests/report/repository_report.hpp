@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/find/repository.hpp"
-#include "scenario-runner/manifests/provided/needs.hpp"
+#include "features/manifests/find/repository.hpp"
+#include "features/manifests/provided/needs.hpp"
 #include "scenario-runner/views/report/run_report.hpp"
 
 namespace kubeloop::simulator {

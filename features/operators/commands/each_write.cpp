@@ -1,5 +1,5 @@
 // Prints the results of `kubeloop run --fault-each-write`. Declared in run.hpp.
-#include "scenario-runner/sweep/each_write.hpp"
+#include "features/operators/each-write/each_write.hpp"
 
 #include <fmt/format.h>
 

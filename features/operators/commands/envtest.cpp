@@ -1,5 +1,5 @@
 // `kubeloop envtest`: prints a folder for $KUBEBUILDER_ASSETS. Also the entry points of the programs in that folder.
-#include "kubeloop/operator/envtest.hpp"
+#include "features/operators/commands/envtest.hpp"
 
 #include <fmt/format.h>
 #include <sys/auxv.h>
@@ -9,13 +9,13 @@
 #include <cstring>
 #include <filesystem>
 
-#include "clusters/envtest/missing_features.hpp"
-#include "clusters/envtest/plan.hpp"
-#include "clusters/envtest/supervisor.hpp"
 #include "clusters/launcher/cluster_up.hpp"
+#include "features/operators/commands/envtest_report.hpp"
+#include "features/operators/envtest/missing_features.hpp"
+#include "features/operators/envtest/plan.hpp"
+#include "features/operators/envtest/supervisor.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "kubeloop/operator/envtest_report.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "kubeloop/version_option.hpp"
 #include "libs/base/version.hpp"

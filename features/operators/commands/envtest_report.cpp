@@ -1,5 +1,5 @@
 // Makes the report of a run without steps from the flow log and the objects.
-#include "kubeloop/operator/envtest_report.hpp"
+#include "features/operators/commands/envtest_report.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>

@@ -1,5 +1,5 @@
 // Implements `kubeloop fault`.
-#include "kubeloop/operator/fault.hpp"
+#include "features/operators/commands/fault.hpp"
 
 #include <fmt/format.h>
 

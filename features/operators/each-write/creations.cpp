@@ -1,5 +1,5 @@
 // Counts creations and deletions, and compares the counts of two runs.
-#include "scenario-runner/sweep/creations.hpp"
+#include "features/operators/each-write/creations.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/sweep/random_names.hpp"
+#include "features/operators/each-write/random_names.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Plans the fault points from a run without faults, runs them, and judges where each run comes to rest.
-#include "scenario-runner/sweep/each_write.hpp"
+#include "features/operators/each-write/each_write.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -14,12 +14,12 @@
 
 #include "apiserver/faults/change_pattern.hpp"
 #include "clusters/programs/cluster_with_programs.hpp"
+#include "features/operators/each-write/creations.hpp"
+#include "features/operators/each-write/final_objects.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/api_client.hpp"
-#include "scenario-runner/sweep/creations.hpp"
-#include "scenario-runner/sweep/final_objects.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
 
 namespace kubeloop::simulator {

@@ -1,5 +1,5 @@
 // Removes from the last states of objects what differs in every run, and compares the rest.
-#include "scenario-runner/sweep/final_objects.hpp"
+#include "features/operators/each-write/final_objects.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,5 +1,5 @@
 // Learns the patterns of random names from two runs, and applies them to one.
-#include "scenario-runner/sweep/random_names.hpp"
+#include "features/operators/each-write/random_names.hpp"
 
 #include <algorithm>
 #include <iterator>

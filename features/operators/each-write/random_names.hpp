@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenario-runner/sweep/run_objects.hpp"
+#include "features/operators/each-write/run_objects.hpp"
 
 namespace kubeloop::simulator {
 

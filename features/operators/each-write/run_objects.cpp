@@ -1,5 +1,5 @@
 // Joins the recorded states of objects with the flow log, which knows their writers.
-#include "scenario-runner/sweep/run_objects.hpp"
+#include "features/operators/each-write/run_objects.hpp"
 
 #include <map>
 #include <set>

@@ -1,5 +1,5 @@
 // Makes the folder of `kubeloop envtest`.
-#include "clusters/envtest/assets.hpp"
+#include "features/operators/envtest/assets.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -9,7 +9,7 @@
 
 #include "clusters/launcher/cluster_directory.hpp"
 #include "controller-manager/framework/controller.hpp"
-#include "kubelet-sim/programs/control-plane/release_mark.hpp"
+#include "features/toolbox/control-plane/release_mark.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 

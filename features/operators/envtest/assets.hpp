@@ -1,5 +1,5 @@
 // The folder that controller-runtime's envtest takes as $KUBEBUILDER_ASSETS. Its `etcd` and `kube-apiserver` are links
-// to the program kubeloop, which acts by the name under which it is started (kubeloop/operator/envtest.cpp). The folder
+// to the program kubeloop, which acts by the name under which it is started (../commands/envtest.cpp). The folder
 // holds no state, so any number of suites can use it at once.
 #pragma once
 #include <string>

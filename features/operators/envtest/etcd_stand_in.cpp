@@ -1,5 +1,5 @@
 // Both ends of the question with which the API server of an envtest finds its data folder.
-#include "clusters/envtest/etcd_stand_in.hpp"
+#include "features/operators/envtest/etcd_stand_in.hpp"
 
 #include <filesystem>
 #include <memory>

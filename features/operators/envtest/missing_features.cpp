@@ -1,5 +1,5 @@
 // Tries each setting of the two flags on the parsers of the API server.
-#include "clusters/envtest/missing_features.hpp"
+#include "features/operators/envtest/missing_features.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

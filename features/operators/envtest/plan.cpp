@@ -1,5 +1,5 @@
 // The command lines of the daemons under envtest.
-#include "clusters/envtest/plan.hpp"
+#include "features/operators/envtest/plan.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "clusters/envtest/assets.hpp"
-#include "clusters/envtest/etcd_stand_in.hpp"
+#include "features/operators/envtest/assets.hpp"
+#include "features/operators/envtest/etcd_stand_in.hpp"
 #include "libs/api/flags/given_flags.hpp"
 
 namespace kubeloop::simulator {

@@ -1,5 +1,5 @@
 // Gives the components of an envtest their credentials, starts them, and keeps them running.
-#include "clusters/envtest/supervisor.hpp"
+#include "features/operators/envtest/supervisor.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -9,10 +9,10 @@
 #include <filesystem>
 #include <map>
 
-#include "clusters/envtest/plan.hpp"
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/credentials.hpp"
+#include "features/operators/envtest/plan.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/user_file.hpp"

@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "clusters/envtest/assets.hpp"
+#include "features/operators/envtest/assets.hpp"
 #include "libs/api/flags/given_flags.hpp"
 #include "libs/base/env.hpp"
 #include "libs/http/transport.hpp"

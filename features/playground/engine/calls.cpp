@@ -1,13 +1,13 @@
 // One function for each call, and the state of the engine.
-#include "playground/engine/calls.hpp"
+#include "features/playground/engine/calls.hpp"
 
 #include <fmt/format.h>
 
-#include "lab-runner/learner/lab_panel.hpp"
+#include "features/labs/learner/lab_panel.hpp"
+#include "features/playground/engine/course.hpp"
+#include "features/playground/engine/results.hpp"
+#include "features/playground/engine/work.hpp"
 #include "libs/base/crypto/encoding.hpp"
-#include "playground/engine/course.hpp"
-#include "playground/engine/results.hpp"
-#include "playground/engine/work.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 

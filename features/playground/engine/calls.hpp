@@ -1,5 +1,5 @@
 // What the page can ask of the engine. A call is JSON with the member "call", which names it, and so is its answer:
-// {"value": ...} or {"problem": TEXT}. playground/page/types.js lists the calls.
+// {"value": ...} or {"problem": TEXT}. features/playground/page/types.js lists the calls.
 #pragma once
 #include <string>
 #include <string_view>

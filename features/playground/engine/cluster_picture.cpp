@@ -1,12 +1,12 @@
 // Follows the cluster over its direct transport, and looks at its components and kubelets once a second.
-#include "playground/engine/cluster_picture.hpp"
+#include "features/playground/engine/cluster_picture.hpp"
 
 #include <algorithm>
 #include <set>
 
-#include "scenario-runner/views/ui/answers.hpp"
-#include "scenario-runner/views/ui/follower.hpp"
-#include "scenario-runner/views/ui/inspection.hpp"
+#include "features/web/ui/follower.hpp"
+#include "features/web/ui/inspection.hpp"
+#include "scenario-runner/views/questions/answers.hpp"
 
 namespace kubeloop::playground {
 namespace {

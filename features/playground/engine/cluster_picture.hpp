@@ -2,9 +2,9 @@
 #pragma once
 #include <string>
 
-#include "lab-runner/virtual-time/virtual_lab.hpp"
+#include "features/labs/virtual-time/virtual_lab.hpp"
+#include "features/web/ui/feed.hpp"
 #include "libs/http/url.hpp"
-#include "scenario-runner/views/ui/feed.hpp"
 
 namespace kubeloop::playground {
 

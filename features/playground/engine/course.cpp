@@ -1,9 +1,9 @@
 // Converts between the page's JSON and the functions that `kubeloop lab` and `kubeloop quiz` use.
-#include "playground/engine/course.hpp"
+#include "features/playground/engine/course.hpp"
 
-#include "lab-runner/learner/next_lab.hpp"
-#include "lab-runner/learner/standing.hpp"
-#include "lab-runner/quiz/mock_exam.hpp"
+#include "features/labs/learner/next_lab.hpp"
+#include "features/labs/learner/standing.hpp"
+#include "features/labs/quiz/mock_exam.hpp"
 #include "libs/base/whole_files.hpp"
 
 namespace kubeloop::playground {

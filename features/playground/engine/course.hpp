@@ -1,10 +1,10 @@
 // The exams as a course: their objectives, the next lab, and the multiple-choice questions. The engine keeps nothing of
-// this: the page stores the learner's progress, and passes it in. playground/page/types.js describes the arguments.
+// this: the page stores the learner's progress, and passes it in. ../page/types.js describes the arguments.
 #pragma once
 #include <nlohmann/json.hpp>
 
-#include "lab-runner/results/results.hpp"
-#include "playground/engine/library.hpp"
+#include "features/labs/results/results.hpp"
+#include "features/playground/engine/library.hpp"
 
 namespace kubeloop::playground {
 

@@ -1,16 +1,16 @@
 // Writes built-in files and archives below /library, and reads them with the loaders of the command line.
-#include "playground/engine/library.hpp"
+#include "features/playground/engine/library.hpp"
 
 #include <fmt/format.h>
 
 #include <fstream>
 #include <ranges>
 
+#include "features/labs/archive/archive.hpp"
+#include "features/labs/archive/unpack.hpp"
+#include "features/labs/course.hpp"
+#include "features/labs/virtual-time/virtual_trials.hpp"
 #include "kubeloop/built_in_files.hpp"
-#include "lab-runner/archive/archive.hpp"
-#include "lab-runner/archive/unpack.hpp"
-#include "lab-runner/course.hpp"
-#include "lab-runner/virtual-time/virtual_trials.hpp"
 #include "libs/base/whole_files.hpp"
 
 namespace kubeloop::playground {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/quiz/bank.hpp"
+#include "features/labs/quiz/bank.hpp"
 #include "scenario-runner/language/scenario.hpp"
 
 namespace kubeloop::playground {

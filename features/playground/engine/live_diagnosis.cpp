@@ -1,18 +1,18 @@
 // Looks at the cluster soon after each command, and then less and less often.
-#include "playground/engine/live_diagnosis.hpp"
+#include "features/playground/engine/live_diagnosis.hpp"
 
 #include <algorithm>
 #include <memory>
 #include <utility>
 
 #include "clusters/spec/object_reference.hpp"
+#include "features/manifests/install/installation.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/patch/client_apply.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/parse.hpp"
-#include "scenario-runner/manifests/install/installation.hpp"
 #include "scenario-runner/steps/apply.hpp"
 
 namespace kubeloop::playground {
@@ -23,7 +23,7 @@ using nlohmann::json;
 constexpr Duration kDiagnosisPoll = 1s;
 constexpr Duration kLongestDiagnosisPause = 1min;
 constexpr Duration kTimeForKubectl = 5s;  // the first look waits so long if the command does not end earlier
-constexpr const char* kDryRunActor = "kubeloop/dry-run";  // playground/page/picture.js leaves its requests out
+constexpr const char* kDryRunActor = "kubeloop/dry-run";  // features/playground/page/picture.js leaves its requests out
 
 // Turns each write into a dry run, and notes what it would have done.
 class DryRunTransport final : public http::Transport {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "lab-runner/virtual-time/virtual_lab.hpp"
+#include "features/labs/virtual-time/virtual_lab.hpp"
 #include "scenario-runner/diagnosis/diagnose.hpp"
 #include "scenario-runner/language/scenario.hpp"
 
@@ -24,7 +24,7 @@ class LiveDiagnosis {
   void watch(std::string name);
   // A command has ended.
   void note_activity();
-  // The diagnosis, if it has changed since the last call. playground/page/types.js describes it as Diagnosis.
+  // The diagnosis, if it has changed since the last call. features/playground/page/types.js describes it as Diagnosis.
   std::optional<nlohmann::json> take_news();
 
  private:

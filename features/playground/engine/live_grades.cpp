@@ -1,5 +1,5 @@
 // Looks for changes once a second, and keeps the gradings within a budget.
-#include "playground/engine/live_grades.hpp"
+#include "features/playground/engine/live_grades.hpp"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 // Grades a lab while the learner works. A grading sends requests and runs programs, so it must be repeated when saved
 // work is replayed, and it costs as much as a minute of the cluster. So it runs soon after a change, and else seldom.
 #pragma once
-#include "lab-runner/virtual-time/virtual_lab.hpp"
-#include "scenario-runner/views/ui/feed.hpp"
+#include "features/labs/virtual-time/virtual_lab.hpp"
+#include "features/web/ui/feed.hpp"
 
 namespace kubeloop::playground {
 

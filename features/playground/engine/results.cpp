@@ -1,10 +1,10 @@
 // Draws tasks from the labs that run in the browser, and joins their grades.
-#include "playground/engine/results.hpp"
+#include "features/playground/engine/results.hpp"
 
-#include "lab-runner/contents/lab_contents.hpp"
-#include "lab-runner/learner/exam_plan.hpp"
-#include "lab-runner/learner/past_exams.hpp"
-#include "playground/engine/course.hpp"
+#include "features/labs/contents/lab_contents.hpp"
+#include "features/labs/learner/exam_plan.hpp"
+#include "features/labs/learner/past_exams.hpp"
+#include "features/playground/engine/course.hpp"
 
 namespace kubeloop::playground {
 namespace {

@@ -1,9 +1,9 @@
 // Plans an exam, and makes the files with the result of a lab or an exam, as the command line does.
-// playground/page/types.js describes the arguments.
+// features/playground/page/types.js describes the arguments.
 #pragma once
 #include <nlohmann/json.hpp>
 
-#include "playground/engine/library.hpp"
+#include "features/playground/engine/library.hpp"
 
 namespace kubeloop::playground {
 

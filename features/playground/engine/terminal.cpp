@@ -1,5 +1,5 @@
 // Runs the session that `kubeloop ssh` has on a node, without a connection in between.
-#include "playground/engine/terminal.hpp"
+#include "features/playground/engine/terminal.hpp"
 
 #include <fmt/format.h>
 

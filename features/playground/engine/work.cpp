@@ -1,13 +1,13 @@
 // Joins the terminal, the picture and the grades with a VirtualLab, and hands the page's events to them.
-#include "playground/engine/work.hpp"
+#include "features/playground/engine/work.hpp"
 
 #include <fmt/format.h>
 
 #include <utility>
 
-#include "lab-runner/contents/lab_contents.hpp"
-#include "lab-runner/learner/lab_panel.hpp"
-#include "lab-runner/learner/predictions.hpp"
+#include "features/labs/contents/lab_contents.hpp"
+#include "features/labs/learner/lab_panel.hpp"
+#include "features/labs/learner/predictions.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/crypto/encoding.hpp"
 

@@ -8,10 +8,10 @@
 #include <optional>
 
 #include "clusters/sim_loop.hpp"
-#include "playground/engine/cluster_picture.hpp"
-#include "playground/engine/live_diagnosis.hpp"
-#include "playground/engine/live_grades.hpp"
-#include "playground/engine/terminal.hpp"
+#include "features/playground/engine/cluster_picture.hpp"
+#include "features/playground/engine/live_diagnosis.hpp"
+#include "features/playground/engine/live_grades.hpp"
+#include "features/playground/engine/terminal.hpp"
 
 namespace kubeloop::playground {
 
@@ -23,7 +23,7 @@ class Work {
   // Starts the cluster and the shell. Errors: those of VirtualLab::begin().
   Result<void> begin();
   // Applies the events, each [milliseconds since begin(), kind, value], and lets the clock run until `until`. Returns
-  // the news since the last call; playground/page/types.js describes both. 500 when a component has failed.
+  // the news since the last call; features/playground/page/types.js describes both. 500 when a component has failed.
   Result<nlohmann::json> run(const nlohmann::json& events, std::chrono::milliseconds until);
   // See Feed::answer().
   std::string steps_after(std::optional<std::uint64_t> after) const { return picture_.feed().answer(after); }

@@ -1,8 +1,8 @@
 // The panel of a lab: the task, then the failing checks and the latest hint in the room that it leaves, then buttons.
 /** @import {LabNews} from './types.js' */
-import {counted} from '../../scenario-runner/views/stage/page/model/words.js';
-import {section} from '../../scenario-runner/views/stage/page/view/elements.js';
-import {checkItem} from '../../scenario-runner/views/stage/page/view/lab_details.js';
+import {counted} from '../../web/stage/page/model/words.js';
+import {section} from '../../web/stage/page/view/elements.js';
+import {checkItem} from '../../web/stage/page/view/lab_details.js';
 import {button, h, linkButton} from './parts.js';
 import {nameField} from './results.js';
 import {copyableProse, taskDetails} from './task.js';
@@ -10,7 +10,7 @@ import {copyableProse, taskDetails} from './task.js';
 /**
  * @param {string} key
  * @param {string} summary
- * @param {import('../../scenario-runner/views/stage/page/view/elements.js').Content[]} content
+ * @param {import('../../web/stage/page/view/elements.js').Content[]} content
  */
 function folded(key, summary, ...content) {
   return h('details', {'data-key': key}, h('summary', null, summary), ...content);

@@ -2,7 +2,7 @@
 // what the learner does about it.
 /** @import {DiagnosedObject, Diagnosis, RootCause} from './types.js' */
 /** @import {Workbench} from './workbench.js' */
-import {inline} from '../../scenario-runner/views/stage/page/view/lab_details.js';
+import {inline} from '../../web/stage/page/view/lab_details.js';
 import {openEditor} from './editor.js';
 import {goToLine, markedLines} from './marked_lines.js';
 import {button, h, morph, showMessage} from './parts.js';

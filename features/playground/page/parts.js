@@ -1,8 +1,8 @@
 // What all parts of the page use: the message at the top, buttons, downloads, and base64.
-/** @import {Attributes, Content} from '../../scenario-runner/views/stage/page/view/elements.js' */
-import {h} from '../../scenario-runner/views/stage/page/view/elements.js';
+/** @import {Attributes, Content} from '../../web/stage/page/view/elements.js' */
+import {h} from '../../web/stage/page/view/elements.js';
 
-export {button, h, morph} from '../../scenario-runner/views/stage/page/view/elements.js';
+export {button, h, morph} from '../../web/stage/page/view/elements.js';
 
 /**
  * @param {string} text "" removes the message

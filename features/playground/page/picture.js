@@ -1,13 +1,13 @@
 // Shows the stage of `kubeloop ui` for a session.
-/** @import {Source} from '../../scenario-runner/views/stage/page/model/types.js' */
+/** @import {Source} from '../../web/stage/page/model/types.js' */
 /** @import {Session} from './session.js' */
 /** @import {News} from './types.js' */
-import {Player} from '../../scenario-runner/views/stage/page/model/player.js';
-import {Timeline} from '../../scenario-runner/views/stage/page/model/timeline.js';
-import {Stage} from '../../scenario-runner/views/stage/page/view/stage.js';
+import {Player} from '../../web/stage/page/model/player.js';
+import {Timeline} from '../../web/stage/page/model/timeline.js';
+import {Stage} from '../../web/stage/page/view/stage.js';
 
 const KEPT_STEPS = 5000;
-// The diagnosis of pasted manifests (playground/engine/live_diagnosis.cpp), whose requests are not the learner's.
+// The diagnosis of pasted manifests (features/playground/engine/live_diagnosis.cpp), whose requests are not the learner's.
 const DRY_RUN_ACTOR = 'kubeloop/dry-run';
 
 export class Picture {

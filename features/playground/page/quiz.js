@@ -1,6 +1,6 @@
 // Multiple-choice questions: a round of practice, and a mock exam. The note "quiz" has the format of quiz.json.
 /** @import {MockExam, Place, QuizQuestion} from './types.js' */
-import {inline} from '../../scenario-runner/views/stage/page/view/lab_details.js';
+import {inline} from '../../web/stage/page/view/lab_details.js';
 import {Engine, callOnce} from './engine.js';
 import {button, choiceField, clockText, fieldValue, h, linkButton, morph, seedOf, showMessage} from './parts.js';
 import {showReport} from './reports.js';
@@ -13,7 +13,7 @@ const MAIN = {class: 's-button p-main'};
  * Shows a page, and moves the focus to its heading.
  * @param {Place} place
  * @param {string} title
- * @param {import('../../scenario-runner/views/stage/page/view/elements.js').Content[]} content
+ * @param {import('../../web/stage/page/view/elements.js').Content[]} content
  */
 function showSheet(place, title, ...content) {
   const heading = h('h1', {tabindex: -1}, title);

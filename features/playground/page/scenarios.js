@@ -1,6 +1,6 @@
 // The questions of the built-in scenarios, the report of a run, and a scenario that the user writes or a link carries.
 /** @import {Place, ScenarioEntry} from './types.js' */
-import {inline} from '../../scenario-runner/views/stage/page/view/lab_details.js';
+import {inline} from '../../web/stage/page/view/lab_details.js';
 import {openEditor} from './editor.js';
 import {callOnce, recorded} from './engine.js';
 import {button, fromBase64, h, linkButton, seedOf, showMessage, toBase64} from './parts.js';

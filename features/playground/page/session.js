@@ -1,5 +1,5 @@
 // An open cluster: replays its saved events, drives its clock, and saves each new event. It draws nothing.
-/** @import {Answer} from '../../scenario-runner/views/stage/page/model/types.js' */
+/** @import {Answer} from '../../web/stage/page/model/types.js' */
 /** @import {Archive, News, WorkChoice, WorkEvent, WorkHead} from './types.js' */
 import {ENGINE_DIGEST, Engine} from './engine.js';
 import {engineFor} from './offline.js';

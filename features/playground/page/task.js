@@ -1,9 +1,9 @@
 // What a lab and the task of an exam both show: the text, whose commands a click copies, and the questions.
-/** @import {Content} from '../../scenario-runner/views/stage/page/view/elements.js' */
-/** @import {Question} from '../../scenario-runner/views/stage/page/view/lab_details.js' */
+/** @import {Content} from '../../web/stage/page/view/elements.js' */
+/** @import {Question} from '../../web/stage/page/view/lab_details.js' */
 /** @import {LabNews} from './types.js' */
 /** @import {Workbench} from './workbench.js' */
-import {inline, prose} from '../../scenario-runner/views/stage/page/view/lab_details.js';
+import {inline, prose} from '../../web/stage/page/view/lab_details.js';
 import {choiceField, h, showMessage} from './parts.js';
 
 /** @param {string} text in Markdown */

@@ -6,7 +6,7 @@ import {changeNote, readNote} from './storage.js';
 import {openTerminal} from './terminal.js';
 import {touchKeys} from './touch_keys.js';
 
-const MAX_TERMINALS = 4; // as in playground/engine/work.cpp
+const MAX_TERMINALS = 4; // as in features/playground/engine/work.cpp
 export const MANIFESTS_TAB = -1;
 const GREETING =
   '\x1b[38;5;110mA simulated machine with bash, kubectl (also k), helm, vi, nano, jq and curl.\r\n' +

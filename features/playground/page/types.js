@@ -1,5 +1,5 @@
-// The data that passes between the page, the engine (playground/engine/calls.cpp) and the browser's storage.
-/** @import {Lab} from '../../scenario-runner/views/stage/page/view/lab_details.js' */
+// The data that passes between the page, the engine (features/playground/engine/calls.cpp) and the browser's storage.
+/** @import {Lab} from '../../web/stage/page/view/lab_details.js' */
 
 /**
  * What the page does to a cluster: milliseconds since its start, the kind, and a value.
@@ -116,7 +116,7 @@
  */
 
 /**
- * The member "exam" of the note "quiz" (lab-runner/quiz/mock_exam.hpp).
+ * The member "exam" of the note "quiz" (features/labs/quiz/mock_exam.hpp).
  * @typedef {object} MockExam
  * @property {string} track
  * @property {number} started seconds since 1970
@@ -187,7 +187,7 @@
  */
 
 /**
- * An entry of the note "pastExams" (lab-runner/learner/past_exams.hpp). The page only orders them.
+ * An entry of the note "pastExams" (features/labs/learner/past_exams.hpp). The page only orders them.
  * @typedef {{id: string, finished: string, seed: number}} PastExam
  */
 

@@ -66,7 +66,7 @@ export class Workbench {
     this.onNews = () => {};
     /** @type {EditRequest | undefined} */
     this.edit = undefined;
-    /** @type {import('../../scenario-runner/views/stage/page/view/elements.js').Content[]} */
+    /** @type {import('../../web/stage/page/view/elements.js').Content[]} */
     this.moreTools = [];
     this.main.addEventListener('pointerdown', () => this.session.touch());
     this.defineActions();

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "playground/engine/calls.hpp"
+#include "features/playground/engine/calls.hpp"
 
 // clang-format off
 EM_JS(int, size_of_call, (), { return Module["call"].length; });

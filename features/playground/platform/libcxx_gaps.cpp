@@ -1,5 +1,5 @@
 // Implements from_chars for double with strtod, which accepts more: so it only gets the characters that may count.
-#include "playground/platform/libcxx_gaps.hpp"
+#include "features/playground/platform/libcxx_gaps.hpp"
 
 #include <cerrno>
 #include <cmath>

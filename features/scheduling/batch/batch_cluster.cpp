@@ -1,20 +1,20 @@
 // Applies manifests to the API server of a replay of jobs, edits its objects, and makes its nodes.
-#include "scenario-runner/scheduling/batch/batch_cluster.hpp"
+#include "features/scheduling/batch/batch_cluster.hpp"
 
 #include <fmt/format.h>
 
 #include <utility>
 
 #include "apiserver/storage/object_header.hpp"
-#include "clusters/import/import.hpp"
-#include "clusters/schedulers/mirror.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/object_reference.hpp"
+#include "features/scheduling/batch/built_in_placer.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/schedulers/mirror.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/api/time.hpp"
-#include "scenario-runner/scheduling/batch/built_in_placer.hpp"
 
 namespace kubeloop::simulator {
 namespace {

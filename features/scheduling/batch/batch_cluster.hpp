@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "clusters/schedulers/mirror_server.hpp"
 #include "clusters/spec/definitions.hpp"
+#include "features/scheduling/schedulers/mirror_server.hpp"
 #include "scenario-runner/language/scenario.hpp"
 
 namespace kubeloop::simulator {

@@ -1,8 +1,8 @@
 // Runs the scheduling cycle on a ReplayedCluster, and collects its decisions.
-#include "scenario-runner/scheduling/batch/built_in_placer.hpp"
+#include "features/scheduling/batch/built_in_placer.hpp"
 
-#include "clusters/import/import.hpp"
 #include "clusters/spec/program_launch.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "scheduler/config/configuration.hpp"
 
 namespace kubeloop::simulator {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/scheduling/replay/replayed_cluster.hpp"
+#include "features/scheduling/replay/replayed_cluster.hpp"
 #include "scheduler/scheduler.hpp"
 
 namespace kubeloop::simulator {

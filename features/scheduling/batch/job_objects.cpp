@@ -1,5 +1,5 @@
 // Makes the manifests of a batch job.
-#include "scenario-runner/scheduling/batch/job_objects.hpp"
+#include "features/scheduling/batch/job_objects.hpp"
 
 #include <fmt/format.h>
 

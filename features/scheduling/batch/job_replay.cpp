@@ -1,5 +1,5 @@
 // Sets up the cluster and the programs of a replay of jobs, and moves its clock.
-#include "scenario-runner/scheduling/batch/job_replay.hpp"
+#include "features/scheduling/batch/job_replay.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,12 +10,12 @@
 #include <utility>
 
 #include "apiserver/storage/object_header.hpp"
-#include "clusters/import/import.hpp"
-#include "clusters/schedulers/mirror.hpp"
+#include "features/scheduling/batch/built_in_placer.hpp"
+#include "features/scheduling/batch/job_runner.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/schedulers/mirror.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/scheduling/batch/built_in_placer.hpp"
-#include "scenario-runner/scheduling/batch/job_runner.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,7 +1,7 @@
 // Replays the `jobs` step of a scenario. Its scheduler and its programs run on a private API server, in real time,
 // while the replay's clock stands still. When they are quiet, the clock jumps to the next arrival or end of a job.
 #pragma once
-#include "scenario-runner/scheduling/regression/recording.hpp"
+#include "features/scheduling/regression/recording.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Creates, starts and removes the pods of jobs, and writes the status of their Jobs.
-#include "scenario-runner/scheduling/batch/job_runner.hpp"
+#include "features/scheduling/batch/job_runner.hpp"
 
 #include <fmt/format.h>
 
@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "apiserver/storage/object_header.hpp"
-#include "clusters/schedulers/mirror.hpp"
+#include "features/scheduling/batch/built_in_placer.hpp"
+#include "features/scheduling/schedulers/mirror.hpp"
 #include "libs/api/codec/json_member.hpp"
-#include "scenario-runner/scheduling/batch/built_in_placer.hpp"
 
 namespace kubeloop::simulator {
 namespace {

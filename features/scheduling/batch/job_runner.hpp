@@ -10,10 +10,10 @@
 #include <string>
 #include <utility>
 
-#include "clusters/schedulers/paced_programs.hpp"
-#include "scenario-runner/scheduling/batch/batch_cluster.hpp"
-#include "scenario-runner/scheduling/batch/job_objects.hpp"
-#include "scenario-runner/scheduling/regression/job_history.hpp"
+#include "features/scheduling/batch/batch_cluster.hpp"
+#include "features/scheduling/batch/job_objects.hpp"
+#include "features/scheduling/regression/job_history.hpp"
+#include "features/scheduling/schedulers/paced_programs.hpp"
 
 namespace kubeloop::simulator {
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,12 +1,12 @@
 // Puts a cluster together from generated_parts.hpp. Declared in cases.hpp.
 #include <fmt/format.h>
 
+#include "features/scheduling/cases/cases.hpp"
+#include "features/scheduling/cases/generated_parts.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/scheduling/cases/cases.hpp"
-#include "scenario-runner/scheduling/cases/generated_parts.hpp"
 
 namespace kubeloop::simulator {
 namespace {

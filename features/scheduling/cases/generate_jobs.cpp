@@ -6,10 +6,10 @@
 #include <chrono>
 #include <numeric>
 
+#include "features/scheduling/cases/cases.hpp"
+#include "features/scheduling/cases/generated_job_files.hpp"
 #include "libs/base/rng.hpp"
 #include "scenario-runner/language/job_trace.hpp"
-#include "scenario-runner/scheduling/cases/cases.hpp"
-#include "scenario-runner/scheduling/cases/generated_job_files.hpp"
 
 namespace kubeloop::simulator {
 namespace {

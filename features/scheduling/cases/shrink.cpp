@@ -1,7 +1,7 @@
 // Delta debugging: tries to do without halves, then quarters, and at last single objects. Declared in cases.hpp.
 #include <algorithm>
 
-#include "scenario-runner/scheduling/cases/cases.hpp"
+#include "features/scheduling/cases/cases.hpp"
 
 namespace kubeloop::simulator {
 

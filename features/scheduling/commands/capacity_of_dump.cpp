@@ -1,8 +1,8 @@
 // `kubeloop capacity` for a dump: loads it into an API server and a scheduler in virtual time, and asks those. Declared
 // in commands.hpp.
 #include "clusters/cluster/virtual_cluster.hpp"
+#include "features/scheduling/commands/dump_reading.hpp"
 #include "kubeloop/long_work.hpp"
-#include "kubeloop/scheduling/dump_reading.hpp"
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/views/questions/explain.hpp"

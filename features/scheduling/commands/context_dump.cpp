@@ -8,8 +8,8 @@
 #include <memory>
 #include <utility>
 
-#include "kubeloop/scheduling/dump_reading.hpp"
-#include "kubeloop/scheduling/kubectl_proxy.hpp"
+#include "features/scheduling/commands/dump_reading.hpp"
+#include "features/scheduling/commands/kubectl_proxy.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/client/api_client.hpp"

@@ -1,13 +1,13 @@
 // Reads and settles dumps for a command.
-#include "kubeloop/scheduling/dump_reading.hpp"
+#include "features/scheduling/commands/dump_reading.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "clusters/import/refused_objects.hpp"
-#include "clusters/import/watch_history.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
+#include "features/scheduling/import/refused_objects.hpp"
+#include "features/scheduling/import/watch_history.hpp"
 #include "kubeloop/long_work.hpp"
 #include "libs/base/printable.hpp"
 

@@ -1,6 +1,6 @@
 // `kubeloop import`: writes the start state of a cluster from dumps of a real one, with two small files that use it.
-#include "clusters/import/import.hpp"
-#include "kubeloop/scheduling/dump_reading.hpp"
+#include "features/scheduling/commands/dump_reading.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/user_file.hpp"
 
@@ -8,8 +8,8 @@
 
 #include <filesystem>
 
-#include "clusters/import/newer_parts.hpp"
 #include "clusters/launcher/cluster_directory.hpp"
+#include "features/scheduling/import/newer_parts.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "kubeloop/run/run.hpp"

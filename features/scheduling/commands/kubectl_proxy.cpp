@@ -1,5 +1,5 @@
 // Starts kubectl in our own session and process group, unlike run_program(): a prompt needs /dev/tty.
-#include "kubeloop/scheduling/kubectl_proxy.hpp"
+#include "features/scheduling/commands/kubectl_proxy.hpp"
 
 #include <fcntl.h>
 #include <sys/prctl.h>

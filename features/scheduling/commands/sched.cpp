@@ -3,17 +3,17 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "features/scheduling/cases/cases.hpp"
+#include "features/scheduling/commands/dump_reading.hpp"
+#include "features/scheduling/commands/sched_sides.hpp"
+#include "features/scheduling/regression/job_outcome.hpp"
+#include "features/scheduling/regression/repeatability.hpp"
+#include "features/scheduling/replay/direct_replay.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/result_file.hpp"
-#include "kubeloop/scheduling/dump_reading.hpp"
-#include "kubeloop/scheduling/sched_sides.hpp"
 #include "scenario-runner/language/job_trace.hpp"
-#include "scenario-runner/scheduling/cases/cases.hpp"
-#include "scenario-runner/scheduling/regression/job_outcome.hpp"
-#include "scenario-runner/scheduling/regression/repeatability.hpp"
-#include "scenario-runner/scheduling/replay/direct_replay.hpp"
 
 namespace kubeloop::cli {
 namespace {

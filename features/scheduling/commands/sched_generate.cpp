@@ -7,10 +7,10 @@
 #include <system_error>
 
 #include "clusters/launcher/cluster_directory.hpp"
+#include "features/scheduling/cases/cases.hpp"
+#include "features/scheduling/commands/dump_reading.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "kubeloop/run/run.hpp"
-#include "kubeloop/scheduling/dump_reading.hpp"
-#include "scenario-runner/scheduling/cases/cases.hpp"
 
 namespace kubeloop::cli {
 namespace {

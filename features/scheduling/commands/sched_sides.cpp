@@ -1,5 +1,5 @@
 // Chooses the sides of a diff from the command line, and runs the scenarios for one of them.
-#include "kubeloop/scheduling/sched_sides.hpp"
+#include "features/scheduling/commands/sched_sides.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,16 +9,16 @@
 #include <filesystem>
 #include <system_error>
 
-#include "clusters/import/import.hpp"
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/program_launch.hpp"
+#include "features/scheduling/batch/job_replay.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/regression/job_outcome.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "libs/base/real_clock.hpp"
 #include "scenario-runner/language/job_trace.hpp"
-#include "scenario-runner/scheduling/batch/job_replay.hpp"
-#include "scenario-runner/scheduling/regression/job_outcome.hpp"
 
 namespace kubeloop::cli {
 namespace {

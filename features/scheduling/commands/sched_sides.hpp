@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "features/scheduling/regression/recording.hpp"
 #include "kubeloop/run/run.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
 
 namespace kubeloop::cli {
 

@@ -4,13 +4,13 @@
 #include <array>
 #include <span>
 
+#include "features/scheduling/regression/outcome.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
+#include "features/web/commands/ui.hpp"
 #include "kubeloop/options.hpp"
 #include "kubeloop/results/reports.hpp"
-#include "kubeloop/run/ui.hpp"
 #include "kubeloop/version_option.hpp"
 #include "scenario-runner/language/job_trace.hpp"
-#include "scenario-runner/scheduling/regression/outcome.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::cli {
 namespace {

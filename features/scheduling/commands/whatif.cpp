@@ -1,5 +1,5 @@
 // `kubeloop whatif`: reads a dump and the question, and prints the answer.
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,6 +10,9 @@
 #include <utility>
 
 #include "clusters/spec/component_options.hpp"
+#include "features/scheduling/commands/dump_reading.hpp"
+#include "features/scheduling/whatif/accepted_file.hpp"
+#include "features/web/commands/ui.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/results/confidential_values.hpp"
@@ -17,12 +20,9 @@
 #include "kubeloop/results/result_file.hpp"
 #include "kubeloop/run/path_advice.hpp"
 #include "kubeloop/run/run.hpp"
-#include "kubeloop/run/ui.hpp"
-#include "kubeloop/scheduling/dump_reading.hpp"
 #include "libs/base/real_clock.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
-#include "scenario-runner/scheduling/whatif/accepted_file.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {

@@ -1,10 +1,10 @@
 // Keeps what `kubectl apply` would compare a manifest with, although most fields are not imported. Declared in
 // import.hpp.
 #include "apiserver/kinds/endpoint.hpp"
-#include "clusters/import/immutable_fields.hpp"
-#include "clusters/import/import.hpp"
-#include "clusters/import/kept_fields.hpp"
 #include "clusters/spec/object_reference.hpp"
+#include "features/scheduling/import/immutable_fields.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/import/kept_fields.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"

@@ -2,7 +2,7 @@
 // kept_fields.hpp.
 #include <algorithm>
 
-#include "clusters/import/kept_fields.hpp"
+#include "features/scheduling/import/kept_fields.hpp"
 #include "libs/api/codec/yaml.hpp"
 
 namespace kubeloop::simulator {

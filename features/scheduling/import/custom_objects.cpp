@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/text.hpp"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "apiserver/system/etcd_snapshot.hpp"
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/os/archive/gzip.hpp"

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "clusters/import/import.hpp"
-#include "clusters/import/newer_parts.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/import/newer_parts.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
 

@@ -1,5 +1,5 @@
 // Splits the text of a dump into JSON values and logs.
-#include "clusters/import/dump_text.hpp"
+#include "features/scheduling/import/dump_text.hpp"
 
 #include <algorithm>
 #include <utility>

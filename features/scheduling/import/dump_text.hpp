@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 
 namespace kubeloop::simulator {
 

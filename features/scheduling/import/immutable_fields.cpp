@@ -1,10 +1,10 @@
 // Lists the immutable fields that are not imported, and compares their digests.
-#include "clusters/import/immutable_fields.hpp"
+#include "features/scheduling/import/immutable_fields.hpp"
 
 #include <algorithm>
 #include <array>
 
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/patch/client_apply.hpp"

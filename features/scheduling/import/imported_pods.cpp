@@ -1,12 +1,12 @@
 // Makes the statuses and the stand-ins of imported pods.
-#include "clusters/import/imported_pods.hpp"
+#include "features/scheduling/import/imported_pods.hpp"
 
 #include <algorithm>
 #include <vector>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
-#include "clusters/import/import.hpp"
 #include "controller-manager/controllers/factories.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/base/rng.hpp"
 #include "libs/os/images/image.hpp"

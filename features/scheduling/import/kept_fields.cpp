@@ -1,7 +1,7 @@
 // Lists what is imported: what the scheduler reads, and what controllers need to replace a pod. Whatever is not listed
 // is dropped, so that Secrets, variables, commands and foreign annotations cannot get through. Of a custom object, only
 // the metadata is filtered.
-#include "clusters/import/kept_fields.hpp"
+#include "features/scheduling/import/kept_fields.hpp"
 
 #include <sstream>
 

@@ -1,5 +1,5 @@
 // Walks the objects of a dump along the schema, as documents or as lines of YAML.
-#include "clusters/import/newer_parts.hpp"
+#include "features/scheduling/import/newer_parts.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>

@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "clusters/import/import.hpp"
-#include "clusters/import/kept_fields.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/import/kept_fields.hpp"
 #include "libs/api/schema/schema.hpp"
 
 namespace kubeloop::simulator {

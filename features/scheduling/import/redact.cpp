@@ -7,7 +7,7 @@
 #include <cctype>
 #include <functional>
 
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {

@@ -1,5 +1,5 @@
 // Finds the images of containers, volumes and nodes, and replaces an invalid host or digest by a hash of it.
-#include "clusters/import/redacted_images.hpp"
+#include "features/scheduling/import/redacted_images.hpp"
 
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/os/images/reference.hpp"

@@ -1,9 +1,9 @@
 // Validates a dump in rounds: without a refused object, others may have to go too, such as the pods of a node.
-#include "clusters/import/refused_objects.hpp"
+#include "features/scheduling/import/refused_objects.hpp"
 
 #include <fmt/format.h>
 
-#include "clusters/import/state_maker.hpp"
+#include "features/scheduling/import/state_maker.hpp"
 #include "libs/api/codec/json_member.hpp"
 
 namespace kubeloop::simulator {

@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
-#include "clusters/import/import.hpp"
-#include "clusters/import/redacted_images.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/import/redacted_images.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 
 namespace kubeloop::simulator {

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/api/device_rules.hpp"
 
 namespace kubeloop::simulator {

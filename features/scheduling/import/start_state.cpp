@@ -1,8 +1,8 @@
 // Turns a settled dump into the first contents of the store, and writes them into a database. Declared in import.hpp.
 #include "apiserver/storage/object_header.hpp"
 #include "apiserver/storage/sqlite_disk.hpp"
-#include "clusters/import/import.hpp"
-#include "clusters/import/state_maker.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/import/state_maker.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Reads the start-up time from the probes of a pod, and from the times in its status.
-#include "clusters/import/start_times.hpp"
+#include "features/scheduling/import/start_times.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "clusters/import/kept_fields.hpp"
+#include "features/scheduling/import/kept_fields.hpp"
 
 namespace kubeloop::simulator {
 

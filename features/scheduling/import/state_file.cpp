@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
-#include "clusters/import/dump_text.hpp"
-#include "clusters/import/kept_fields.hpp"
-#include "clusters/import/start_times.hpp"
-#include "clusters/import/state_maker.hpp"
+#include "features/scheduling/import/dump_text.hpp"
+#include "features/scheduling/import/kept_fields.hpp"
+#include "features/scheduling/import/start_times.hpp"
+#include "features/scheduling/import/state_maker.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/text.hpp"

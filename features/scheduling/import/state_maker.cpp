@@ -1,5 +1,5 @@
 // Completes the objects of a dump, and sorts them into the first contents of the store and what happens later.
-#include "clusters/import/state_maker.hpp"
+#include "features/scheduling/import/state_maker.hpp"
 
 #include <fmt/format.h>
 
@@ -9,8 +9,8 @@
 
 #include "apiserver/kinds/endpoint.hpp"
 #include "apiserver/kinds/strategies/validation.hpp"
-#include "clusters/import/immutable_fields.hpp"
-#include "clusters/import/imported_pods.hpp"
+#include "features/scheduling/import/immutable_fields.hpp"
+#include "features/scheduling/import/imported_pods.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/device_rules.hpp"
 #include "libs/api/status.hpp"

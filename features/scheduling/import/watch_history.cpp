@@ -1,5 +1,5 @@
 // Follows the events of watches, and keeps one version of each pod and every different one of other objects.
-#include "clusters/import/watch_history.hpp"
+#include "features/scheduling/import/watch_history.hpp"
 
 #include <algorithm>
 #include <set>

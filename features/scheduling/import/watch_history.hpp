@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Compares two choices about one pod, and reads a choice from a recording.
-#include "scenario-runner/scheduling/regression/agreement.hpp"
+#include "features/scheduling/regression/agreement.hpp"
 
 #include <algorithm>
 #include <optional>

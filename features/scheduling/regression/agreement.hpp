@@ -1,8 +1,8 @@
 // The rules of lockstep: whether B, asked about a pod on A's state, agrees with A, and what a recording says at an
 // attempt when it is A. Pure.
 #pragma once
-#include "clusters/schedulers/verdicts.hpp"
-#include "scenario-runner/scheduling/regression/decisions.hpp"
+#include "features/scheduling/regression/decisions.hpp"
+#include "features/scheduling/schedulers/verdicts.hpp"
 
 namespace kubeloop::simulator {
 

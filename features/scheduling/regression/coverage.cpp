@@ -1,5 +1,5 @@
 // Counts pods and plugins, and says in words which of them had no part in a run.
-#include "scenario-runner/scheduling/regression/coverage.hpp"
+#include "features/scheduling/regression/coverage.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <span>
 
+#include "features/scheduling/regression/recording.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
 #include "scheduler/cache.hpp"
 
 namespace kubeloop::simulator {

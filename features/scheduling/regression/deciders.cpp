@@ -1,5 +1,5 @@
 // Asks our own plugins, or a program, about one attempt.
-#include "scenario-runner/scheduling/regression/deciders.hpp"
+#include "features/scheduling/regression/deciders.hpp"
 
 #include <utility>
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "clusters/schedulers/scheduler_program.hpp"
-#include "scenario-runner/scheduling/regression/agreement.hpp"
+#include "features/scheduling/regression/agreement.hpp"
+#include "features/scheduling/schedulers/scheduler_program.hpp"
 
 namespace kubeloop::simulator {
 

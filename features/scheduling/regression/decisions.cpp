@@ -1,5 +1,5 @@
 // Names pods, and copies from a verdict what a recording keeps.
-#include "scenario-runner/scheduling/regression/decisions.hpp"
+#include "features/scheduling/regression/decisions.hpp"
 
 #include <fmt/format.h>
 

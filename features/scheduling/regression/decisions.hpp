@@ -4,7 +4,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "scenario-runner/scheduling/regression/recording.hpp"
+#include "features/scheduling/regression/recording.hpp"
 #include "scheduler/review.hpp"
 
 namespace kubeloop::simulator {

@@ -8,8 +8,8 @@
 #include <optional>
 #include <utility>
 
-#include "scenario-runner/scheduling/regression/job_outcome.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
+#include "features/scheduling/regression/job_outcome.hpp"
+#include "features/scheduling/regression/recording.hpp"
 
 namespace kubeloop::simulator {
 namespace {

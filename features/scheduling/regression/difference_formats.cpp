@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "features/scheduling/regression/recording.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {

@@ -6,8 +6,8 @@
 #include <cmath>
 #include <map>
 
+#include "features/scheduling/regression/recording.hpp"
 #include "libs/base/time.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {

@@ -1,5 +1,5 @@
 // Finds the jobs that run at other times or in other places, and says how.
-#include "scenario-runner/scheduling/regression/job_changes.hpp"
+#include "features/scheduling/regression/job_changes.hpp"
 
 #include <fmt/format.h>
 
@@ -10,7 +10,7 @@
 #include <unordered_map>
 #include <utility>
 
-#include "scenario-runner/scheduling/regression/job_outcome.hpp"
+#include "features/scheduling/regression/job_outcome.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/scheduling/regression/job_history.hpp"
+#include "features/scheduling/regression/job_history.hpp"
 
 namespace kubeloop::simulator {
 

@@ -7,8 +7,8 @@
 #include <map>
 #include <span>
 
-#include "scenario-runner/scheduling/regression/job_outcome.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
+#include "features/scheduling/regression/job_outcome.hpp"
+#include "features/scheduling/regression/recording.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {

@@ -1,5 +1,5 @@
 // Turns the bindings and removals of pods into the runs of jobs, and writes and reads these.
-#include "scenario-runner/scheduling/regression/job_history.hpp"
+#include "features/scheduling/regression/job_history.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
 // Computes the figures of a replay of jobs from its history.
-#include "scenario-runner/scheduling/regression/job_outcome.hpp"
+#include "features/scheduling/regression/job_outcome.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenario-runner/scheduling/regression/outcome.hpp"
+#include "features/scheduling/regression/outcome.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Lists the figures of a run, and parses and judges limits.
-#include "scenario-runner/scheduling/regression/outcome.hpp"
+#include "features/scheduling/regression/outcome.hpp"
 
 #include <fmt/format.h>
 
@@ -8,11 +8,11 @@
 #include <cmath>
 #include <set>
 
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/regression/recording.hpp"
 #include "libs/base/invariant.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
 #include "scheduler/framework/snapshot.hpp"
 
 namespace kubeloop::simulator {

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "features/scheduling/regression/job_history.hpp"
 #include "libs/base/result.hpp"
-#include "scenario-runner/scheduling/regression/job_history.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Keeps the sums over all nodes up to date, and their peaks and integrals.
-#include "scenario-runner/scheduling/regression/outcome_meter.hpp"
+#include "features/scheduling/regression/outcome_meter.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -5,8 +5,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "scenario-runner/scheduling/regression/pod_groups.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
+#include "features/scheduling/regression/pod_groups.hpp"
+#include "features/scheduling/regression/recording.hpp"
 #include "scheduler/cache.hpp"
 
 namespace kubeloop::simulator {

@@ -1,5 +1,5 @@
 // Reads the gang of a pod as the coscheduling plugin, Volcano and Koordinator name it, and counts the gangs' pods.
-#include "scenario-runner/scheduling/regression/pod_groups.hpp"
+#include "features/scheduling/regression/pod_groups.hpp"
 
 #include <fmt/format.h>
 

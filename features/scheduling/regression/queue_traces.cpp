@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenario-runner/scheduling/regression/recording.hpp"
+#include "features/scheduling/regression/recording.hpp"
 
 namespace kubeloop::simulator {
 namespace {

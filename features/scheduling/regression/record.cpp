@@ -4,10 +4,10 @@
 
 #include "apiserver/storage/object_header.hpp"
 #include "clusters/cluster/virtual_cluster.hpp"
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/regression/recorder.hpp"
+#include "features/scheduling/replay/direct_replay.hpp"
 #include "scenario-runner/run/heartbeat_plan.hpp"
-#include "scenario-runner/scheduling/regression/recorder.hpp"
-#include "scenario-runner/scheduling/replay/direct_replay.hpp"
 #include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
 

@@ -1,10 +1,10 @@
 // Notes the decisions of a run, and where a second scheduler would have decided otherwise.
-#include "scenario-runner/scheduling/regression/recorder.hpp"
+#include "features/scheduling/regression/recorder.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "clusters/import/import.hpp"
+#include "features/scheduling/import/import.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -8,9 +8,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "scenario-runner/scheduling/regression/coverage.hpp"
-#include "scenario-runner/scheduling/regression/deciders.hpp"
-#include "scenario-runner/scheduling/regression/outcome_meter.hpp"
+#include "features/scheduling/regression/coverage.hpp"
+#include "features/scheduling/regression/deciders.hpp"
+#include "features/scheduling/regression/outcome_meter.hpp"
 
 namespace kubeloop::simulator {
 

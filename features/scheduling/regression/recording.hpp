@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "clusters/schedulers/own_queue.hpp"
 #include "clusters/spec/cluster_spec.hpp"
+#include "features/scheduling/regression/job_changes.hpp"
+#include "features/scheduling/regression/outcome.hpp"
+#include "features/scheduling/schedulers/own_queue.hpp"
 #include "libs/base/result.hpp"
-#include "scenario-runner/scheduling/regression/job_changes.hpp"
-#include "scenario-runner/scheduling/regression/outcome.hpp"
 
 namespace kubeloop::simulator {
 

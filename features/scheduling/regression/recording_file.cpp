@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <iterator>
 
+#include "features/scheduling/regression/recording.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/codec/json_file.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
-#include "scenario-runner/scheduling/regression/recording.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,5 +1,5 @@
 // Runs the sides of a diff again, and compares each with itself.
-#include "scenario-runner/scheduling/regression/repeatability.hpp"
+#include "features/scheduling/regression/repeatability.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
 // Finds the custom objects that belong to pods, and hands them out as these pods arrive.
-#include "scenario-runner/scheduling/replay/arriving_objects.hpp"
+#include "features/scheduling/replay/arriving_objects.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,13 +1,13 @@
 // Loads an imported state into a ReplayedCluster, and schedules until its queue and its timeline are at an end.
-#include "scenario-runner/scheduling/replay/direct_replay.hpp"
+#include "features/scheduling/replay/direct_replay.hpp"
 
 #include <algorithm>
 #include <memory>
 #include <utility>
 
-#include "clusters/import/import.hpp"
 #include "clusters/spec/program_launch.hpp"
-#include "scenario-runner/scheduling/replay/replayed_cluster.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/replay/replayed_cluster.hpp"
 #include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
 

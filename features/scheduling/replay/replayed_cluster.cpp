@@ -1,12 +1,12 @@
 // Applies the objects and the decisions of a direct replay.
-#include "scenario-runner/scheduling/replay/replayed_cluster.hpp"
+#include "features/scheduling/replay/replayed_cluster.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "clusters/import/import.hpp"
-#include "clusters/schedulers/mirror.hpp"
 #include "clusters/spec/object_reference.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/schedulers/mirror.hpp"
 #include "libs/api/device_rules.hpp"
 #include "libs/api/patch/apply_patch.hpp"
 #include "scheduler/devices/extended_resources.hpp"

@@ -9,8 +9,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "scenario-runner/scheduling/replay/arriving_objects.hpp"
-#include "scenario-runner/scheduling/replay/direct_replay.hpp"
+#include "features/scheduling/replay/arriving_objects.hpp"
+#include "features/scheduling/replay/direct_replay.hpp"
 #include "scheduler/object_changes.hpp"
 
 namespace kubeloop::simulator {

@@ -1,5 +1,5 @@
 // Recognises the resources that a release lacks, and answers lists and watches of them.
-#include "clusters/schedulers/absent_resources.hpp"
+#include "features/scheduling/schedulers/absent_resources.hpp"
 
 #include <algorithm>
 #include <memory>

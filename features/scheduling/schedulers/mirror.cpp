@@ -1,13 +1,13 @@
 // Keeps the cluster's objects, and makes of each what a program is shown.
-#include "clusters/schedulers/mirror.hpp"
+#include "features/scheduling/schedulers/mirror.hpp"
 
 #include <algorithm>
 #include <array>
 #include <utility>
 
 #include "apiserver/storage/object_header.hpp"
-#include "clusters/import/import.hpp"
 #include "clusters/spec/object_reference.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
 

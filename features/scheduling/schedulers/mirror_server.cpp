@@ -1,5 +1,5 @@
 // Runs a hub on a store in memory behind HTTPS, and follows that store.
-#include "clusters/schedulers/mirror_server.hpp"
+#include "features/scheduling/schedulers/mirror_server.hpp"
 
 #include <fmt/format.h>
 #include <boost/asio/executor_work_guard.hpp>
@@ -12,7 +12,7 @@
 
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
-#include "clusters/schedulers/absent_resources.hpp"
+#include "features/scheduling/schedulers/absent_resources.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/certificates.hpp"

@@ -1,13 +1,13 @@
 // Reads bindings, refusals, evictions and allocations from the writes of a scheduler.
-#include "clusters/schedulers/offer.hpp"
+#include "features/scheduling/schedulers/offer.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "apiserver/storage/object_header.hpp"
-#include "clusters/import/import.hpp"
 #include "clusters/spec/object_reference.hpp"
+#include "features/scheduling/import/import.hpp"
 #include "libs/api/volume_rules.hpp"
 
 namespace kubeloop::simulator {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "apiserver/storage/store.hpp"
-#include "clusters/schedulers/verdicts.hpp"
+#include "features/scheduling/schedulers/verdicts.hpp"
 
 namespace kubeloop::simulator {
 

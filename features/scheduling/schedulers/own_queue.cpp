@@ -1,7 +1,7 @@
 // A queue is only repeatable if nothing enters it while it is being emptied. So the run goes in rounds: the program is
 // held, gets all changes and the effects of its last bindings, and then works until it rests.
 // kube-scheduler is held by plug_queue(), any other program by a signal.
-#include "clusters/schedulers/own_queue.hpp"
+#include "features/scheduling/schedulers/own_queue.hpp"
 
 #include <fmt/format.h>
 
@@ -9,9 +9,9 @@
 #include <ranges>
 
 #include "apiserver/storage/object_header.hpp"
-#include "clusters/schedulers/mirror.hpp"
-#include "clusters/schedulers/offer.hpp"
-#include "clusters/schedulers/running_program.hpp"
+#include "features/scheduling/schedulers/mirror.hpp"
+#include "features/scheduling/schedulers/offer.hpp"
+#include "features/scheduling/schedulers/running_program.hpp"
 #include "libs/base/real_clock.hpp"
 
 namespace kubeloop::simulator {

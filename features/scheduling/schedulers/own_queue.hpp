@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "clusters/import/import.hpp"
 #include "clusters/spec/program_launch.hpp"
+#include "features/scheduling/import/import.hpp"
 
 namespace kubeloop::simulator {
 

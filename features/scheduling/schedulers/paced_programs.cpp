@@ -1,5 +1,5 @@
 // Starts the programs of a replay of jobs, measures how long they sleep, and pauses the scheduler.
-#include "clusters/schedulers/paced_programs.hpp"
+#include "features/scheduling/schedulers/paced_programs.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "apiserver/storage/object_header.hpp"
-#include "clusters/schedulers/score_log.hpp"
+#include "features/scheduling/schedulers/score_log.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/real_clock.hpp"
 

@@ -14,8 +14,8 @@
 #include <memory>
 #include <string>
 
-#include "clusters/schedulers/running_program.hpp"
 #include "clusters/spec/program_spec.hpp"
+#include "features/scheduling/schedulers/running_program.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,12 +1,12 @@
 // Serves the program's requests while waiting for it.
-#include "clusters/schedulers/running_program.hpp"
+#include "features/scheduling/schedulers/running_program.hpp"
 
 #include <fmt/format.h>
 #include <algorithm>
 
 #include "clusters/launcher/cluster_directory.hpp"
-#include "clusters/schedulers/mirror.hpp"
-#include "clusters/schedulers/score_log.hpp"
+#include "features/scheduling/schedulers/mirror.hpp"
+#include "features/scheduling/schedulers/score_log.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/time.hpp"

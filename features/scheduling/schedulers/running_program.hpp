@@ -4,8 +4,8 @@
 #include <memory>
 
 #include "clusters/launcher/program_process.hpp"
-#include "clusters/schedulers/mirror_server.hpp"
 #include "clusters/spec/program_launch.hpp"
+#include "features/scheduling/schedulers/mirror_server.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Starts the program, brings its API server up to date, offers it pods and waits for its answers.
-#include "clusters/schedulers/scheduler_program.hpp"
+#include "features/scheduling/schedulers/scheduler_program.hpp"
 
 #include <fmt/format.h>
 

@@ -10,9 +10,9 @@
 #include <string>
 
 #include "clusters/observe/observer.hpp"
-#include "clusters/schedulers/mirror.hpp"
-#include "clusters/schedulers/offer.hpp"
-#include "clusters/schedulers/running_program.hpp"
+#include "features/scheduling/schedulers/mirror.hpp"
+#include "features/scheduling/schedulers/offer.hpp"
+#include "features/scheduling/schedulers/running_program.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Finds scores in the lines that klog writes.
-#include "clusters/schedulers/score_log.hpp"
+#include "features/scheduling/schedulers/score_log.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,5 +1,5 @@
 // Makes verdicts of the answers of other schedulers.
-#include "clusters/schedulers/verdicts.hpp"
+#include "features/scheduling/schedulers/verdicts.hpp"
 
 #include <utility>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "clusters/schedulers/score_log.hpp"
+#include "features/scheduling/schedulers/score_log.hpp"
 #include "scheduler/review.hpp"
 
 namespace kubeloop::simulator {

@@ -1,5 +1,5 @@
 // Reads, updates and writes the file of accepted weaknesses.
-#include "scenario-runner/scheduling/whatif/accepted_file.hpp"
+#include "features/scheduling/whatif/accepted_file.hpp"
 
 #include <fmt/format.h>
 
@@ -9,10 +9,10 @@
 #include <tuple>
 #include <utility>
 
+#include "features/scheduling/whatif/limits.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
 #include "scenario-runner/language/fields.hpp"
-#include "scenario-runner/scheduling/whatif/limits.hpp"
 
 namespace kubeloop::simulator {
 namespace {

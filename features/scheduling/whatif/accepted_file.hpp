@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "features/scheduling/whatif/answer.hpp"
 #include "libs/base/result.hpp"
-#include "scenario-runner/scheduling/whatif/answer.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // The sums of an answer, and the form in which it passes between processes of one build.
-#include "scenario-runner/scheduling/whatif/answer.hpp"
+#include "features/scheduling/whatif/answer.hpp"
 
 #include <cmath>
 

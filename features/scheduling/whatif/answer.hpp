@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "features/scheduling/whatif/weakness.hpp"
 #include "libs/base/result.hpp"
-#include "scenario-runner/scheduling/whatif/weakness.hpp"
 
 namespace kubeloop::simulator {
 

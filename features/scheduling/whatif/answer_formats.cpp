@@ -4,9 +4,9 @@
 
 #include <ranges>
 
+#include "features/scheduling/regression/outcome.hpp"
+#include "features/scheduling/whatif/answer.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/scheduling/regression/outcome.hpp"
-#include "scenario-runner/scheduling/whatif/answer.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {

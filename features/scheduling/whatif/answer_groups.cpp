@@ -5,7 +5,7 @@
 #include <tuple>
 #include <utility>
 
-#include "scenario-runner/scheduling/whatif/answer.hpp"
+#include "features/scheduling/whatif/answer.hpp"
 
 namespace kubeloop::simulator {
 namespace {

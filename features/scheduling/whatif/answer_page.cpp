@@ -7,8 +7,8 @@
 #include <tuple>
 #include <utility>
 
+#include "features/scheduling/whatif/answer.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/scheduling/whatif/answer.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {

@@ -8,11 +8,11 @@
 #include <span>
 #include <utility>
 
+#include "features/scheduling/whatif/answer.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/time.hpp"
 #include "libs/base/word_wrap.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
-#include "scenario-runner/scheduling/whatif/answer.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,5 +1,5 @@
 // Keeps the timelines, and sums up their dips.
-#include "scenario-runner/scheduling/whatif/availability.hpp"
+#include "features/scheduling/whatif/availability.hpp"
 
 #include <algorithm>
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "features/scheduling/whatif/answer.hpp"
 #include "libs/api/views/meta.hpp"
-#include "scenario-runner/scheduling/whatif/answer.hpp"
 
 namespace kubeloop::simulator {
 

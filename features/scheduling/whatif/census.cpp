@@ -1,5 +1,5 @@
 // Counts the running and the Ready pods of each workload, commit by commit.
-#include "scenario-runner/scheduling/whatif/census.hpp"
+#include "features/scheduling/whatif/census.hpp"
 
 #include <fmt/format.h>
 

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "clusters/observe/observer.hpp"
+#include "features/scheduling/whatif/availability.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 #include "libs/api/views/node.hpp"
 #include "libs/api/views/pod.hpp"
-#include "scenario-runner/scheduling/whatif/availability.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::simulator {
 

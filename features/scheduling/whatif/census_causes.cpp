@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "features/scheduling/whatif/census.hpp"
 #include "libs/api/node_rules.hpp"
 #include "scenario-runner/diagnosis/causes.hpp"
-#include "scenario-runner/scheduling/whatif/census.hpp"
 #include "scheduler/framework/pod_index.hpp"
 
 namespace kubeloop::simulator {

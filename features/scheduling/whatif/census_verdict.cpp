@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "controller-manager/framework/effects.hpp"
+#include "features/scheduling/whatif/census.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
-#include "scenario-runner/scheduling/whatif/census.hpp"
 
 namespace kubeloop::simulator {
 namespace {

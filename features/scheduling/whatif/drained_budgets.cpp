@@ -1,6 +1,6 @@
 // Finds what stands in the way of a drain. Declared in play.hpp.
+#include "features/scheduling/whatif/play.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/scheduling/whatif/play.hpp"
 #include "scheduler/framework/pod_index.hpp"
 
 namespace kubeloop::simulator {

@@ -1,7 +1,7 @@
 // Sends the pod of a CronJob or a Helm hook through admission and the scheduler, without creating it. Declared in
 // play.hpp.
-#include "scenario-runner/scheduling/whatif/other_schedulers.hpp"
-#include "scenario-runner/scheduling/whatif/play.hpp"
+#include "features/scheduling/whatif/other_schedulers.hpp"
+#include "features/scheduling/whatif/play.hpp"
 #include "scenario-runner/views/questions/explain.hpp"
 #include "scheduler/autoscaling/autoscaler.hpp"
 #include "scheduler/scheduler.hpp"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "controller-manager/framework/effects.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 #include "scheduler/trial_cluster.hpp"
 
 namespace kubeloop::simulator {

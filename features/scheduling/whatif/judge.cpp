@@ -1,5 +1,5 @@
 // Turns the measurements of a play into weaknesses, and gives each its standing.
-#include "scenario-runner/scheduling/whatif/judge.hpp"
+#include "features/scheduling/whatif/judge.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

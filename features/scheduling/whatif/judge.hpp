@@ -13,7 +13,7 @@
 #include <tuple>
 #include <vector>
 
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,14 +1,14 @@
 // A NodePool is a custom object, which nobody has validated: any of its fields may have any type.
-#include "scenario-runner/scheduling/whatif/karpenter_pools.hpp"
+#include "features/scheduling/whatif/karpenter_pools.hpp"
 
 #include <algorithm>
 #include <utility>
 
+#include "features/scheduling/whatif/node_templates.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/node_rules.hpp"
 #include "libs/api/quantity.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/scheduling/whatif/node_templates.hpp"
 #include "scheduler/autoscaling/node_registration.hpp"
 
 namespace kubeloop::simulator {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::simulator {
 

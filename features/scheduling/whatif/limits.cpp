@@ -1,5 +1,5 @@
 // Parses the limits, and measures an answer against them.
-#include "scenario-runner/scheduling/whatif/limits.hpp"
+#include "features/scheduling/whatif/limits.hpp"
 
 #include <fmt/format.h>
 #include <fnmatch.h>

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/scheduling/regression/outcome.hpp"
-#include "scenario-runner/scheduling/whatif/answer.hpp"
+#include "features/scheduling/regression/outcome.hpp"
+#include "features/scheduling/whatif/answer.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Prepares the parts of a managed cluster, and collects the doubts of a play.
-#include "scenario-runner/scheduling/whatif/managed_cluster.hpp"
+#include "features/scheduling/whatif/managed_cluster.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "controller-manager/framework/effects.hpp"
+#include "features/scheduling/whatif/other_schedulers.hpp"
+#include "features/scheduling/whatif/webhooks.hpp"
 #include "libs/api/selectors/label_selector.hpp"
-#include "scenario-runner/scheduling/whatif/other_schedulers.hpp"
-#include "scenario-runner/scheduling/whatif/webhooks.hpp"
 
 namespace kubeloop::simulator {
 namespace {

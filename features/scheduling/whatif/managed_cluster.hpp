@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/scheduling/whatif/census.hpp"
-#include "scenario-runner/scheduling/whatif/node_templates.hpp"
-#include "scenario-runner/scheduling/whatif/pod_admission.hpp"
+#include "features/scheduling/whatif/census.hpp"
+#include "features/scheduling/whatif/node_templates.hpp"
+#include "features/scheduling/whatif/pod_admission.hpp"
 
 namespace kubeloop::simulator {
 

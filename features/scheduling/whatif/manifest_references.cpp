@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "clusters/spec/object_reference.hpp"
-#include "scenario-runner/manifests/references/references.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "features/manifests/references/references.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::simulator {
 namespace {

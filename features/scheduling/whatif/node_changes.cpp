@@ -7,11 +7,11 @@
 #include <ranges>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
 #include "scheduler/autoscaling/node_registration.hpp"
 
 namespace kubeloop::simulator {

@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "clusters/spec/scaling_pools.hpp"
+#include "features/scheduling/whatif/karpenter_pools.hpp"
+#include "features/scheduling/whatif/node_templates.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 #include "libs/api/codec/json_member.hpp"
-#include "scenario-runner/scheduling/whatif/karpenter_pools.hpp"
-#include "scenario-runner/scheduling/whatif/node_templates.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::simulator {
 namespace {

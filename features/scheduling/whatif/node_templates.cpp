@@ -1,5 +1,5 @@
 // Copies a node with its companions, and compares it with the other nodes of its pool.
-#include "scenario-runner/scheduling/whatif/node_templates.hpp"
+#include "features/scheduling/whatif/node_templates.hpp"
 
 #include <fmt/format.h>
 

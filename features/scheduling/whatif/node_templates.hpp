@@ -7,8 +7,8 @@
 #include <span>
 #include <string>
 
+#include "features/scheduling/whatif/whatif.hpp"
 #include "libs/api/quota/amounts.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::simulator {
 

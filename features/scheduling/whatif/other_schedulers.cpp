@@ -1,5 +1,5 @@
 // Renames the scheduler of a pod, lifts its gates, and writes down why that may be too hopeful.
-#include "scenario-runner/scheduling/whatif/other_schedulers.hpp"
+#include "features/scheduling/whatif/other_schedulers.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>

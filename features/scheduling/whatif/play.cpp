@@ -1,6 +1,6 @@
 // Applies the release, and upgrades, drains, deletes or stops nodes. After each stage the cluster settles and is
 // judged. For the single failures, the run pauses after the last stage, and the process is forked.
-#include "scenario-runner/scheduling/whatif/play.hpp"
+#include "features/scheduling/whatif/play.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,9 +8,9 @@
 #include <algorithm>
 
 #include "clusters/cluster/virtual_cluster.hpp"
+#include "features/scheduling/whatif/provider.hpp"
+#include "features/scheduling/whatif/webhooks.hpp"
 #include "scenario-runner/run/pausable_run.hpp"
-#include "scenario-runner/scheduling/whatif/provider.hpp"
-#include "scenario-runner/scheduling/whatif/webhooks.hpp"
 #include "scenario-runner/steps/step_actions.hpp"
 #include "scenario-runner/sweep/worker_pool.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"

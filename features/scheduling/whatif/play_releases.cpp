@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "clusters/spec/object_reference.hpp"
+#include "features/scheduling/whatif/hidden_usage.hpp"
+#include "features/scheduling/whatif/play.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/scheduling/whatif/hidden_usage.hpp"
-#include "scenario-runner/scheduling/whatif/play.hpp"
 #include "scenario-runner/steps/apply.hpp"
 
 namespace kubeloop::simulator {

@@ -1,17 +1,17 @@
 // Compares each pod of the dump with its template, keeps what all pods of a workload agree on, and repeats that.
-#include "scenario-runner/scheduling/whatif/pod_admission.hpp"
+#include "features/scheduling/whatif/pod_admission.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "clusters/import/start_times.hpp"
+#include "features/scheduling/import/start_times.hpp"
+#include "features/scheduling/whatif/other_schedulers.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
-#include "scenario-runner/scheduling/whatif/other_schedulers.hpp"
 #include "scenario-runner/views/questions/explain.hpp"
 #include "scheduler/config/configuration.hpp"
 

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/scheduling/whatif/pod_changes.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "features/scheduling/whatif/pod_changes.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,5 +1,5 @@
 // Flattens a spec into the fields that admission usually changes, and compares or sets them one by one.
-#include "scenario-runner/scheduling/whatif/pod_changes.hpp"
+#include "features/scheduling/whatif/pod_changes.hpp"
 
 #include <utility>
 

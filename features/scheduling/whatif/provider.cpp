@@ -1,5 +1,5 @@
 // Keeps the nodes that are ordered and the repairs that are due, and carries them out through the API server.
-#include "scenario-runner/scheduling/whatif/provider.hpp"
+#include "features/scheduling/whatif/provider.hpp"
 
 #include <fmt/format.h>
 
@@ -7,9 +7,9 @@
 #include <iterator>
 #include <utility>
 
+#include "features/scheduling/whatif/other_schedulers.hpp"
+#include "features/scheduling/whatif/play.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/scheduling/whatif/other_schedulers.hpp"
-#include "scenario-runner/scheduling/whatif/play.hpp"
 #include "scheduler/autoscaling/autoscaler.hpp"
 #include "scheduler/autoscaling/node_registration.hpp"
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "features/scheduling/whatif/managed_cluster.hpp"
 #include "libs/client/api_client.hpp"
-#include "scenario-runner/scheduling/whatif/managed_cluster.hpp"
 
 namespace kubeloop::scheduler {
 class Autoscaler;

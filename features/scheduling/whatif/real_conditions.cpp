@@ -6,11 +6,11 @@
 #include <cmath>
 #include <utility>
 
+#include "features/scheduling/whatif/whatif.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
 #include "scheduler/framework/pod_index.hpp"
 
 namespace kubeloop::simulator {

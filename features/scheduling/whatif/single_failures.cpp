@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "controller-manager/framework/effects.hpp"
-#include "scenario-runner/scheduling/whatif/play.hpp"
+#include "features/scheduling/whatif/play.hpp"
 
 namespace kubeloop::simulator {
 

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "controller-manager/framework/effects.hpp"
+#include "features/scheduling/whatif/play.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/scheduling/whatif/play.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "controller-manager/controllers/storage-driver/plan.hpp"
+#include "features/scheduling/whatif/play.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/api/volume_rules.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/scheduling/whatif/play.hpp"
 #include "scheduler/framework/pod_index.hpp"
 
 namespace kubeloop::simulator {
@@ -46,7 +46,7 @@ Part any_allowed_node(Census& census, const Part& class_, Rng& rng) {
   return nodes.empty() ? Part() : nodes[rng.below(nodes.size())];
 }
 
-json provisioned_volume(Census& census, const Part& claim, const Part& class_, const Part& node) {
+json volume_of_driver(Census& census, const Part& claim, const Part& class_, const Part& node) {
   std::string driver = class_["provisioner"].text();
   std::ranges::replace(driver, '/', '.');
   json volume = {{"metadata", {{"name", "pvc-" + claim.uid()}}}};
@@ -85,7 +85,7 @@ std::vector<StorageWrite> plan_foreign_volume(Census& census, const Part& claim,
                                 {{"metadata", {{"annotations", {{api::kSelectedNode, nullptr}}}}}}};
   if (!node) return selected.empty() ? std::vector<StorageWrite>() : std::vector{reschedule};
   const StorageWrite create{"POST", api::kPersistentVolumes.path("", ""),
-                            provisioned_volume(census, claim, class_, node)};
+                            volume_of_driver(census, claim, class_, node)};
   const auto labels = (*node["metadata"]).value("labels", api::StringMap());
   bool is_full = false;
   for (const auto& [key, object] : census.objects("csistoragecapacities")) {

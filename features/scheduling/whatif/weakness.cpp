@@ -1,12 +1,12 @@
 // The words for each cause of a loss, with the field to look at and a remedy.
-#include "scenario-runner/scheduling/whatif/weakness.hpp"
+#include "features/scheduling/whatif/weakness.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
 
-#include "scenario-runner/scheduling/whatif/limits.hpp"
+#include "features/scheduling/whatif/limits.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,5 +1,5 @@
 // The API server matches the rules and selectors of a webhook itself. Only its call ends here.
-#include "scenario-runner/scheduling/whatif/webhooks.hpp"
+#include "features/scheduling/whatif/webhooks.hpp"
 
 #include <fmt/format.h>
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "apiserver/admission/webhooks/dialer.hpp"
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 
 namespace kubeloop::simulator {
 

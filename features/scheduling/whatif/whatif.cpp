@@ -1,6 +1,6 @@
 // Prepares the cluster, and decides which plays answer the question: several for one change, since ties and timing can
 // turn its outcome; and several changes for --each-node, --each-zone and --fewest-nodes.
-#include "scenario-runner/scheduling/whatif/whatif.hpp"
+#include "features/scheduling/whatif/whatif.hpp"
 
 #include <fmt/format.h>
 
@@ -9,14 +9,14 @@
 #include <memory>
 #include <utility>
 
+#include "features/scheduling/whatif/judge.hpp"
+#include "features/scheduling/whatif/play.hpp"
+#include "features/scheduling/whatif/webhooks.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "libs/api/time.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
-#include "scenario-runner/scheduling/whatif/judge.hpp"
-#include "scenario-runner/scheduling/whatif/play.hpp"
-#include "scenario-runner/scheduling/whatif/webhooks.hpp"
 #include "scenario-runner/sweep/worker_pool.hpp"
 #include "scenario-runner/views/questions/explain.hpp"
 #include "scenario-runner/views/report/formats.hpp"

@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "clusters/import/import.hpp"
-#include "scenario-runner/scheduling/whatif/answer.hpp"
-#include "scenario-runner/scheduling/whatif/limits.hpp"
+#include "features/scheduling/import/import.hpp"
+#include "features/scheduling/whatif/answer.hpp"
+#include "features/scheduling/whatif/limits.hpp"
 #include "scenario-runner/sweep/shard.hpp"
 #include "scheduler/autoscaling/scaling_pool.hpp"
 #include "scheduler/review.hpp"

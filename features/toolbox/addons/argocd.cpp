@@ -1,5 +1,5 @@
 // The command line of Argo CD, as far as its pods need it to start: it makes the password of its Redis, and runs Dex.
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/base/crypto/encoding.hpp"

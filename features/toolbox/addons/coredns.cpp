@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/addons/network_addons.hpp"
+#include "features/toolbox/addons/network_addons.hpp"
 #include "kubelet-sim/programs/clients/clients.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/base/text.hpp"

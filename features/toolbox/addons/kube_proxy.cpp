@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/addons/network_addons.hpp"
+#include "features/toolbox/addons/network_addons.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 #include "kubelet-sim/programs/clients/clients.hpp"
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "kubelet-sim/traffic/kube_proxy_pages.hpp"
 #include "libs/api/ip_address.hpp"

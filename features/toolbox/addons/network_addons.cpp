@@ -1,6 +1,6 @@
 // Tells the network's add-ons from other programs, and lets a network plugin put its configuration on the node.
 // flannel is not listed, since its manifest copies that from a ConfigMap.
-#include "kubelet-sim/programs/addons/network_addons.hpp"
+#include "features/toolbox/addons/network_addons.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 // certificate into a Secret, and `patch` writes its authority into webhook configurations or an APIService.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/ip_address.hpp"

@@ -1,5 +1,5 @@
 // Finds an editor, runs it on a copy at the user's terminal, and reads the copy again.
-#include "kubeloop/inspect/host_editor.hpp"
+#include "features/toolbox/commands/host_editor.hpp"
 
 #include <sys/wait.h>
 #include <unistd.h>

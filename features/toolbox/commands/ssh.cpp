@@ -10,9 +10,9 @@
 #include <cstdio>
 
 #include "clusters/launcher/credentials.hpp"
+#include "features/toolbox/commands/host_editor.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
-#include "kubeloop/inspect/host_editor.hpp"
 #include "kubeloop/results/standard_streams.hpp"
 #include "libs/http/url.hpp"
 #include "scenario-runner/checks/exec_client.hpp"

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/kernel/confinement.hpp"
 

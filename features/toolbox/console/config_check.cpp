@@ -1,5 +1,5 @@
 // Walks a document beside its schema.
-#include "kubelet-sim/programs/console/config_check.hpp"
+#include "features/toolbox/console/config_check.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <map>
 #include <sstream>
 
-#include "kubelet-sim/programs/console/config_schemas.hpp"
+#include "features/toolbox/console/config_schemas.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -1,12 +1,12 @@
 // Checks the version and the disabled plugins, and names the settings that have no effect.
-#include "kubelet-sim/programs/console/config_containerd.hpp"
+#include "features/toolbox/console/config_containerd.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/config_toml.hpp"
+#include "features/toolbox/console/config_toml.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -1,5 +1,5 @@
 // A recursive parser of TOML 1.0 that keeps no values.
-#include "kubelet-sim/programs/console/config_toml.hpp"
+#include "features/toolbox/console/config_toml.hpp"
 
 #include <algorithm>
 #include <set>

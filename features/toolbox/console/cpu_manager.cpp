@@ -1,13 +1,13 @@
 // Reads lists of CPUs, and keeps /var/lib/kubelet/cpu_manager_state. Follows pkg/kubelet/cm/cpumanager (v1.35) on a
 // machine with one socket and no hyperthreads.
-#include "kubelet-sim/programs/console/cpu_manager.hpp"
+#include "features/toolbox/console/cpu_manager.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/quantity.hpp"

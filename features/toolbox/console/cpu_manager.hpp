@@ -1,7 +1,7 @@
 // The kubelet's CPU manager: reserved CPUs, and the state file in which the static policy gives whole CPUs to the
 // containers of Guaranteed pods. Errors are in the words of the kubelet; "" means that there is none.
 #pragma once
-#include "kubelet-sim/programs/console/kubelet_settings.hpp"
+#include "features/toolbox/console/kubelet_settings.hpp"
 
 namespace kubeloop::kubelet_sim {
 

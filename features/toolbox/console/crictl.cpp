@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/time.hpp"

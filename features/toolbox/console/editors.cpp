@@ -2,8 +2,8 @@
 // a terminal, vi reads ex commands from its input. edit_message.hpp says how the playground's editor runs commands.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/ex_commands.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/ex_commands.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/os/terminal/user_terminal.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -1,5 +1,5 @@
 // Reads addresses and ranges, and runs s, d, a, i, c, m, t, p, g, v, w, q and x on the lines of one file.
-#include "kubelet-sim/programs/console/ex_commands.hpp"
+#include "features/toolbox/console/ex_commands.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Reads the status file of dpkg.
-#include "kubelet-sim/programs/console/installed_packages.hpp"
+#include "features/toolbox/console/installed_packages.hpp"
 
 #include "libs/base/text.hpp"
 

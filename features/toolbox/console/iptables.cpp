@@ -1,8 +1,8 @@
 // `iptables-save`, `iptables -S` and `iptables -L` on a node. They show kube-proxy's rules, and change nothing.
 #include <fmt/format.h>
 
+#include "features/toolbox/console/tools.hpp"
 #include "kubelet-sim/programs/clients/clients.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
 #include "kubelet-sim/traffic/proxy_rules.hpp"
 #include "libs/base/text.hpp"
 

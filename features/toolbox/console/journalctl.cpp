@@ -1,7 +1,7 @@
 // `journalctl` on a node: prints and follows the journal of its services.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"

@@ -2,8 +2,8 @@
 // settings are kept in the node's NetworkNamespace. None of it changes how pods run.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/cpu_manager.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/cpu_manager.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/text_format.hpp"

@@ -1,11 +1,11 @@
 // Creates CertificateSigningRequests as the node, waits until they are signed, and stores the certificates.
-#include "kubelet-sim/programs/console/kubelet_certificates.hpp"
+#include "features/toolbox/console/kubelet_certificates.hpp"
 
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/crypto/issuing.hpp"

@@ -1,7 +1,7 @@
 // The kubelet asks the API server for new certificates when 70 to 90 % of their lifetime has passed. Each function is
 // the body of a process of the node, and runs until that is killed.
 #pragma once
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 #include "libs/os/kernel/tls.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -1,13 +1,13 @@
 // Reads --config and --config-dir, lays the flags over them, and notes the settings that have no effect.
-#include "kubelet-sim/programs/console/kubelet_configuration.hpp"
+#include "features/toolbox/console/kubelet_configuration.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/console/config_check.hpp"
-#include "kubelet-sim/programs/console/config_schemas.hpp"
+#include "features/toolbox/console/config_check.hpp"
+#include "features/toolbox/console/config_schemas.hpp"
 #include "libs/api/flags/feature_gates.hpp"
 #include "libs/api/flags/given_flags.hpp"
 #include "libs/base/text.hpp"

@@ -1,6 +1,6 @@
 // Merges the kubelet's configuration file, its drop-in files and its flags. Errors are in the words of the kubelet.
 #pragma once
-#include "kubelet-sim/programs/console/kubelet_settings.hpp"
+#include "features/toolbox/console/kubelet_settings.hpp"
 
 namespace kubeloop::kubelet_sim {
 

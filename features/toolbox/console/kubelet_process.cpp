@@ -1,11 +1,11 @@
 // Opens the kubelet's ports, and starts what it does in the background: certificates, --manifest-url, exclusive CPUs.
-#include "kubelet-sim/programs/console/kubelet_process.hpp"
+#include "features/toolbox/console/kubelet_process.hpp"
 
 #include <fmt/format.h>
 
+#include "features/toolbox/console/cpu_manager.hpp"
+#include "features/toolbox/console/kubelet_certificates.hpp"
 #include "kubelet-sim/programs/clients/certificate_check.hpp"
-#include "kubelet-sim/programs/console/cpu_manager.hpp"
-#include "kubelet-sim/programs/console/kubelet_certificates.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/kernel/tls.hpp"

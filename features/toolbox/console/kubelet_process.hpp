@@ -1,6 +1,6 @@
 // The process of a node's kubelet, as `ps` and `ss` show it: it has the kubelet's ports and its serving certificate.
 #pragma once
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -1,5 +1,5 @@
 // The ranges and words that the kubelet's settings may have, and the defaults of its server.
-#include "kubelet-sim/programs/console/kubelet_settings.hpp"
+#include "features/toolbox/console/kubelet_settings.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

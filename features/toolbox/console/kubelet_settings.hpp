@@ -5,7 +5,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
-#include "kubelet-sim/programs/console/service_setup.hpp"
+#include "features/toolbox/console/service_setup.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/console/sudoers.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/sudoers.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/os/shell/patterns.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -1,19 +1,19 @@
 // Does for a node what systemd does: starts and stops its services, tries again when one fails, and keeps the journal.
 // Also watches the folder of static pods.
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/console/config_containerd.hpp"
-#include "kubelet-sim/programs/console/cpu_manager.hpp"
-#include "kubelet-sim/programs/console/installed_packages.hpp"
-#include "kubelet-sim/programs/console/kubelet_configuration.hpp"
-#include "kubelet-sim/programs/console/kubelet_process.hpp"
-#include "kubelet-sim/programs/console/node_proc.hpp"
-#include "kubelet-sim/programs/console/other_units.hpp"
-#include "kubelet-sim/programs/console/programs.hpp"
-#include "kubelet-sim/programs/console/system_logs.hpp"
+#include "features/toolbox/console/config_containerd.hpp"
+#include "features/toolbox/console/cpu_manager.hpp"
+#include "features/toolbox/console/installed_packages.hpp"
+#include "features/toolbox/console/kubelet_configuration.hpp"
+#include "features/toolbox/console/kubelet_process.hpp"
+#include "features/toolbox/console/node_proc.hpp"
+#include "features/toolbox/console/other_units.hpp"
+#include "features/toolbox/console/programs.hpp"
+#include "features/toolbox/console/system_logs.hpp"
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "libs/api/quantity.hpp"

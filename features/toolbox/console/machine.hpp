@@ -8,8 +8,8 @@
 #include <memory>
 #include <string>
 
-#include "kubelet-sim/programs/console/node_files.hpp"
-#include "kubelet-sim/programs/console/service_setup.hpp"
+#include "features/toolbox/console/node_files.hpp"
+#include "features/toolbox/console/service_setup.hpp"
 
 namespace kubeloop::kubelet_sim {
 

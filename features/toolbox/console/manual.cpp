@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/word_wrap.hpp"

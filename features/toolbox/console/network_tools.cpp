@@ -1,8 +1,8 @@
 // The network as a node shows it: ip, ss, netstat and lsof. None of them changes anything.
 #include <fmt/format.h>
 
+#include "features/toolbox/console/tools.hpp"
 #include "kubelet-sim/programs/clients/clients.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/text_format.hpp"

@@ -5,8 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/console/kubelet_configuration.hpp"
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/kubelet_configuration.hpp"
+#include "features/toolbox/console/programs.hpp"
 #include "kubelet-sim/runtime/handler_runs.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"

@@ -1,5 +1,5 @@
 // Puts the files of node.files on a node, and shows the logs of its containers as files.
-#include "kubelet-sim/programs/console/node_files.hpp"
+#include "features/toolbox/console/node_files.hpp"
 
 #include <fmt/format.h>
 

@@ -1,7 +1,7 @@
 // Adds a directory for each process whenever somebody looks into a node's /proc.
-#include "kubelet-sim/programs/console/node_proc.hpp"
+#include "features/toolbox/console/node_proc.hpp"
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/kernel/proc_files.hpp"
 

@@ -1,6 +1,6 @@
 // /proc/PID on a node, for the processes that `ps` shows there.
 #pragma once
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -1,10 +1,10 @@
 // Each running unit has a hidden process that starts its command, waits for it, and starts it again if the unit says
 // so.
-#include "kubelet-sim/programs/console/other_units.hpp"
+#include "features/toolbox/console/other_units.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -2,7 +2,7 @@
 // the node, and what that prints goes to the journal. Of the other settings, only Type=oneshot, RemainAfterExit,
 // Restart and RestartSec count.
 #pragma once
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -1,7 +1,7 @@
 // less and more. They page at the terminal of `kubeloop ssh`, and are like cat anywhere else.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <set>
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

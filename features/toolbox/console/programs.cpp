@@ -1,12 +1,12 @@
 // The small ones among a node's programs, and how they print tables.
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 
 #include <fmt/format.h>
 
 #include <ctime>
 
-#include "kubelet-sim/programs/console/config_containerd.hpp"
-#include "kubelet-sim/programs/console/installed_packages.hpp"
+#include "features/toolbox/console/config_containerd.hpp"
+#include "features/toolbox/console/installed_packages.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {

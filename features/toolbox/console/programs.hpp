@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 #include "libs/os/shell/commands.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -16,7 +16,7 @@ namespace kubeloop::kubelet_sim {
 using NodeProgram = int(Machine& machine, Shell& shell, const Words& line);
 // systemctl.cpp
 NodeProgram run_systemctl;
-// kubelet-sim/programs/docker/engine.cpp: also podman
+// features/toolbox/docker/engine.cpp: also podman
 NodeProgram run_docker;
 
 // "kubelet.service" and "kubelet" -> "kubelet".

@@ -2,9 +2,9 @@
 // their files by now.
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/console/machine.hpp"
-#include "kubelet-sim/programs/console/node_proc.hpp"
-#include "kubelet-sim/programs/console/other_units.hpp"
+#include "features/toolbox/console/machine.hpp"
+#include "features/toolbox/console/node_proc.hpp"
+#include "features/toolbox/console/other_units.hpp"
 #include "libs/os/kernel/saved_files.hpp"
 #include "libs/os/shell/shell.hpp"
 

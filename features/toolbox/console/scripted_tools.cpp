@@ -2,7 +2,7 @@
 // (programs.inc) as a variable: "-s ," sets option_s to ",", and "-t" sets option_t to "on".
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

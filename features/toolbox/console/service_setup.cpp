@@ -1,15 +1,15 @@
 // Reads systemd units, and checks the kubelet's flags, its config.yaml and its kubeconfig in the order in which a
 // kubelet does at its start.
-#include "kubelet-sim/programs/console/service_setup.hpp"
+#include "features/toolbox/console/service_setup.hpp"
 
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/console/cpu_manager.hpp"
-#include "kubelet-sim/programs/console/kubelet_configuration.hpp"
-#include "kubelet-sim/programs/console/kubelet_settings.hpp"
-#include "kubelet-sim/programs/console/node_files.hpp"
+#include "features/toolbox/console/cpu_manager.hpp"
+#include "features/toolbox/console/kubelet_configuration.hpp"
+#include "features/toolbox/console/kubelet_settings.hpp"
+#include "features/toolbox/console/node_files.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/api/quantity.hpp"

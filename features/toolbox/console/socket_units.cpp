@@ -1,13 +1,13 @@
 // A socket unit is read from its files at each use, so it needs no daemon-reload.
-#include "kubelet-sim/programs/console/socket_units.hpp"
+#include "features/toolbox/console/socket_units.hpp"
 
 #include <fmt/format.h>
 
 #include <charconv>
 #include <tuple>
 
-#include "kubelet-sim/programs/console/other_units.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/other_units.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {

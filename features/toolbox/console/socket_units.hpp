@@ -1,7 +1,7 @@
 // Socket units of systemd, such as docker.socket. Such a unit is active while its file exists. The file has the owner
 // and mode of a socket, but nothing connects through it.
 #pragma once
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 
 namespace kubeloop::kubelet_sim {
 

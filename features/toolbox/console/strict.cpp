@@ -3,7 +3,7 @@
 // accident. Otherwise it exits with the code of the script.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 
 namespace kubeloop::kubelet_sim {
 

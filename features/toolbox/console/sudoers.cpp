@@ -1,12 +1,12 @@
 // Reads the lines "USERS HOSTS = (TARGETS) TAG: COMMAND, ..." and aliases. Defaults are only listed.
-#include "kubelet-sim/programs/console/sudoers.hpp"
+#include "features/toolbox/console/sudoers.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/service_setup.hpp"
+#include "features/toolbox/console/service_setup.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"
 #include "libs/os/shell/text_format.hpp"

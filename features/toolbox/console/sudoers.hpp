@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -1,9 +1,9 @@
 // Copies new entries of the journal and of the kernel's log into /var/log/syslog.
-#include "kubelet-sim/programs/console/system_logs.hpp"
+#include "features/toolbox/console/system_logs.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {

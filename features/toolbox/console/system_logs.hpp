@@ -1,6 +1,6 @@
 // /var/log/syslog of a node: its journal and the lines of /var/log/kern.log, as rsyslog would collect them.
 #pragma once
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 
 namespace kubeloop::kubelet_sim {
 

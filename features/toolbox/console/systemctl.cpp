@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/console/other_units.hpp"
-#include "kubelet-sim/programs/console/socket_units.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/other_units.hpp"
+#include "features/toolbox/console/socket_units.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"

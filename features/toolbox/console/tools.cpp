@@ -1,10 +1,10 @@
 // The small ones among a node's tools.
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 
 #include <fmt/format.h>
 
+#include "features/toolbox/console/cpu_manager.hpp"
 #include "kubelet-sim/programs/clients/certificate_check.hpp"
-#include "kubelet-sim/programs/console/cpu_manager.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {

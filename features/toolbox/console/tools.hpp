@@ -1,6 +1,6 @@
 // The tools of a Linux machine that people type on a node. programs.inc has them all; this has what they share.
 #pragma once
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 #include "libs/os/commands/process_commands.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -15,9 +15,9 @@ NodeProgram run_help, run_man, run_scripted_tool;
 NodeProgram run_ssh;
 // Runs a process in another container with the streams of `shell`, passes Ctrl-C on, and returns its exit code.
 int run_in_container(Shell& shell, const std::shared_ptr<Container>& container, Process::Body body);
-// kubelet-sim/programs/kubectl/kubectl.cpp
+// features/toolbox/kubectl/kubectl.cpp
 NodeProgram run_node_kubectl;
-// kubelet-sim/programs/helm/helm.cpp
+// features/toolbox/helm/helm.cpp
 NodeProgram run_helm;
 // yq/yq.cpp
 NodeProgram run_yq;

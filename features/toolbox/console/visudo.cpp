@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/sudoers.hpp"
+#include "features/toolbox/console/sudoers.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/text_format.hpp"
 

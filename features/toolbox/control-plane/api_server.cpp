@@ -3,9 +3,9 @@
 // one, and takes over when it ends.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/control-plane/programs.hpp"
-#include "kubelet-sim/programs/control-plane/running_etcd.hpp"
-#include "kubelet-sim/programs/control-plane/server_tls.hpp"
+#include "features/toolbox/control-plane/programs.hpp"
+#include "features/toolbox/control-plane/running_etcd.hpp"
+#include "features/toolbox/control-plane/server_tls.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 

@@ -1,9 +1,9 @@
 // The names and the refusals of a DaemonHost.
-#include "kubelet-sim/programs/control-plane/daemon_rules.hpp"
+#include "features/toolbox/control-plane/daemon_rules.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/control-plane/local_daemons.hpp"
+#include "features/toolbox/control-plane/local_daemons.hpp"
 #include "libs/base/rng.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -1,10 +1,10 @@
 // The side of etcd's clients: finds the member at an address, checks both certificates, and runs the store tool.
-#include "kubelet-sim/programs/control-plane/etcd.hpp"
+#include "features/toolbox/control-plane/etcd.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/control-plane/programs.hpp"
-#include "kubelet-sim/programs/control-plane/running_etcd.hpp"
+#include "features/toolbox/control-plane/programs.hpp"
+#include "features/toolbox/control-plane/running_etcd.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 
 namespace kubeloop::kubelet_sim {

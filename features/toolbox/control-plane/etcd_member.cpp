@@ -4,9 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/control-plane/programs.hpp"
-#include "kubelet-sim/programs/control-plane/running_etcd.hpp"
-#include "kubelet-sim/programs/control-plane/server_tls.hpp"
+#include "features/toolbox/control-plane/programs.hpp"
+#include "features/toolbox/control-plane/running_etcd.hpp"
+#include "features/toolbox/control-plane/server_tls.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"

@@ -1,12 +1,12 @@
 // The commands of etcdctl and etcdutl as a table, their help and versions, and where the two programs are.
-#include "kubelet-sim/programs/control-plane/etcdctl.hpp"
+#include "features/toolbox/control-plane/etcdctl.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/control-plane/etcdctl_call.hpp"
+#include "features/toolbox/control-plane/etcdctl_call.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 

@@ -1,5 +1,5 @@
 // Reads the flags and variables of etcdctl and etcdutl, connects as they say, and prints tables.
-#include "kubelet-sim/programs/control-plane/etcdctl_call.hpp"
+#include "features/toolbox/control-plane/etcdctl_call.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kubelet-sim/programs/control-plane/etcd.hpp"
+#include "features/toolbox/control-plane/etcd.hpp"
 
 namespace kubeloop::kubelet_sim::etcdctl {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/control-plane/etcdctl_call.hpp"
+#include "features/toolbox/control-plane/etcdctl_call.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/packed_pairs.hpp"
 #include "libs/base/text.hpp"

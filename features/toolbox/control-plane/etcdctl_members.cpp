@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/control-plane/etcdctl_call.hpp"
+#include "features/toolbox/control-plane/etcdctl_call.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::etcdctl {

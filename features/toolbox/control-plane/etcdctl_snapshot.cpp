@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/control-plane/etcdctl_call.hpp"
+#include "features/toolbox/control-plane/etcdctl_call.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 

@@ -1,7 +1,7 @@
 // Records the files that a control plane component reads at its start, for `kubeloop-next-start`: those that its flags
 // name, and those that these files name in turn.
-#include "kubelet-sim/programs/console/service_setup.hpp"
-#include "kubelet-sim/programs/control-plane/programs.hpp"
+#include "features/toolbox/console/service_setup.hpp"
+#include "features/toolbox/control-plane/programs.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {

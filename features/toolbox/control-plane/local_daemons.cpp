@@ -1,5 +1,5 @@
 // Copies the files of a container into a folder, and starts a daemon that is confined to it.
-#include "kubelet-sim/programs/control-plane/local_daemons.hpp"
+#include "features/toolbox/control-plane/local_daemons.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,8 +8,8 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/control-plane/daemon_rules.hpp"
-#include "kubelet-sim/programs/control-plane/release_mark.hpp"
+#include "features/toolbox/control-plane/daemon_rules.hpp"
+#include "features/toolbox/control-plane/release_mark.hpp"
 #include "libs/base/node_mode.hpp"
 #include "libs/base/processes.hpp"
 #include "libs/base/text.hpp"

@@ -1,9 +1,9 @@
 // Gives the daemon the files of the pod's ConfigMaps and a kubeconfig with its token, and copies its output to the log.
-#include "kubelet-sim/programs/control-plane/pod_scheduler.hpp"
+#include "features/toolbox/control-plane/pod_scheduler.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/control-plane/programs.hpp"
+#include "features/toolbox/control-plane/programs.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/os/shell/commands.hpp"
 

@@ -1,5 +1,5 @@
 // Finds the program of a static pod, runs the scheduler and the controller manager, and has the helpers of all four.
-#include "kubelet-sim/programs/control-plane/programs.hpp"
+#include "features/toolbox/control-plane/programs.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Reads and writes the file that names the release of a data directory.
-#include "kubelet-sim/programs/control-plane/release_mark.hpp"
+#include "features/toolbox/control-plane/release_mark.hpp"
 
 #include <filesystem>
 

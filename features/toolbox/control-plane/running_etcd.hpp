@@ -3,7 +3,7 @@
 #include <memory>
 #include <set>
 
-#include "kubelet-sim/programs/control-plane/etcd.hpp"
+#include "features/toolbox/control-plane/etcd.hpp"
 
 namespace kubeloop::kubelet_sim {
 

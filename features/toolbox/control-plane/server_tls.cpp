@@ -1,11 +1,11 @@
 // Reads the flags and directives that choose TLS versions, ciphers and certificates.
-#include "kubelet-sim/programs/control-plane/server_tls.hpp"
+#include "features/toolbox/control-plane/server_tls.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/control-plane/programs.hpp"
+#include "features/toolbox/control-plane/programs.hpp"
 #include "kubelet-sim/programs/servers/nginx_config.hpp"
 #include "libs/base/crypto/server_chain.hpp"
 #include "libs/base/text.hpp"

@@ -2,7 +2,7 @@
 // writes both.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/docker/layers.hpp"
+#include "features/toolbox/docker/layers.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/crypto/encoding.hpp"

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/docker/copying.hpp"
-#include "kubelet-sim/programs/docker/dockerfile.hpp"
+#include "features/toolbox/docker/copying.hpp"
+#include "features/toolbox/docker/dockerfile.hpp"
 #include "kubelet-sim/runtime/unchecked.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"

@@ -5,7 +5,7 @@
 
 #include <span>
 
-#include "kubelet-sim/programs/docker/engine.hpp"
+#include "features/toolbox/docker/engine.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/text_format.hpp"

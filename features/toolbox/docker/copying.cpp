@@ -1,5 +1,5 @@
 // Finds the sources of COPY by their patterns, and copies them into the files of a build.
-#include "kubelet-sim/programs/docker/copying.hpp"
+#include "features/toolbox/docker/copying.hpp"
 
 #include <fmt/format.h>
 

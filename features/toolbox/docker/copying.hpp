@@ -1,6 +1,6 @@
 // What COPY and ADD do with files. Nothing outside of the source's tree is read, even through links.
 #pragma once
-#include "kubelet-sim/programs/docker/layers.hpp"
+#include "features/toolbox/docker/layers.hpp"
 
 namespace kubeloop::kubelet_sim::docker {
 

@@ -2,9 +2,9 @@
 // `docker` do their work themselves, after they have checked that the daemon would serve their user.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/other_units.hpp"
-#include "kubelet-sim/programs/console/socket_units.hpp"
-#include "kubelet-sim/programs/docker/engine.hpp"
+#include "features/toolbox/console/other_units.hpp"
+#include "features/toolbox/console/socket_units.hpp"
+#include "features/toolbox/docker/engine.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"

@@ -1,5 +1,5 @@
 // Joins the lines of each instruction, finds its flags and here-documents, and groups the instructions into stages.
-#include "kubelet-sim/programs/docker/dockerfile.hpp"
+#include "features/toolbox/docker/dockerfile.hpp"
 
 #include <fmt/format.h>
 

@@ -1,9 +1,9 @@
 // Finds the command of `docker` or `podman`, and has what the commands share.
-#include "kubelet-sim/programs/docker/engine.hpp"
+#include "features/toolbox/docker/engine.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubectl/go-template/template.hpp"
+#include "features/toolbox/kubectl/go-template/template.hpp"
 #include "kubelet-sim/programs/node_support.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"

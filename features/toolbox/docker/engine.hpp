@@ -1,6 +1,6 @@
 // `docker` and `podman` on a node. Both use the node's ImageStore, and differ only in some names and messages.
 #pragma once
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "kubelet-sim/runtime/built_images.hpp"
 
 namespace kubeloop::kubelet_sim::docker {

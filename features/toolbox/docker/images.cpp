@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/docker/engine.hpp"
+#include "features/toolbox/docker/engine.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"

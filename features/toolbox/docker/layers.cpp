@@ -1,5 +1,5 @@
 // Compares two lists of files, and writes the difference as the OCI's layers have it.
-#include "kubelet-sim/programs/docker/layers.hpp"
+#include "features/toolbox/docker/layers.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 // Makes the layers of images: lists the files of a tree, and packs what has changed since an earlier list.
 #pragma once
-#include "kubelet-sim/programs/docker/engine.hpp"
+#include "features/toolbox/docker/engine.hpp"
 
 namespace kubeloop::kubelet_sim::docker {
 

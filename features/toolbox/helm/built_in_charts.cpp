@@ -1,5 +1,5 @@
 // The chart of `helm create`, and the charts of the built-in repository, which are variants of it.
-#include "kubelet-sim/programs/helm/commands.hpp"
+#include "features/toolbox/helm/commands.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim::helm {

@@ -1,10 +1,10 @@
 // Reads charts from directories and archives within the limits, and writes them.
-#include "kubelet-sim/programs/helm/chart.hpp"
+#include "features/toolbox/helm/chart.hpp"
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/helm/versions.hpp"
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
+#include "features/toolbox/helm/versions.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
 #include "libs/os/archive/gzip.hpp"
 #include "libs/os/archive/tar_format.hpp"
 #include "libs/os/shell/commands.hpp"

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 

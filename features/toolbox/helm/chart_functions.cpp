@@ -2,8 +2,8 @@
 // built-in objects.
 #include <algorithm>
 
-#include "kubelet-sim/programs/helm/functions.hpp"
-#include "kubelet-sim/programs/helm/versions.hpp"
+#include "features/toolbox/helm/functions.hpp"
+#include "features/toolbox/helm/versions.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/time.hpp"

@@ -1,8 +1,8 @@
 // One run of the simulated helm, and its commands, which helm.cpp lists with their flags. All give up (flags.hpp) in
 // Helm's words.
 #pragma once
-#include "kubelet-sim/programs/helm/rendering.hpp"
-#include "kubelet-sim/programs/kubectl/invocation.hpp"
+#include "features/toolbox/helm/rendering.hpp"
+#include "features/toolbox/kubectl/invocation.hpp"
 
 namespace kubeloop::kubelet_sim::helm {
 

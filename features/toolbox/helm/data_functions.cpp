@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "kubelet-sim/programs/helm/functions.hpp"
+#include "features/toolbox/helm/functions.hpp"
 #include "libs/api/codec/go_texts.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/yaml.hpp"

@@ -1,7 +1,7 @@
 // Applies, deletes and waits for the objects and hooks of a release.
 #include <algorithm>
 
-#include "kubelet-sim/programs/helm/commands.hpp"
+#include "features/toolbox/helm/commands.hpp"
 #include "libs/api/codec/object_parts.hpp"
 #include "libs/api/patch/client_apply.hpp"
 #include "libs/api/rollout_status.hpp"

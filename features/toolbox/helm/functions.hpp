@@ -2,8 +2,8 @@
 #pragma once
 #include <span>
 
-#include "kubelet-sim/programs/helm/rendering.hpp"
-#include "kubelet-sim/programs/kubectl/go-template/engine.hpp"
+#include "features/toolbox/helm/rendering.hpp"
+#include "features/toolbox/kubectl/go-template/engine.hpp"
 
 namespace kubeloop::kubelet_sim::helm {
 

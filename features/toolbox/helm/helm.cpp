@@ -1,10 +1,10 @@
 // The program helm: its commands with their flags, their help, and how they print.
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/helm/commands.hpp"
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
-#include "kubelet-sim/programs/kubectl/tab_writer.hpp"
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/helm/commands.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/tab_writer.hpp"
 #include "kubelet-sim/programs/node_support.hpp"
 #include "libs/api/codec/yaml.hpp"
 

@@ -1,5 +1,5 @@
 // Reads the annotations of hooks, and orders hooks by weight and name.
-#include "kubelet-sim/programs/helm/hooks.hpp"
+#include "features/toolbox/helm/hooks.hpp"
 
 #include <algorithm>
 

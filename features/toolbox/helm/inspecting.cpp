@@ -1,8 +1,8 @@
 // The commands that read releases: list, status, history and get.
 #include <algorithm>
 
-#include "kubelet-sim/programs/helm/commands.hpp"
-#include "kubelet-sim/programs/kubectl/tables.hpp"
+#include "features/toolbox/helm/commands.hpp"
+#include "features/toolbox/kubectl/tables.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/api/time.hpp"

@@ -1,8 +1,8 @@
 // The commands that render a chart or write a revision: template, lint, install, upgrade, rollback and uninstall.
 #include <algorithm>
 
-#include "kubelet-sim/programs/helm/commands.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/helm/commands.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/names.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"

@@ -1,7 +1,7 @@
 // The errors of `helm lint` in a chart that loads and renders. Source: Helm's pkg/chart/v2/lint/rules.
 #include <algorithm>
 
-#include "kubelet-sim/programs/helm/commands.hpp"
+#include "features/toolbox/helm/commands.hpp"
 
 namespace kubeloop::kubelet_sim::helm {
 namespace {

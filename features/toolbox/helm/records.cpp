@@ -1,7 +1,7 @@
 // Keeps each revision of a release as Helm does: its JSON, compressed and in base64, in a Secret.
 #include <algorithm>
 
-#include "kubelet-sim/programs/helm/commands.hpp"
+#include "features/toolbox/helm/commands.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/http/url.hpp"

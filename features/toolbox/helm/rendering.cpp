@@ -1,10 +1,10 @@
 // Gives each chart its built-in objects, runs the templates, and sorts their documents.
-#include "kubelet-sim/programs/helm/rendering.hpp"
+#include "features/toolbox/helm/rendering.hpp"
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/helm/functions.hpp"
-#include "kubelet-sim/programs/helm/versions.hpp"
+#include "features/toolbox/helm/functions.hpp"
+#include "features/toolbox/helm/versions.hpp"
 #include "libs/os/shell/quoting.hpp"
 
 namespace kubeloop::kubelet_sim::helm {

@@ -1,7 +1,7 @@
 // Turns a chart and values into manifests. Gives up (flags.hpp) with the place of a template's error.
 #pragma once
-#include "kubelet-sim/programs/helm/chart.hpp"
-#include "kubelet-sim/programs/helm/hooks.hpp"
+#include "features/toolbox/helm/chart.hpp"
+#include "features/toolbox/helm/hooks.hpp"
 
 namespace kubeloop::kubelet_sim::helm {
 

@@ -2,9 +2,9 @@
 // in the simulated network.
 #include <algorithm>
 
+#include "features/toolbox/helm/commands.hpp"
+#include "features/toolbox/helm/versions.hpp"
 #include "kubelet-sim/programs/clients/clients.hpp"
-#include "kubelet-sim/programs/helm/commands.hpp"
-#include "kubelet-sim/programs/helm/versions.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"
 

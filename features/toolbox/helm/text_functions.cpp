@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "kubelet-sim/programs/helm/functions.hpp"
+#include "features/toolbox/helm/functions.hpp"
 #include "libs/api/codec/go_texts.hpp"
 #include "libs/api/field_error.hpp"
 #include "libs/base/crypto/checksum.hpp"

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "kubelet-sim/programs/helm/chart.hpp"
-#include "kubelet-sim/programs/helm/versions.hpp"
+#include "features/toolbox/helm/chart.hpp"
+#include "features/toolbox/helm/versions.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
 

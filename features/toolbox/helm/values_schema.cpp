@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <set>
 
-#include "kubelet-sim/programs/helm/chart.hpp"
+#include "features/toolbox/helm/chart.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/base/utf8.hpp"
 #include "libs/cel/pattern.hpp"

@@ -1,9 +1,9 @@
 // Follows the documented rules of github.com/Masterminds/semver.
-#include "kubelet-sim/programs/helm/versions.hpp"
+#include "features/toolbox/helm/versions.hpp"
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/flags.hpp"
+#include "features/toolbox/kubectl/flags.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/text_format.hpp"
 

@@ -1,7 +1,7 @@
 // Fills in the embedded manifests of the add-ons, and parses them.
-#include "kubelet-sim/programs/kubeadm/addons.hpp"
+#include "features/toolbox/kubeadm/addons.hpp"
 
-#include "kubelet-sim/programs/kubeadm/configuration.hpp"
+#include "features/toolbox/kubeadm/configuration.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/invariant.hpp"
 #include "libs/os/shell/text_format.hpp"

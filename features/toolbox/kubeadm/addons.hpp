@@ -1,13 +1,13 @@
 // The add-ons of a kubeadm cluster as objects: kube-proxy, CoreDNS and a network plugin. Their manifests are in
-// kubelet-sim/programs/addons/manifests/.
+// features/toolbox/addons/manifests/.
 #pragma once
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "features/toolbox/kubeadm/install.hpp"
 #include "kubelet-sim/programs/addon_manifests.hpp"
-#include "kubelet-sim/programs/kubeadm/install.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

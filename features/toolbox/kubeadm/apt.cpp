@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubeadm/node_packages.hpp"
-#include "kubelet-sim/programs/kubeadm/node_programs.hpp"
+#include "features/toolbox/kubeadm/node_packages.hpp"
+#include "features/toolbox/kubeadm/node_programs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubeadm/commands.hpp"
-#include "kubelet-sim/programs/kubeadm/objects.hpp"
+#include "features/toolbox/kubeadm/commands.hpp"
+#include "features/toolbox/kubeadm/objects.hpp"
 #include "libs/base/crypto/aes.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/encoding.hpp"

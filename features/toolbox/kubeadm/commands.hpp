@@ -1,7 +1,7 @@
 // The commands of the program kubeadm (kubeadm.cpp lists them with their flags), and the steps that several share. All
 // throw a kubectl::Refusal when they fail.
 #pragma once
-#include "kubelet-sim/programs/kubeadm/kubeadm_run.hpp"
+#include "features/toolbox/kubeadm/kubeadm_run.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

@@ -1,10 +1,10 @@
 // kubeadm's default configuration, what follows from a configuration, and access to a node's files.
-#include "kubelet-sim/programs/kubeadm/configuration.hpp"
+#include "features/toolbox/kubeadm/configuration.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/node_files.hpp"
-#include "kubelet-sim/programs/console/service_setup.hpp"
+#include "features/toolbox/console/node_files.hpp"
+#include "features/toolbox/console/service_setup.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 

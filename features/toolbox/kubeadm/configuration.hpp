@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "kubelet-sim/programs/kubeadm/install.hpp"
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "features/toolbox/kubeadm/install.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

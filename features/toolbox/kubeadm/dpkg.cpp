@@ -2,8 +2,8 @@
 // files, each after a line "==> PATH".
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubeadm/node_packages.hpp"
-#include "kubelet-sim/programs/kubeadm/node_programs.hpp"
+#include "features/toolbox/kubeadm/node_packages.hpp"
+#include "features/toolbox/kubeadm/node_programs.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"
 #include "libs/os/shell/text_format.hpp"

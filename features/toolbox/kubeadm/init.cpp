@@ -1,11 +1,11 @@
 // `kubeadm init`: the phases that make a node the first one of a cluster.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubeadm/addons.hpp"
-#include "kubelet-sim/programs/kubeadm/commands.hpp"
-#include "kubelet-sim/programs/kubeadm/objects.hpp"
-#include "kubelet-sim/programs/kubeadm/repeated_run.hpp"
-#include "kubelet-sim/programs/kubeadm/static_pods.hpp"
+#include "features/toolbox/kubeadm/addons.hpp"
+#include "features/toolbox/kubeadm/commands.hpp"
+#include "features/toolbox/kubeadm/objects.hpp"
+#include "features/toolbox/kubeadm/repeated_run.hpp"
+#include "features/toolbox/kubeadm/static_pods.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/text_format.hpp"
 

@@ -1,11 +1,11 @@
 // Takes the steps of `kubeadm init` and `kubeadm join` that write files, all at once and without an API server.
-#include "kubelet-sim/programs/kubeadm/install.hpp"
+#include "features/toolbox/kubeadm/install.hpp"
 
-#include "kubelet-sim/programs/kubeadm/addons.hpp"
-#include "kubelet-sim/programs/kubeadm/objects.hpp"
-#include "kubelet-sim/programs/kubeadm/package_database.hpp"
-#include "kubelet-sim/programs/kubeadm/pki.hpp"
-#include "kubelet-sim/programs/kubeadm/static_pods.hpp"
+#include "features/toolbox/kubeadm/addons.hpp"
+#include "features/toolbox/kubeadm/objects.hpp"
+#include "features/toolbox/kubeadm/package_database.hpp"
+#include "features/toolbox/kubeadm/pki.hpp"
+#include "features/toolbox/kubeadm/static_pods.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 namespace {

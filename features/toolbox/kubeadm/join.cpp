@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubeadm/commands.hpp"
-#include "kubelet-sim/programs/kubeadm/repeated_run.hpp"
+#include "features/toolbox/kubeadm/commands.hpp"
+#include "features/toolbox/kubeadm/repeated_run.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/crypto/issuing.hpp"
 #include "libs/base/crypto/signing.hpp"

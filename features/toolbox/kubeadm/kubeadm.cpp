@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubeadm/commands.hpp"
-#include "kubelet-sim/programs/kubeadm/node_programs.hpp"
+#include "features/toolbox/kubeadm/commands.hpp"
+#include "features/toolbox/kubeadm/node_programs.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 

@@ -1,9 +1,9 @@
 // Sets up the nodes of a kubeadm cluster.
-#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
+#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 
-#include "kubelet-sim/programs/control-plane/etcd.hpp"
-#include "kubelet-sim/programs/control-plane/local_daemons.hpp"
-#include "kubelet-sim/programs/kubeadm/addons.hpp"
+#include "features/toolbox/control-plane/etcd.hpp"
+#include "features/toolbox/control-plane/local_daemons.hpp"
+#include "features/toolbox/kubeadm/addons.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "kubelet-sim/programs/console/machine.hpp"
-#include "kubelet-sim/programs/control-plane/patient_transport.hpp"
+#include "features/toolbox/console/machine.hpp"
+#include "features/toolbox/control-plane/patient_transport.hpp"
 
 namespace kubeloop::kubelet_sim {
 

@@ -1,11 +1,11 @@
 // Reads kubeadm's configuration from a file or from the cluster, runs phases, and writes objects.
-#include "kubelet-sim/programs/kubeadm/kubeadm_run.hpp"
+#include "features/toolbox/kubeadm/kubeadm_run.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/console/config_check.hpp"
-#include "kubelet-sim/programs/kubeadm/validation.hpp"
+#include "features/toolbox/console/config_check.hpp"
+#include "features/toolbox/kubeadm/validation.hpp"
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "libs/base/crypto/issuing.hpp"
 #include "libs/base/text.hpp"

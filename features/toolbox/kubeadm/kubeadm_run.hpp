@@ -3,9 +3,9 @@
 #pragma once
 #include <functional>
 
-#include "kubelet-sim/programs/console/programs.hpp"
-#include "kubelet-sim/programs/kubeadm/package_database.hpp"
-#include "kubelet-sim/programs/kubeadm/pki.hpp"
+#include "features/toolbox/console/programs.hpp"
+#include "features/toolbox/kubeadm/package_database.hpp"
+#include "features/toolbox/kubeadm/pki.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

@@ -1,10 +1,10 @@
 // Reads apt's sources and lists, and installs and removes packages with their programs. Also adds the programs of
 // node_programs.hpp to a node.
-#include "kubelet-sim/programs/kubeadm/node_packages.hpp"
+#include "features/toolbox/kubeadm/node_packages.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubeadm/node_programs.hpp"
+#include "features/toolbox/kubeadm/node_programs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 

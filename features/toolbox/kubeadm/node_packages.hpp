@@ -3,8 +3,8 @@
 #pragma once
 #include <set>
 
-#include "kubelet-sim/programs/console/machine.hpp"
-#include "kubelet-sim/programs/kubeadm/package_database.hpp"
+#include "features/toolbox/console/machine.hpp"
+#include "features/toolbox/kubeadm/package_database.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

@@ -1,7 +1,7 @@
 // The programs with which people set up and upgrade a node: openssl on every node, and kubeadm, apt and dpkg on those
 // of a kubeadm cluster.
 #pragma once
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

@@ -1,8 +1,8 @@
 // What init and join both do on a node: the preflight checks, starting the kubelet, manifests, the label and the taint.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubeadm/commands.hpp"
-#include "kubelet-sim/programs/kubeadm/static_pods.hpp"
+#include "features/toolbox/kubeadm/commands.hpp"
+#include "features/toolbox/kubeadm/static_pods.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 

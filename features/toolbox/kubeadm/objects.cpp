@@ -1,7 +1,7 @@
 // Builds kubeadm's ConfigMaps, roles and bindings.
-#include "kubelet-sim/programs/kubeadm/objects.hpp"
+#include "features/toolbox/kubeadm/objects.hpp"
 
-#include "kubelet-sim/programs/kubeadm/pki.hpp"
+#include "features/toolbox/kubeadm/pki.hpp"
 #include "libs/api/codec/yaml.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {

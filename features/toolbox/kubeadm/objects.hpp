@@ -1,6 +1,6 @@
 // The ConfigMaps, roles and bindings that `kubeadm init` leaves in a cluster. Pure.
 #pragma once
-#include "kubelet-sim/programs/kubeadm/configuration.hpp"
+#include "features/toolbox/kubeadm/configuration.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubeadm/node_programs.hpp"
-#include "kubelet-sim/programs/kubeadm/openssl_run.hpp"
+#include "features/toolbox/kubeadm/node_programs.hpp"
+#include "features/toolbox/kubeadm/openssl_run.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/checksum.hpp"
 #include "libs/base/crypto/describing.hpp"

@@ -1,7 +1,7 @@
 // `openssl x509`, `req` and `verify`: show, request, sign and check certificates.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubeadm/openssl_run.hpp"
+#include "features/toolbox/kubeadm/openssl_run.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/describing.hpp"

@@ -1,9 +1,9 @@
 // `openssl s_client`: shows what a TLS handshake with a simulated server agrees on, and then closes the connection.
 #include <fmt/format.h>
 
+#include "features/toolbox/control-plane/programs.hpp"
+#include "features/toolbox/kubeadm/openssl_run.hpp"
 #include "kubelet-sim/programs/clients/certificate_check.hpp"
-#include "kubelet-sim/programs/control-plane/programs.hpp"
-#include "kubelet-sim/programs/kubeadm/openssl_run.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {

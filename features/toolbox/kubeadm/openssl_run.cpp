@@ -1,5 +1,5 @@
 // Reads openssl's options, files and configuration, and writes its results.
-#include "kubelet-sim/programs/kubeadm/openssl_run.hpp"
+#include "features/toolbox/kubeadm/openssl_run.hpp"
 
 #include <fmt/format.h>
 

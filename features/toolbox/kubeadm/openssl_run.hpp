@@ -1,7 +1,7 @@
 // One run of the program openssl on a node: its options, its input and output, and its configuration files. Everything
 // here throws a kubectl::Refusal when it fails.
 #pragma once
-#include "kubelet-sim/programs/kubeadm/configuration.hpp"
+#include "features/toolbox/kubeadm/configuration.hpp"
 #include "libs/base/crypto/issuing.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {

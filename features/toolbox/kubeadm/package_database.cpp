@@ -1,5 +1,5 @@
 // The table of packages and releases, and the format of dpkg's status file.
-#include "kubelet-sim/programs/kubeadm/package_database.hpp"
+#include "features/toolbox/kubeadm/package_database.hpp"
 
 #include <fmt/format.h>
 

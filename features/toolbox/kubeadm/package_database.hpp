@@ -3,8 +3,8 @@
 #include <map>
 #include <span>
 
-#include "kubelet-sim/programs/console/installed_packages.hpp"
-#include "kubelet-sim/programs/kubeadm/configuration.hpp"
+#include "features/toolbox/console/installed_packages.hpp"
+#include "features/toolbox/kubeadm/configuration.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

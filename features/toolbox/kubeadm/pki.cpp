@@ -1,10 +1,10 @@
 // The table of kubeadm's certificates, and how each is issued and stored.
-#include "kubelet-sim/programs/kubeadm/pki.hpp"
+#include "features/toolbox/kubeadm/pki.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/console/service_setup.hpp"
+#include "features/toolbox/console/service_setup.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/encoding.hpp"

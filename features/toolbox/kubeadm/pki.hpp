@@ -3,7 +3,7 @@
 #pragma once
 #include <span>
 
-#include "kubelet-sim/programs/kubeadm/configuration.hpp"
+#include "features/toolbox/kubeadm/configuration.hpp"
 #include "libs/base/crypto/issuing.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {

@@ -1,5 +1,5 @@
 // Writes and removes the file that marks an unfinished run of kubeadm.
-#include "kubelet-sim/programs/kubeadm/repeated_run.hpp"
+#include "features/toolbox/kubeadm/repeated_run.hpp"
 
 #include <fmt/ranges.h>
 

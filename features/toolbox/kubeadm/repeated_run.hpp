@@ -2,7 +2,7 @@
 // command line from the end of its preflight checks until it ends. After an interruption, it stays until a run
 // succeeds, or until `kubeadm reset`.
 #pragma once
-#include "kubelet-sim/programs/kubeadm/kubeadm_run.hpp"
+#include "features/toolbox/kubeadm/kubeadm_run.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

@@ -2,10 +2,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/console/cpu_manager.hpp"
-#include "kubelet-sim/programs/kubeadm/commands.hpp"
-#include "kubelet-sim/programs/kubeadm/repeated_run.hpp"
-#include "kubelet-sim/programs/kubeadm/static_pods.hpp"
+#include "features/toolbox/console/cpu_manager.hpp"
+#include "features/toolbox/kubeadm/commands.hpp"
+#include "features/toolbox/kubeadm/repeated_run.hpp"
+#include "features/toolbox/kubeadm/static_pods.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 namespace {

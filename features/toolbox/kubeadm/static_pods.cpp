@@ -1,5 +1,5 @@
 // The flags, probes and mounts of the four components, and the pod around them.
-#include "kubelet-sim/programs/kubeadm/static_pods.hpp"
+#include "features/toolbox/kubeadm/static_pods.hpp"
 
 #include <fmt/format.h>
 

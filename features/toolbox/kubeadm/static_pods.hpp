@@ -2,7 +2,7 @@
 #pragma once
 #include <array>
 
-#include "kubelet-sim/programs/kubeadm/configuration.hpp"
+#include "features/toolbox/kubeadm/configuration.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

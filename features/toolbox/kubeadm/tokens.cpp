@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubeadm/commands.hpp"
+#include "features/toolbox/kubeadm/commands.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"

@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubeadm/commands.hpp"
-#include "kubelet-sim/programs/kubeadm/objects.hpp"
-#include "kubelet-sim/programs/kubeadm/repeated_run.hpp"
-#include "kubelet-sim/programs/kubeadm/static_pods.hpp"
+#include "features/toolbox/kubeadm/commands.hpp"
+#include "features/toolbox/kubeadm/objects.hpp"
+#include "features/toolbox/kubeadm/repeated_run.hpp"
+#include "features/toolbox/kubeadm/static_pods.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 

@@ -1,5 +1,5 @@
 // The rules for ranges, names, ports, arguments and tokens. Source: kubeadm's apis/kubeadm/validation (v1.35).
-#include "kubelet-sim/programs/kubeadm/validation.hpp"
+#include "features/toolbox/kubeadm/validation.hpp"
 
 #include <fmt/format.h>
 

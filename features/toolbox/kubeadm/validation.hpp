@@ -1,7 +1,7 @@
 // Checks the values in kubeadm's configuration, once their types are known to be right. Both functions give up at the
 // first mistake, in kubeadm's words.
 #pragma once
-#include "kubelet-sim/programs/kubeadm/configuration.hpp"
+#include "features/toolbox/kubeadm/configuration.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

@@ -1,5 +1,5 @@
 // Sends requests to the API server, and words their errors as kubectl does.
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -3,7 +3,7 @@
 #pragma once
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/kubectl/kubeconfig.hpp"
+#include "features/toolbox/kubectl/kubeconfig.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 

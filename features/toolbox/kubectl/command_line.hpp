@@ -3,7 +3,7 @@
 #pragma once
 #include <expected>
 
-#include "kubelet-sim/programs/kubectl/flags.hpp"
+#include "features/toolbox/kubectl/flags.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 

@@ -1,11 +1,11 @@
 // Finds the commands, flags, types, names, containers and ports that may follow the words of a kubectl command.
-#include "kubelet-sim/programs/kubectl/completion.hpp"
+#include "features/toolbox/kubectl/completion.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/prompt.hpp"
 

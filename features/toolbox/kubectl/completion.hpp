@@ -1,7 +1,7 @@
 // `kubectl __complete WORDS...`, which Tab calls. As in cobra, it prints what the last word may be, one to a line, and
 // then a colon with a CompletionDirective.
 #pragma once
-#include "kubelet-sim/programs/kubectl/help.hpp"
+#include "features/toolbox/kubectl/help.hpp"
 #include "libs/os/shell/shell.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {

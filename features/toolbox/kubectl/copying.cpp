@@ -2,9 +2,9 @@
 // reads or writes the files with that container's permissions.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/kubectl/record_sizes.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/kubectl/record_sizes.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/os/shell/commands.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/patch/apply_patch.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {

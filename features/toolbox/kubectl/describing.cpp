@@ -1,9 +1,9 @@
 // kubectl describe: finds the objects, also by the beginning of their names. describe/ has the layouts.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubectl/describe/describe.hpp"
-#include "kubelet-sim/programs/kubectl/listing.hpp"
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "features/toolbox/kubectl/describe/describe.hpp"
+#include "features/toolbox/kubectl/listing.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {

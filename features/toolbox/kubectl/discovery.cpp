@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <set>
 
-#include "kubelet-sim/programs/kubectl/invocation.hpp"
-#include "kubelet-sim/programs/kubectl/record_sizes.hpp"
+#include "features/toolbox/kubectl/invocation.hpp"
+#include "features/toolbox/kubectl/record_sizes.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/alternatives.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"

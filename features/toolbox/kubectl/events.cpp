@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/describe/describe.hpp"
-#include "kubelet-sim/programs/kubectl/listing.hpp"
-#include "kubelet-sim/programs/kubectl/printing.hpp"
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/describe/describe.hpp"
+#include "features/toolbox/kubectl/listing.hpp"
+#include "features/toolbox/kubectl/printing.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"

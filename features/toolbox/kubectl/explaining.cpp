@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/schema_text.hpp"
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "features/toolbox/kubectl/schema_text.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/counted_bytes.hpp"
 

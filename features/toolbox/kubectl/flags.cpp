@@ -1,5 +1,5 @@
 // Reads flags and their values.
-#include "kubelet-sim/programs/kubectl/flags.hpp"
+#include "features/toolbox/kubectl/flags.hpp"
 
 #include <fmt/format.h>
 

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <list>
 
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "kubelet-sim/kubelet/requests/forward_stream.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {

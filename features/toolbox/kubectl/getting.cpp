@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/listing.hpp"
-#include "kubelet-sim/programs/kubectl/printing.hpp"
-#include "kubelet-sim/programs/kubectl/tables.hpp"
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/listing.hpp"
+#include "features/toolbox/kubectl/printing.hpp"
+#include "features/toolbox/kubectl/tables.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 

@@ -1,11 +1,11 @@
 // Parses the directives of a format, and applies each to the scalars in its argument.
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/flags.hpp"
+#include "features/toolbox/kubectl/flags.hpp"
 #include "libs/api/field_error.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"

@@ -6,7 +6,7 @@
 //   --FLAG TEXT     what the flag does. The section "*" has those that many commands share.
 //   missing: WORDS  flags and subcommands that only the real kubectl has
 //   instead: WORD TEXT  what the refusal of one of those advises
-#include "kubelet-sim/programs/kubectl/help.hpp"
+#include "features/toolbox/kubectl/help.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

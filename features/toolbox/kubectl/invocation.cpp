@@ -1,13 +1,13 @@
 // Finds the objects that a command line names, by words or in files, and fetches them.
-#include "kubelet-sim/programs/kubectl/invocation.hpp"
+#include "features/toolbox/kubectl/invocation.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "features/toolbox/kubectl/kustomize/kustomize.hpp"
+#include "features/toolbox/kubectl/record_sizes.hpp"
 #include "kubelet-sim/programs/addon_manifests.hpp"
-#include "kubelet-sim/programs/kubectl/kustomize/kustomize.hpp"
-#include "kubelet-sim/programs/kubectl/record_sizes.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"

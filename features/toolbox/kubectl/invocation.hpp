@@ -1,7 +1,7 @@
 // One run of the simulated kubectl: its flags, the kinds that the server has, the objects that the command line names
 // (invocation.cpp, discovery.cpp), and how results are printed (printing.cpp).
 #pragma once
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 
 namespace kubeloop::kubelet_sim {
 class Machine;

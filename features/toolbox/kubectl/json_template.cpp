@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
-#include "kubelet-sim/programs/kubectl/printing.hpp"
-#include "kubelet-sim/programs/kubectl/record_sizes.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/printing.hpp"
+#include "features/toolbox/kubectl/record_sizes.hpp"
 #include "libs/api/codec/go_texts.hpp"
 #include "libs/api/json_path.hpp"
 #include "libs/base/text.hpp"

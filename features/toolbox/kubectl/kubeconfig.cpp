@@ -1,9 +1,9 @@
 // Finds the server and the credentials as client-go does (tools/clientcmd).
-#include "kubelet-sim/programs/kubectl/kubeconfig.hpp"
+#include "features/toolbox/kubectl/kubeconfig.hpp"
 
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/crypto/server_chain.hpp"
 #include "libs/base/text.hpp"

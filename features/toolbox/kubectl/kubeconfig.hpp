@@ -3,7 +3,7 @@
 #pragma once
 #include <nlohmann/json_fwd.hpp>
 
-#include "kubelet-sim/programs/kubectl/flags.hpp"
+#include "features/toolbox/kubectl/flags.hpp"
 #include "libs/os/shell/shell.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {

@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/kubectl/command_line.hpp"
-#include "kubelet-sim/programs/kubectl/completion.hpp"
-#include "kubelet-sim/programs/kubectl/help.hpp"
-#include "kubelet-sim/programs/kubectl/printing.hpp"
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/kubectl/command_line.hpp"
+#include "features/toolbox/kubectl/completion.hpp"
+#include "features/toolbox/kubectl/help.hpp"
+#include "features/toolbox/kubectl/printing.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
 #include "kubelet-sim/programs/node_support.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"

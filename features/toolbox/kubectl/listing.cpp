@@ -1,12 +1,12 @@
 // Follows continue tokens, compares the values of --sort-by, and chains watches by their resourceVersion.
-#include "kubelet-sim/programs/kubectl/listing.hpp"
+#include "features/toolbox/kubectl/listing.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
-#include "kubelet-sim/programs/kubectl/printing.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/printing.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"

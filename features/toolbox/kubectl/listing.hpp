@@ -1,6 +1,6 @@
 // How get, describe and events read collections: in pages, sorted, and then watched.
 #pragma once
-#include "kubelet-sim/programs/kubectl/invocation.hpp"
+#include "features/toolbox/kubectl/invocation.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/object_parts.hpp"
 #include "libs/http/url.hpp"

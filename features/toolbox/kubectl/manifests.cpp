@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubectl/kustomize/kustomize.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/kustomize/kustomize.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/os/shell/commands.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {

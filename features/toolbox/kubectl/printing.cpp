@@ -1,12 +1,12 @@
 // Prints objects in the formats of -o, and rows in columns.
-#include "kubelet-sim/programs/kubectl/printing.hpp"
+#include "features/toolbox/kubectl/printing.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
 #include "libs/api/codec/go_texts.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/field_error.hpp"

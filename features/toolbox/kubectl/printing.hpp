@@ -1,8 +1,8 @@
 // Prints objects in the formats of -o, except for the tables of `kubectl get` (tables.hpp).
 #pragma once
-#include "kubelet-sim/programs/kubectl/go-template/template.hpp"
-#include "kubelet-sim/programs/kubectl/invocation.hpp"
-#include "kubelet-sim/programs/kubectl/tab_writer.hpp"
+#include "features/toolbox/kubectl/go-template/template.hpp"
+#include "features/toolbox/kubectl/invocation.hpp"
+#include "features/toolbox/kubectl/tab_writer.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <set>
 
-#include "kubelet-sim/programs/console/installed_packages.hpp"
-#include "kubelet-sim/programs/console/programs.hpp"
-#include "kubelet-sim/programs/kubectl/record_sizes.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/console/installed_packages.hpp"
+#include "features/toolbox/console/programs.hpp"
+#include "features/toolbox/kubectl/record_sizes.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {

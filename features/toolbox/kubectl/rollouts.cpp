@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
-#include "kubelet-sim/programs/kubectl/tab_writer.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/tab_writer.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/rollout_status.hpp"
 #include "libs/api/time.hpp"

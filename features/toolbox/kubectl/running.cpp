@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 #include "libs/os/images/reference.hpp"

@@ -1,11 +1,11 @@
 // Walks an OpenAPI schema through references, arrays, maps and allOf, and prints its description and fields.
-#include "kubelet-sim/programs/kubectl/schema_text.hpp"
+#include "features/toolbox/kubectl/schema_text.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"

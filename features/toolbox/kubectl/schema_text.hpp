@@ -1,6 +1,6 @@
 // The text of `kubectl explain` for a kind or one of its fields. Pure.
 #pragma once
-#include "kubelet-sim/programs/kubectl/invocation.hpp"
+#include "features/toolbox/kubectl/invocation.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 

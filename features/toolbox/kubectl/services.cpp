@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/names.hpp"
 #include "libs/base/text.hpp"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"

@@ -1,7 +1,7 @@
 // Measures a column when its first line is reached, and pads the cells.
-#include "kubelet-sim/programs/kubectl/tab_writer.hpp"
+#include "features/toolbox/kubectl/tab_writer.hpp"
 
-#include "kubelet-sim/programs/kubectl/flags.hpp"
+#include "features/toolbox/kubectl/flags.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"
 

@@ -1,12 +1,12 @@
 // Turns the rows of a Table into lines.
-#include "kubelet-sim/programs/kubectl/tables.hpp"
+#include "features/toolbox/kubectl/tables.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
 #include "libs/os/shell/quoting.hpp"

@@ -1,7 +1,7 @@
 // Prints the Tables that the API server makes for `kubectl get`, with the columns that flags add.
 #pragma once
-#include "kubelet-sim/programs/kubectl/invocation.hpp"
-#include "kubelet-sim/programs/kubectl/tab_writer.hpp"
+#include "features/toolbox/kubectl/invocation.hpp"
+#include "features/toolbox/kubectl/tab_writer.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 

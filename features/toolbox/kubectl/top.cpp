@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/http/url.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/codec/json.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {

@@ -1,7 +1,7 @@
 // The commands of the simulated kubectl, which kubectl.cpp lists with their flags. Each gets the operands after its
 // own name.
 #pragma once
-#include "kubelet-sim/programs/kubectl/invocation.hpp"
+#include "features/toolbox/kubectl/invocation.hpp"
 #include "libs/api/patch/client_apply.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {

@@ -1,5 +1,5 @@
 // Reads the flags that many commands share, and sends new and changed objects.
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

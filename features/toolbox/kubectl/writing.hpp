@@ -1,7 +1,7 @@
 // What the commands of kubectl that write have in common: how they read flags, make objects, send changes and report.
 // All functions give up (flags.hpp) if they cannot do their work.
 #pragma once
-#include "kubelet-sim/programs/kubectl/verbs.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 

@@ -6,9 +6,9 @@
 #include <cmath>
 #include <numeric>
 
+#include "features/toolbox/python/library.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"
-#include "libs/os/python/library.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 namespace {

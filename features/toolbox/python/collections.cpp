@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "features/toolbox/python/library.hpp"
 #include "libs/base/utf8.hpp"
-#include "libs/os/python/library.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 namespace {

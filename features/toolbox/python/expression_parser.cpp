@@ -2,7 +2,7 @@
 #include <array>
 #include <cctype>
 
-#include "libs/os/python/parser.hpp"
+#include "features/toolbox/python/parser.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "libs/os/python/library.hpp"
+#include "features/toolbox/python/library.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 

@@ -1,5 +1,5 @@
 // Finds the modules, functions, methods and error classes of Python by their names, and passes arguments to them.
-#include "libs/os/python/library.hpp"
+#include "features/toolbox/python/library.hpp"
 
 #include <fmt/format.h>
 

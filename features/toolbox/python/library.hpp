@@ -3,7 +3,7 @@
 #pragma once
 #include <span>
 
-#include "libs/os/python/machine.hpp"
+#include "features/toolbox/python/machine.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 

@@ -4,8 +4,8 @@
 #include <functional>
 #include <optional>
 
-#include "libs/os/python/parser.hpp"
-#include "libs/os/python/value.hpp"
+#include "features/toolbox/python/parser.hpp"
+#include "features/toolbox/python/value.hpp"
 #include "libs/os/shell/shell.hpp"
 
 namespace kubeloop::kubelet_sim::python {

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "libs/os/python/library.hpp"
+#include "features/toolbox/python/library.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 namespace {

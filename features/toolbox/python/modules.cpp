@@ -5,7 +5,7 @@
 #include <cmath>
 #include <numbers>
 
-#include "libs/os/python/library.hpp"
+#include "features/toolbox/python/library.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim::python {

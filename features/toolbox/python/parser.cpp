@@ -1,5 +1,5 @@
 // Reads the statements of a Python program.
-#include "libs/os/python/parser.hpp"
+#include "features/toolbox/python/parser.hpp"
 
 #include <algorithm>
 

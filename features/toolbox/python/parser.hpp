@@ -2,7 +2,7 @@
 #pragma once
 #include <utility>
 
-#include "libs/os/python/syntax.hpp"
+#include "features/toolbox/python/syntax.hpp"
 #include "libs/os/shell/scanning.hpp"
 
 namespace kubeloop::kubelet_sim::python {

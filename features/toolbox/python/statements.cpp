@@ -1,8 +1,8 @@
 // Executes the statements of a Python program, and reports how it ends.
 #include <fmt/format.h>
 
-#include "libs/os/python/library.hpp"
-#include "libs/os/python/python.hpp"
+#include "features/toolbox/python/library.hpp"
+#include "features/toolbox/python/python.hpp"
 
 namespace kubeloop::kubelet_sim {
 

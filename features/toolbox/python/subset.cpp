@@ -1,7 +1,7 @@
 // Decides from the syntax tree of a Python program whether all functions and methods that it names are simulated.
 #include <set>
 
-#include "libs/os/python/library.hpp"
+#include "features/toolbox/python/library.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 namespace {

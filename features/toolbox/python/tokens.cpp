@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <charconv>
 
+#include "features/toolbox/python/syntax.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"
-#include "libs/os/python/syntax.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 namespace {

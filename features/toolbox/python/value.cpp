@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "libs/os/python/library.hpp"
+#include "features/toolbox/python/library.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 

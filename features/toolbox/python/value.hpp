@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "features/toolbox/python/syntax.hpp"
 #include "libs/os/kernel/streams.hpp"
-#include "libs/os/python/syntax.hpp"
 
 namespace kubeloop::kubelet_sim::python {
 

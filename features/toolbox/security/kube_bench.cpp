@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/console/kubelet_configuration.hpp"
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/kubelet_configuration.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"

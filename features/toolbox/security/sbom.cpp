@@ -1,5 +1,5 @@
 // The formats of SBOMs, and `bom`, which writes and shows them.
-#include "kubelet-sim/programs/security/sbom.hpp"
+#include "features/toolbox/security/sbom.hpp"
 
 #include <fmt/format.h>
 

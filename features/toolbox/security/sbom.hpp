@@ -1,7 +1,7 @@
 // Software bills of materials (SBOMs), which `trivy` and `bom` share: makes one for an image, writes it, and reads it.
 // What fails prints the cause and ends the process.
 #pragma once
-#include "kubelet-sim/programs/console/programs.hpp"
+#include "features/toolbox/console/programs.hpp"
 #include "libs/os/images/releases.hpp"
 
 namespace kubeloop::kubelet_sim {

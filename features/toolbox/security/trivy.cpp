@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/security/sbom.hpp"
+#include "features/toolbox/security/sbom.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::trivy {

@@ -1,5 +1,5 @@
 // Connects the clients of an ApiPort with the server that listens at the moment.
-#include "clusters/cluster/static-pods/api_port.hpp"
+#include "features/toolbox/static-pods/api_port.hpp"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 // The programs scheduler and controller-manager in virtual time: the same flags and files, and the kubeconfig's
 // credentials at an ApiPort. As in any node mode, one that has lost its Lease rejoins the election.
-#include "clusters/cluster/static-pods/api_port.hpp"
-#include "clusters/cluster/static-pods/memory_process.hpp"
 #include "controller-manager/program.hpp"
+#include "features/toolbox/static-pods/api_port.hpp"
+#include "features/toolbox/static-pods/memory_process.hpp"
 #include "scheduler/program.hpp"
 
 namespace kubeloop::simulator {

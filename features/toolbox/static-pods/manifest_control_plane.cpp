@@ -1,5 +1,5 @@
 // Makes the keys of a kubeadm cluster in virtual time, connects its clients, and waits for its start.
-#include "clusters/cluster/static-pods/manifest_control_plane.hpp"
+#include "features/toolbox/static-pods/manifest_control_plane.hpp"
 
 #include <fmt/format.h>
 
@@ -7,13 +7,13 @@
 #include <array>
 
 #include "apiserver/request/flow_log.hpp"
-#include "clusters/cluster/static-pods/api_port.hpp"
-#include "clusters/cluster/static-pods/memory_daemons.hpp"
-#include "clusters/cluster/static-pods/memory_stores.hpp"
 #include "clusters/spec/kubeadm_objects.hpp"
+#include "features/toolbox/control-plane/daemon_rules.hpp"
+#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
+#include "features/toolbox/static-pods/api_port.hpp"
+#include "features/toolbox/static-pods/memory_daemons.hpp"
+#include "features/toolbox/static-pods/memory_stores.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
-#include "kubelet-sim/programs/control-plane/daemon_rules.hpp"
-#include "kubelet-sim/programs/kubeadm/kubeadm_cluster.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/crypto/issuing.hpp"

@@ -1,8 +1,8 @@
 // Starts and kills the daemons of MemoryDaemons, and runs its store tool.
-#include "clusters/cluster/static-pods/memory_daemons.hpp"
+#include "features/toolbox/static-pods/memory_daemons.hpp"
 
-#include "clusters/cluster/static-pods/memory_stores.hpp"
-#include "kubelet-sim/programs/control-plane/daemon_rules.hpp"
+#include "features/toolbox/control-plane/daemon_rules.hpp"
+#include "features/toolbox/static-pods/memory_stores.hpp"
 #include "libs/base/printable.hpp"
 
 namespace kubeloop::simulator {

@@ -2,7 +2,7 @@
 #pragma once
 #include <map>
 
-#include "clusters/cluster/static-pods/memory_process.hpp"
+#include "features/toolbox/static-pods/memory_process.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,10 +1,10 @@
 // The executor, the log and the life of a MemoryProcess.
-#include "clusters/cluster/static-pods/memory_process.hpp"
+#include "features/toolbox/static-pods/memory_process.hpp"
 
 #include <fmt/format.h>
 
 #include "clusters/sim_loop.hpp"
-#include "kubelet-sim/programs/control-plane/daemon_rules.hpp"
+#include "features/toolbox/control-plane/daemon_rules.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/printable.hpp"

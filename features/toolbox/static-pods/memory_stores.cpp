@@ -1,12 +1,12 @@
 // Opens the logs of MemoryStores for an API server, and reads and fills them for the store tool.
-#include "clusters/cluster/static-pods/memory_stores.hpp"
+#include "features/toolbox/static-pods/memory_stores.hpp"
 
 #include <algorithm>
 
 #include "apiserver/storage/disk_runners.hpp"
 #include "apiserver/system/store_tool.hpp"
-#include "kubelet-sim/programs/control-plane/daemon_rules.hpp"
-#include "kubelet-sim/programs/control-plane/local_daemons.hpp"
+#include "features/toolbox/control-plane/daemon_rules.hpp"
+#include "features/toolbox/control-plane/local_daemons.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "kubelet-sim/programs/test-images/programs.hpp"
+#include "features/toolbox/test-images/programs.hpp"
 #include "kubelet-sim/traffic/dns.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/encoding.hpp"

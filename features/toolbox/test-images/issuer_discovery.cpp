@@ -1,7 +1,7 @@
 // `agnhost test-service-account-issuer-discovery`: checks a token with the keys that its issuer publishes.
 #include <algorithm>
 
-#include "kubelet-sim/programs/test-images/programs.hpp"
+#include "features/toolbox/test-images/programs.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"

@@ -1,7 +1,7 @@
 // `agnhost mounttest`: creates files, and prints the types, modes, owners and content of those that its flags name.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/test-images/programs.hpp"
+#include "features/toolbox/test-images/programs.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/test-images/programs.hpp"
+#include "features/toolbox/test-images/programs.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
 #include "libs/base/text.hpp"

@@ -1,7 +1,7 @@
 // The sample API server, for use behind an APIService. It keeps objects of the kind Flunder in its memory.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/test-images/programs.hpp"
+#include "features/toolbox/test-images/programs.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"

@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/test-images/programs.hpp"
+#include "features/toolbox/test-images/programs.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/http/url.hpp"
 

@@ -1,6 +1,6 @@
 // `agnhost webhook` and `agnhost crd-conversion-webhook`, as rules in the notation of the behaviour `webhook`.
+#include "features/toolbox/test-images/programs.hpp"
 #include "kubelet-sim/kubelet/webhooks/rules.hpp"
-#include "kubelet-sim/programs/test-images/programs.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
 

@@ -1,5 +1,5 @@
 // Serves a page, prints its URL, and opens it in the user's browser.
-#include "kubeloop/run/ui.hpp"
+#include "features/web/commands/ui.hpp"
 
 #include <unistd.h>
 
@@ -9,14 +9,14 @@
 
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/credentials.hpp"
+#include "features/labs/learner/lab_panel.hpp"
+#include "features/web/ui/live_cluster.hpp"
+#include "features/web/ui/page_server.hpp"
 #include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/standard_streams.hpp"
-#include "lab-runner/learner/lab_panel.hpp"
 #include "scenario-runner/views/report/formats.hpp"
-#include "scenario-runner/views/ui/live_cluster.hpp"
-#include "scenario-runner/views/ui/page_server.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
+#include "features/web/report/page_data.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/views/report/page_data.hpp"
 
 namespace kubeloop::simulator {
 namespace {

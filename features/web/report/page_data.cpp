@@ -1,6 +1,6 @@
 // Writes the data of the HTML page as compact JSON: repeated names are replaced by numbers, and long runs are cut to
 // the page's limits.
-#include "scenario-runner/views/report/page_data.hpp"
+#include "features/web/report/page_data.hpp"
 
 #include <fmt/format.h>
 
@@ -11,8 +11,8 @@
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/images/failure_line.hpp"
+#include "scenario-runner/views/questions/problems.hpp"
 #include "scenario-runner/views/report/lanes.hpp"
-#include "scenario-runner/views/stage/problems.hpp"
 
 namespace kubeloop::simulator {
 namespace {

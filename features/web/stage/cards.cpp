@@ -1,11 +1,12 @@
 // Makes the cards of pods, nodes, Services and their slices, and the part that all kinds have.
-#include "scenario-runner/views/stage/cards.hpp"
+#include "features/web/stage/cards.hpp"
 
 #include <algorithm>
 #include <array>
 
 #include "clusters/flow/object_record.hpp"
 #include "controller-manager/framework/field_values.hpp"
+#include "features/web/stage/step.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/view.hpp"
 #include "libs/api/quota/amounts.hpp"
@@ -15,7 +16,6 @@
 #include "scenario-runner/views/moments/classify.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
 #include "scenario-runner/views/moments/traits.hpp"
-#include "scenario-runner/views/stage/step.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenario-runner/views/stage/printed_row.hpp"
+#include "features/web/stage/printed_row.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,11 +1,14 @@
 // Keeps the objects and their cards, and tells writes, Events and heartbeats.
-#include "scenario-runner/views/stage/director.hpp"
+#include "features/web/stage/director.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
+#include "features/web/stage/cards.hpp"
+#include "features/web/stage/request_facts.hpp"
+#include "features/web/stage/yaml_diff.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/schema/schema.hpp"
@@ -14,9 +17,6 @@
 #include "scenario-runner/views/moments/moment_words.hpp"
 #include "scenario-runner/views/moments/parts.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
-#include "scenario-runner/views/stage/cards.hpp"
-#include "scenario-runner/views/stage/request_facts.hpp"
-#include "scenario-runner/views/stage/yaml_diff.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "features/web/stage/pod_progress.hpp"
+#include "features/web/stage/step.hpp"
 #include "scenario-runner/views/moments/reader.hpp"
-#include "scenario-runner/views/stage/pod_progress.hpp"
-#include "scenario-runner/views/stage/step.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,12 +1,12 @@
 // Shows the scheduler's decisions and a kubelet's deeds. Declared in director.hpp.
 #include <algorithm>
 
+#include "features/web/stage/director.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/kubelet_steps.hpp"
 #include "scenario-runner/language/object_state.hpp"
 #include "scenario-runner/views/moments/parts.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
-#include "scenario-runner/views/stage/director.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -5,13 +5,13 @@
 
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/request/request_context.hpp"
+#include "features/web/stage/director.hpp"
+#include "features/web/stage/printed_row.hpp"
+#include "features/web/stage/request_facts.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/views/moments/moment_words.hpp"
 #include "scenario-runner/views/moments/parts.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
-#include "scenario-runner/views/stage/director.hpp"
-#include "scenario-runner/views/stage/printed_row.hpp"
-#include "scenario-runner/views/stage/request_facts.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,5 +1,5 @@
 // Writes objects as YAML and Events as lines, and chooses those that a recording has room for.
-#include "scenario-runner/views/stage/documents.hpp"
+#include "features/web/stage/documents.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Finds the phase of a pod.
-#include "scenario-runner/views/stage/pod_progress.hpp"
+#include "features/web/stage/pod_progress.hpp"
 
 #include <algorithm>
 

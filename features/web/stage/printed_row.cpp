@@ -1,5 +1,5 @@
 // Makes a Table of one object, and formats it as kubectl does.
-#include "scenario-runner/views/stage/printed_row.hpp"
+#include "features/web/stage/printed_row.hpp"
 
 #include <fmt/format.h>
 

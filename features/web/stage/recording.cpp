@@ -1,16 +1,16 @@
 // Lets the director tell a whole flow log, adds what the scenario has done past the API server, and orders it by time.
-#include "scenario-runner/views/stage/recording.hpp"
+#include "features/web/stage/recording.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/web/stage/director.hpp"
+#include "features/web/stage/documents.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
-#include "scenario-runner/views/stage/director.hpp"
-#include "scenario-runner/views/stage/documents.hpp"
-#include "scenario-runner/views/stage/problems.hpp"
+#include "scenario-runner/views/questions/problems.hpp"
 
 namespace kubeloop::simulator {
 namespace {

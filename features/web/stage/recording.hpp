@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "clusters/flow/object_record.hpp"
-#include "scenario-runner/views/stage/short_story.hpp"
+#include "features/web/stage/short_story.hpp"
 #include "scenario-runner/views/story/story_frame.hpp"
 
 namespace kubeloop::simulator {

@@ -1,14 +1,14 @@
 // Lists what the gates have noted about a request, and names it.
-#include "scenario-runner/views/stage/request_facts.hpp"
+#include "features/web/stage/request_facts.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
+#include "features/web/stage/printed_row.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/views/stage/printed_row.hpp"
 
 namespace kubeloop::simulator {
 

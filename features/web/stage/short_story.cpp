@@ -1,6 +1,6 @@
 // Gives the page the facts of each sentence's moment, from which it makes its arrows, labels and timers
 // (page/model/marks.js).
-#include "scenario-runner/views/stage/short_story.hpp"
+#include "features/web/stage/short_story.hpp"
 
 #include <algorithm>
 #include <array>
@@ -8,10 +8,10 @@
 #include <span>
 #include <utility>
 
+#include "features/web/stage/request_facts.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
 #include "scenario-runner/views/moments/sequencer.hpp"
-#include "scenario-runner/views/stage/request_facts.hpp"
 #include "scenario-runner/views/story/ascii_json.hpp"
 
 namespace kubeloop::simulator {

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenario-runner/views/stage/step.hpp"
+#include "features/web/stage/step.hpp"
 #include "scenario-runner/views/story/plain_story.hpp"
 
 namespace kubeloop::simulator {

@@ -1,5 +1,5 @@
 // Writes steps as JSON, and makes those that do not come from the flow log.
-#include "scenario-runner/views/stage/step.hpp"
+#include "features/web/stage/step.hpp"
 
 #include "scenario-runner/views/moments/moment_words.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"

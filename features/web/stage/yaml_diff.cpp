@@ -1,5 +1,5 @@
 // Removes from two states of an object what is equal in both, and compares the YAML of the rest line by line.
-#include "scenario-runner/views/stage/yaml_diff.hpp"
+#include "features/web/stage/yaml_diff.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -1,5 +1,5 @@
 // Keeps steps as text, and folds the oldest ones into the picture.
-#include "scenario-runner/views/ui/feed.hpp"
+#include "features/web/ui/feed.hpp"
 
 #include <fmt/format.h>
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "features/web/stage/step.hpp"
 #include "libs/base/signal.hpp"
-#include "scenario-runner/views/stage/step.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,6 +1,6 @@
 // One connection to the cluster after the other. Each joins the flow log, which has the order, with the watches, which
 // have the objects, and lets the director tell them.
-#include "scenario-runner/views/ui/follower.hpp"
+#include "features/web/ui/follower.hpp"
 
 #include <fmt/format.h>
 
@@ -8,9 +8,9 @@
 
 #include "clusters/flow/object_recorder.hpp"
 #include "clusters/spec/cluster_view.hpp"
+#include "features/web/stage/director.hpp"
 #include "libs/base/cancellable.hpp"
-#include "scenario-runner/views/stage/director.hpp"
-#include "scenario-runner/views/ui/answers.hpp"
+#include "scenario-runner/views/questions/answers.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "clusters/flow/merged_flow.hpp"
-#include "scenario-runner/views/ui/feed.hpp"
+#include "features/web/ui/feed.hpp"
 
 namespace kubeloop::simulator {
 

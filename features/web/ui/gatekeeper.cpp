@@ -1,5 +1,5 @@
 // Checks Host, Origin and the token of a request.
-#include "scenario-runner/views/ui/gatekeeper.hpp"
+#include "features/web/ui/gatekeeper.hpp"
 
 #include <fmt/format.h>
 

@@ -1,12 +1,12 @@
 // Reads objects and their Events from the API server, and diagnoses them.
-#include "scenario-runner/views/ui/inspection.hpp"
+#include "features/web/ui/inspection.hpp"
 
 #include <fmt/format.h>
 
 #include "clusters/spec/object_reference.hpp"
+#include "features/web/stage/documents.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
-#include "scenario-runner/views/stage/documents.hpp"
-#include "scenario-runner/views/stage/problems.hpp"
+#include "scenario-runner/views/questions/problems.hpp"
 #include "scenario-runner/views/story/ascii_json.hpp"
 
 namespace kubeloop::simulator {

@@ -1,15 +1,15 @@
 // Serves the steps, passes the page's questions on to the cluster, and does what its buttons ask.
-#include "scenario-runner/views/ui/live_cluster.hpp"
+#include "features/web/ui/live_cluster.hpp"
 
 #include <charconv>
 
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/several_hubs.hpp"
+#include "features/web/ui/follower.hpp"
+#include "features/web/ui/inspection.hpp"
+#include "features/web/ui/page_server.hpp"
 #include "libs/base/cancellable.hpp"
-#include "scenario-runner/views/ui/answers.hpp"
-#include "scenario-runner/views/ui/follower.hpp"
-#include "scenario-runner/views/ui/inspection.hpp"
-#include "scenario-runner/views/ui/page_server.hpp"
+#include "scenario-runner/views/questions/answers.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -2,9 +2,9 @@
 #pragma once
 #include <boost/asio/io_context.hpp>
 
+#include "features/web/ui/switches.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/http/url.hpp"
-#include "scenario-runner/views/ui/switches.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,12 +1,12 @@
 // Listens, lets the gatekeeper see each request, and tells the browser how to treat the answers.
-#include "scenario-runner/views/ui/page_server.hpp"
+#include "features/web/ui/page_server.hpp"
 
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 
+#include "features/web/ui/gatekeeper.hpp"
 #include "scenario-runner/views/story/ascii_json.hpp"
-#include "scenario-runner/views/ui/gatekeeper.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,5 +1,5 @@
 // Looks at the processes of the cluster, and asks kubelet-sim for its nodes.
-#include "scenario-runner/views/ui/switches.hpp"
+#include "features/web/ui/switches.hpp"
 
 #include <boost/asio/this_coro.hpp>
 
@@ -9,7 +9,7 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/cancellable.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
-#include "scenario-runner/views/ui/answers.hpp"
+#include "scenario-runner/views/questions/answers.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "clusters/launcher/cluster_directory.hpp"
-#include "scenario-runner/views/ui/feed.hpp"
+#include "features/web/ui/feed.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,14 +1,14 @@
 // Asks the hub for a pod's reach and its log.
-#include "scenario-runner/views/ui/answers.hpp"
+#include "scenario-runner/views/questions/answers.hpp"
 
 #include <fmt/format.h>
 
+#include "features/web/stage/recording.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
-#include "scenario-runner/views/stage/recording.hpp"
 #include "scheduler/explain/question.hpp"
 
 #include <algorithm>

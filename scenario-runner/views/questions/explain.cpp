@@ -15,7 +15,7 @@
 #include "scenario-runner/diagnosis/diagnose.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
-#include "scenario-runner/views/ui/answers.hpp"
+#include "scenario-runner/views/questions/answers.hpp"
 #include "scheduler/explain/explanation.hpp"
 
 namespace kubeloop::simulator {

@@ -1,10 +1,10 @@
 // Ranks the objects of a cluster for the diagnosis, and gives its findings the keys of the diagram.
-#include "scenario-runner/views/stage/problems.hpp"
+#include "scenario-runner/views/questions/problems.hpp"
 
 #include "clusters/spec/object_reference.hpp"
+#include "features/web/stage/cards.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
-#include "scenario-runner/views/stage/cards.hpp"
 
 namespace kubeloop::simulator {
 namespace {

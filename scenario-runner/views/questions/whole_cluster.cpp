@@ -14,7 +14,7 @@
 #include "libs/api/codec/json_text.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/word_wrap.hpp"
-#include "scenario-runner/views/stage/problems.hpp"
+#include "scenario-runner/views/questions/problems.hpp"
 
 namespace kubeloop::simulator {
 namespace {

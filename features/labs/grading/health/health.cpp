@@ -1,14 +1,14 @@
 // One rule for each protected kind. Missing pods alone prove nothing, since every rollout has such moments: a workload
 // counts as broken only when there is also a reason why its pods will not come.
-#include "lab-runner/grading/health/health.hpp"
+#include "features/labs/grading/health/health.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "lab-runner/grading/health/next_pods.hpp"
-#include "lab-runner/grading/health/side_effects.hpp"
+#include "features/labs/grading/health/next_pods.hpp"
+#include "features/labs/grading/health/side_effects.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/time.hpp"
 #include "libs/api/views/apps.hpp"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "lab-runner/lab.hpp"
+#include "features/labs/lab.hpp"
 #include "libs/api/resource.hpp"
 
 namespace kubeloop::lab {

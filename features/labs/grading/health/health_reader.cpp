@@ -1,15 +1,15 @@
 // Lists the protected kinds, sends a SubjectAccessReview for each vital permission, and asks nodes for their kubelet.
-#include "lab-runner/grading/health/health_reader.hpp"
+#include "features/labs/grading/health/health_reader.hpp"
 
 #include <fmt/format.h>
 
 #include <set>
 
-#include "lab-runner/grading/health/health.hpp"
-#include "lab-runner/grading/health/liveness_probes.hpp"
-#include "lab-runner/grading/health/next_pods.hpp"
-#include "lab-runner/grading/health/side_effects.hpp"
-#include "lab-runner/grading/judge.hpp"
+#include "features/labs/grading/health/health.hpp"
+#include "features/labs/grading/health/liveness_probes.hpp"
+#include "features/labs/grading/health/next_pods.hpp"
+#include "features/labs/grading/health/side_effects.hpp"
+#include "features/labs/grading/judge.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
 

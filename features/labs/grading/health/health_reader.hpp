@@ -4,7 +4,7 @@
 #include <string>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "lab-runner/lab_cluster.hpp"
+#include "features/labs/lab_cluster.hpp"
 #include "libs/client/api_client.hpp"
 
 namespace kubeloop::lab {

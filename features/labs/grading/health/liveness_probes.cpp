@@ -1,5 +1,5 @@
 // Compares the liveness probes of two states of a cluster by what they do, without their timing.
-#include "lab-runner/grading/health/liveness_probes.hpp"
+#include "features/labs/grading/health/liveness_probes.hpp"
 
 #include <fmt/format.h>
 

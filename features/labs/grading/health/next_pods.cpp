@@ -1,5 +1,5 @@
 // Asks the rules of the quota admission, the scheduler and the kubelet about the template of a workload.
-#include "lab-runner/grading/health/next_pods.hpp"
+#include "features/labs/grading/health/next_pods.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Objects keep their settings, no binding hands out the cluster, and workloads keep their safeguards.
-#include "lab-runner/grading/health/side_effects.hpp"
+#include "features/labs/grading/health/side_effects.hpp"
 
 #include <fmt/format.h>
 
@@ -8,8 +8,8 @@
 #include <set>
 
 #include "apiserver/authorization/default_policy.hpp"
-#include "lab-runner/grading/health/health.hpp"
-#include "lab-runner/grading/least_privilege.hpp"
+#include "features/labs/grading/health/health.hpp"
+#include "features/labs/grading/least_privilege.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/views/apps.hpp"
 #include "libs/base/crypto/encoding.hpp"

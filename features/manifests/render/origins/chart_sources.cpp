@@ -1,5 +1,5 @@
 // Finds and reads the files of a chart.
-#include "scenario-runner/manifests/render/origins/chart_sources.hpp"
+#include "features/manifests/render/origins/chart_sources.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/render/origins/matching.hpp"
-#include "scenario-runner/manifests/render/origins/template_outline.hpp"
+#include "features/manifests/render/origins/matching.hpp"
+#include "features/manifests/render/origins/template_outline.hpp"
 
 namespace kubeloop::simulator::origins {
 

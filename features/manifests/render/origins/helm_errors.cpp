@@ -1,12 +1,12 @@
 // Reads the messages of Helm 3 and 4.
-#include "scenario-runner/manifests/render/origins/helm_errors.hpp"
+#include "features/manifests/render/origins/helm_errors.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <ranges>
 
+#include "features/manifests/render/origins/rendered_line.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/manifests/render/origins/rendered_line.hpp"
 
 namespace kubeloop::simulator::origins {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/render/origins/chart_sources.hpp"
+#include "features/manifests/render/origins/chart_sources.hpp"
 
 namespace kubeloop::simulator::origins {
 

@@ -1,6 +1,6 @@
 // Kustomize tries each resource as a file and then as a directory, and reports both attempts at every level, as
 // "accumulation err='AS A FILE': AS A DIRECTORY".
-#include "scenario-runner/manifests/render/origins/kustomize_errors.hpp"
+#include "features/manifests/render/origins/kustomize_errors.hpp"
 
 #include <filesystem>
 

@@ -1,5 +1,5 @@
 // Reads a kustomization and all that it names. Each way to change an object becomes a tree of the fields that it sets.
-#include "scenario-runner/manifests/render/origins/kustomize_sources.hpp"
+#include "features/manifests/render/origins/kustomize_sources.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/render/origins/matching.hpp"
+#include "features/manifests/render/origins/matching.hpp"
 
 namespace kubeloop::simulator::origins {
 

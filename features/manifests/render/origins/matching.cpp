@@ -1,5 +1,5 @@
 // Ranks the written nodes that may have made a field.
-#include "scenario-runner/manifests/render/origins/matching.hpp"
+#include "features/manifests/render/origins/matching.hpp"
 
 #include <algorithm>
 #include <compare>

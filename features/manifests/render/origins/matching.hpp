@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario-runner/manifests/render/origins/written.hpp"
+#include "features/manifests/render/origins/written.hpp"
 
 namespace kubeloop::simulator::origins {
 

@@ -1,9 +1,9 @@
 // Reads rendered text like a template without actions.
-#include "scenario-runner/manifests/render/origins/rendered_line.hpp"
+#include "features/manifests/render/origins/rendered_line.hpp"
 
+#include "features/manifests/render/origins/template_outline.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/source.hpp"
-#include "scenario-runner/manifests/render/origins/template_outline.hpp"
 
 namespace kubeloop::simulator::origins {
 namespace {

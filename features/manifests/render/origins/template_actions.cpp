@@ -1,5 +1,5 @@
 // Reads the actions of a Go template.
-#include "scenario-runner/manifests/render/origins/template_actions.hpp"
+#include "features/manifests/render/origins/template_actions.hpp"
 
 #include <algorithm>
 #include <map>

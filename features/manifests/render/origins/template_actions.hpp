@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenario-runner/manifests/render/origins/written.hpp"
+#include "features/manifests/render/origins/written.hpp"
 
 namespace kubeloop::simulator::origins {
 

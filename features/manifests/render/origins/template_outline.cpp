@@ -1,11 +1,11 @@
 // Builds trees of written nodes from the lines of a template.
-#include "scenario-runner/manifests/render/origins/template_outline.hpp"
+#include "features/manifests/render/origins/template_outline.hpp"
 
 #include <algorithm>
 #include <utility>
 
+#include "features/manifests/render/origins/template_actions.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/manifests/render/origins/template_actions.hpp"
 
 namespace kubeloop::simulator::origins {
 namespace {

@@ -1,5 +1,5 @@
 // Turns parsed YAML into trees of written nodes, and compares their texts.
-#include "scenario-runner/manifests/render/origins/written.hpp"
+#include "features/manifests/render/origins/written.hpp"
 
 #include <algorithm>
 #include <filesystem>

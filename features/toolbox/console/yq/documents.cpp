@@ -1,6 +1,6 @@
 // Reads YAML with the parser of the API, whose positions give the order of the keys and lead to the written form of
 // each value. Unlike Kubernetes, yq takes only true and false for booleans.
-#include "kubelet-sim/programs/console/yq/documents.hpp"
+#include "features/toolbox/console/yq/documents.hpp"
 
 #include <fmt/format.h>
 

@@ -1,13 +1,13 @@
 // The text is first rewritten where the syntax of yq differs from that of jq, and then the parsed filter where the
 // meaning differs. Functions that are in neither table are refused, even if jq has them.
-#include "kubelet-sim/programs/console/yq/expression.hpp"
+#include "features/toolbox/console/yq/expression.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cctype>
 
-#include "kubelet-sim/programs/console/yq/documents.hpp"
+#include "features/toolbox/console/yq/documents.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::yq {

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/console/yq/documents.hpp"
-#include "kubelet-sim/programs/console/yq/expression.hpp"
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/console/yq/documents.hpp"
+#include "features/toolbox/console/yq/expression.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <cctype>
 
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"
 

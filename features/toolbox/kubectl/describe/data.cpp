@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cctype>
 
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/os/shell/quoting.hpp"
 

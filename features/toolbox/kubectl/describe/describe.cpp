@@ -1,12 +1,12 @@
 // Chooses the describer of a kind, and adds the events of the object.
-#include "kubelet-sim/programs/kubectl/describe/describe.hpp"
+#include "features/toolbox/kubectl/describe/describe.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
-#include "kubelet-sim/programs/kubectl/tab_writer.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/tab_writer.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 

@@ -1,6 +1,6 @@
 // The texts of `kubectl describe`, in the layouts of kubectl 1.34. Pure, apart from the lookup of related objects.
 #pragma once
-#include "kubelet-sim/programs/kubectl/describe/page.hpp"
+#include "features/toolbox/kubectl/describe/page.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::describe {
 

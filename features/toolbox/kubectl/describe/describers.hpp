@@ -1,6 +1,6 @@
 // The describers, which describe.cpp lists by kind. Each adds the lines about one object, except for its events.
 #pragma once
-#include "kubelet-sim/programs/kubectl/describe/page.hpp"
+#include "features/toolbox/kubectl/describe/page.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::describe {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 

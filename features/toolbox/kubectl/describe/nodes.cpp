@@ -5,7 +5,7 @@
 #include <cmath>
 #include <set>
 
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
 #include "libs/api/quota/amounts.hpp"
 #include "libs/http/url.hpp"
 

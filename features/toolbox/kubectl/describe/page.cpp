@@ -1,12 +1,12 @@
 // Fills layouts, and has the formats of their placeholders.
-#include "kubelet-sim/programs/kubectl/describe/page.hpp"
+#include "features/toolbox/kubectl/describe/page.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/field_error.hpp"
 #include "libs/api/patch/client_apply.hpp"

@@ -5,7 +5,7 @@
 // in page.cpp. A line that begins with "?" is left out if the field of its first placeholder is absent or empty. Tabs
 // end the cells of columns, which are aligned at the end (tab_writer.hpp).
 #pragma once
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::describe {
 

@@ -1,5 +1,5 @@
 // Describes pods, and the pod templates of workloads.
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::describe {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"

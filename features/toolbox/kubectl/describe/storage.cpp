@@ -1,7 +1,7 @@
 // Describes the volumes of pods, PersistentVolumes, PVCs and the classes of storage.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/quantity.hpp"
 #include "libs/base/text.hpp"

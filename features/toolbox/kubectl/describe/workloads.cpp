@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/describe/describers.hpp"
+#include "features/toolbox/kubectl/describe/describers.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::describe {

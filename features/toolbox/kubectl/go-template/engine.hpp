@@ -1,9 +1,9 @@
 // A set of templates that can call each other, for a program that adds functions of its own. All errors are thrown as
 // a Refusal (flags.hpp), in Go's words and with the place in the source.
 #pragma once
-#include "kubelet-sim/programs/kubectl/flags.hpp"
-#include "kubelet-sim/programs/kubectl/go-template/template.hpp"
-#include "kubelet-sim/programs/kubectl/go-template/value.hpp"
+#include "features/toolbox/kubectl/flags.hpp"
+#include "features/toolbox/kubectl/go-template/template.hpp"
+#include "features/toolbox/kubectl/go-template/value.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::go_template {
 

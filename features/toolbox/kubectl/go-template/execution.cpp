@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <span>
 
-#include "kubelet-sim/programs/kubectl/go-template/syntax.hpp"
+#include "features/toolbox/kubectl/go-template/syntax.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::go_template {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cctype>
 
-#include "kubelet-sim/programs/kubectl/go-template/engine.hpp"
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/go-template/engine.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
 #include "libs/api/codec/go_texts.hpp"
 #include "libs/base/crypto/encoding.hpp"
 

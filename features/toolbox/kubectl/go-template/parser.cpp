@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "kubelet-sim/programs/kubectl/go-template/syntax.hpp"
+#include "features/toolbox/kubectl/go-template/syntax.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"
 

@@ -3,7 +3,7 @@
 #include <map>
 #include <vector>
 
-#include "kubelet-sim/programs/kubectl/go-template/engine.hpp"
+#include "features/toolbox/kubectl/go-template/engine.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::go_template {
 

@@ -1,8 +1,8 @@
 // Keeps the values of templates, and converts them from and to JSON.
-#include "kubelet-sim/programs/kubectl/go-template/value.hpp"
+#include "features/toolbox/kubectl/go-template/value.hpp"
 
-#include "kubelet-sim/programs/kubectl/flags.hpp"
-#include "kubelet-sim/programs/kubectl/go_format.hpp"
+#include "features/toolbox/kubectl/flags.hpp"
+#include "features/toolbox/kubectl/go_format.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::go_template {
 

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/kustomize/kustomize.hpp"
-#include "kubelet-sim/programs/kubectl/kustomize/steps.hpp"
+#include "features/toolbox/kubectl/kustomize/kustomize.hpp"
+#include "features/toolbox/kubectl/kustomize/steps.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"

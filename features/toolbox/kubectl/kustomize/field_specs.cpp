@@ -1,5 +1,5 @@
 // The table of built-in field specs, and the walk along a spec's path.
-#include "kubelet-sim/programs/kubectl/kustomize/field_specs.hpp"
+#include "features/toolbox/kubectl/kustomize/field_specs.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

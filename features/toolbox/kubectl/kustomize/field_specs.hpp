@@ -1,7 +1,7 @@
 // Field specs say where in which kinds Kustomize sets labels, follows references and so on. There are built-in ones,
 // and the files in `configurations` add more.
 #pragma once
-#include "kubelet-sim/programs/kubectl/kustomize/resource.hpp"
+#include "features/toolbox/kubectl/kustomize/resource.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::kustomize {
 

@@ -1,8 +1,8 @@
 // configMapGenerator and secretGenerator, and the hash at the end of a generated name.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/kubectl/kustomize/steps.hpp"
-#include "kubelet-sim/programs/kubectl/writing.hpp"
+#include "features/toolbox/kubectl/kustomize/steps.hpp"
+#include "features/toolbox/kubectl/writing.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/kustomize/steps.hpp"
+#include "features/toolbox/kubectl/kustomize/steps.hpp"
 #include "libs/api/patch/json_operations.hpp"
 #include "libs/base/text.hpp"
 

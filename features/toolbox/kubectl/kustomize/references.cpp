@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/kustomize/steps.hpp"
+#include "features/toolbox/kubectl/kustomize/steps.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::kustomize {
 namespace {

@@ -1,11 +1,11 @@
 // Identifies objects, and reads them from the files of the simulated shell.
-#include "kubelet-sim/programs/kubectl/kustomize/resource.hpp"
+#include "features/toolbox/kubectl/kustomize/resource.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/record_sizes.hpp"
+#include "features/toolbox/kubectl/record_sizes.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/base/text.hpp"

@@ -5,7 +5,7 @@
 #pragma once
 #include <set>
 
-#include "kubelet-sim/programs/kubectl/api_session.hpp"
+#include "features/toolbox/kubectl/api_session.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::kustomize {
 

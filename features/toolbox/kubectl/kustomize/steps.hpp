@@ -1,7 +1,7 @@
 // The steps of a build, which build.cpp runs in Kustomize's order. A parameter `kustomization` is a result of
 // read_kustomization(). All of them give up (flags.hpp) on an error.
 #pragma once
-#include "kubelet-sim/programs/kubectl/kustomize/field_specs.hpp"
+#include "features/toolbox/kubectl/kustomize/field_specs.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::kustomize {
 

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/kustomize/steps.hpp"
+#include "features/toolbox/kubectl/kustomize/steps.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/api/schema/schema.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/kubectl/kustomize/steps.hpp"
+#include "features/toolbox/kubectl/kustomize/steps.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl::kustomize {

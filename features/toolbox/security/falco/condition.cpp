@@ -1,5 +1,5 @@
 // A recursive descent parser for conditions: `or` binds less than `and`, and that less than `not`.
-#include "kubelet-sim/programs/security/falco/condition.hpp"
+#include "features/toolbox/security/falco/condition.hpp"
 
 #include <fmt/format.h>
 

@@ -4,7 +4,7 @@
 #include <expected>
 #include <functional>
 
-#include "kubelet-sim/programs/security/falco/events.hpp"
+#include "features/toolbox/security/falco/events.hpp"
 
 namespace kubeloop::kubelet_sim::falco {
 

@@ -1,12 +1,12 @@
 // Turns a traced call into the fields of Falco.
-#include "kubelet-sim/programs/security/falco/events.hpp"
+#include "features/toolbox/security/falco/events.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <span>
 
-#include "kubelet-sim/programs/console/tools.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "kubelet-sim/runtime/image_store.hpp"
 
 namespace kubeloop::kubelet_sim::falco {

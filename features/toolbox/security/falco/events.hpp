@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "kubelet-sim/programs/console/machine.hpp"
+#include "features/toolbox/console/machine.hpp"
 #include "libs/os/kernel/traced_calls.hpp"
 
 namespace kubeloop::kubelet_sim::falco {

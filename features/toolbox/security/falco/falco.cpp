@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "kubelet-sim/programs/console/tools.hpp"
-#include "kubelet-sim/programs/security/falco/setup.hpp"
+#include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/security/falco/setup.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/kernel/saved_files.hpp"

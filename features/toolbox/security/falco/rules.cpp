@@ -1,5 +1,5 @@
 // First merges the definitions of all files as JSON, and then compiles the result.
-#include "kubelet-sim/programs/security/falco/rules.hpp"
+#include "features/toolbox/security/falco/rules.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

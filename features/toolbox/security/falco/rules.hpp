@@ -2,7 +2,7 @@
 #pragma once
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/programs/security/falco/condition.hpp"
+#include "features/toolbox/security/falco/condition.hpp"
 
 namespace kubeloop::kubelet_sim::falco {
 

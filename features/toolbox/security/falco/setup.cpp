@@ -1,5 +1,5 @@
 // Merges Falco's settings, and applies those that choose rules or add to their output.
-#include "kubelet-sim/programs/security/falco/setup.hpp"
+#include "features/toolbox/security/falco/setup.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 // Reads falco.yaml, its drop-ins, the options -o and -r, and the rules files that they name.
 #pragma once
-#include "kubelet-sim/programs/security/falco/rules.hpp"
+#include "features/toolbox/security/falco/rules.hpp"
 #include "libs/os/shell/commands.hpp"
 
 namespace kubeloop::kubelet_sim::falco {

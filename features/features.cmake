@@ -1,0 +1,28 @@
+# The libraries of the features. The commands of all of them form one more library, which the playground does not need.
+kubeloop_library(kubeloop_static_pods features/toolbox/static-pods kubeloop_clusters kubeloop_toolbox)
+kubeloop_library(kubeloop_python features/toolbox/python kubeloop_os)
+kubeloop_library(kubeloop_toolbox features/toolbox kubeloop_kubelet_sim kubeloop_python)
+kubeloop_library(kubeloop_web features/web kubeloop_scenario_runner)
+kubeloop_library(kubeloop_manifests features/manifests kubeloop_web kubeloop_static_pods)
+kubeloop_library(kubeloop_scheduling features/scheduling kubeloop_manifests)
+kubeloop_library(kubeloop_labs features/labs kubeloop_scheduling)
+
+embed_tables(kubeloop_toolbox features/toolbox/console/*.files features/toolbox/console/node_files.hpp
+             kubeloop::kubelet_sim EmbeddedNodeFiles embedded_node_files)
+embed_tables(kubeloop_toolbox features/toolbox/addons/manifests/*.yaml features/toolbox/kubeadm/addons.hpp
+             kubeloop::kubelet_sim::kubeadm EmbeddedAddon embedded_addons)
+embed_tables(kubeloop_toolbox features/toolbox/kubectl/*.help features/toolbox/kubectl/help.hpp
+             kubeloop::kubelet_sim::kubectl EmbeddedHelp embedded_kubectl_help)
+embed_tables(kubeloop_toolbox features/toolbox/helm/*.chart features/toolbox/helm/commands.hpp
+             kubeloop::kubelet_sim::helm EmbeddedChart embedded_charts)
+include(cmake/embed_page.cmake)
+
+if(EMSCRIPTEN)
+  include(cmake/playground.cmake)
+  return()
+endif()
+
+kubeloop_library(kubeloop_operators features/operators kubeloop_scenario_runner kubeloop_static_pods)
+set(features toolbox web manifests scheduling labs operators)
+list(TRANSFORM features REPLACE "(.+)" "features/\\1/commands" OUTPUT_VARIABLE command_directories)
+kubeloop_library(kubeloop_feature_commands "${command_directories}" kubeloop_cli kubeloop_labs kubeloop_operators)
