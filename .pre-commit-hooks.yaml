@@ -1,4 +1,4 @@
-# For https://pre-commit.com. docs/guides/manifests-in-ci.md shows how to use it.
+# For https://pre-commit.com. docs/guides/manifests.md shows how to use it.
 - id: kubeloop
   name: Check Kubernetes manifests with kubeloop
   description: Runs the manifests that `args` names on a simulated cluster. Needs kubeloop on the PATH.

@@ -29,74 +29,60 @@ not_in_nav: |
   /decisions/
 nav:
 - Overview: README.md
-- Tutorials:
-  - tutorials/run-your-manifests.md
-  - tutorials/prepare-for-an-exam.md
-  - tutorials/survive-failures-in-ci.md
-  - tutorials/scheduling-check-in-ci.md
-  - tutorials/find-a-bug-in-an-operator.md
-- Guides:
+- Getting started:
   - guides/installing.md
   - guides/playground.md
-  - guides/alternatives.md
-  - guides/clusters.md
-  - guides/persistence.md
-  - guides/versions.md
-  - guides/troubleshooting.md
-  - guides/manifests.md
-  - guides/charts.md
-  - guides/helm-in-the-shell.md
-  - guides/kustomize-in-the-shell.md
-  - guides/manifests-in-ci.md
-  - guides/repositories.md
-  - guides/upgrades.md
-  - guides/explain.md
+- See what happens:
+  - tutorials/run-your-manifests.md
   - guides/stories.md
   - guides/writing-scenarios.md
   - guides/ui.md
+  - guides/manifests.md
+  - guides/clusters.md
+  - guides/persistence.md
+  - guides/explain.md
+- Learn and teach:
+  - tutorials/prepare-for-an-exam.md
   - guides/learning.md
-  - guides/kubernetes-io.md
   - guides/quiz.md
+  - guides/kubernetes-io.md
+  - guides/kubeadm.md
   - guides/labs.md
   - guides/killercoda.md
   - guides/teaching.md
-  - guides/kubeadm.md
-  - guides/hardening.md
-  - guides/security-tools.md
-  - guides/images-in-the-shell.md
+- Regression-test scheduling:
+  - tutorials/scheduling-check-in-ci.md
+  - tutorials/survive-failures-in-ci.md
   - guides/importing.md
-  - guides/whatif.md
-  - guides/node-autoscaling.md
-  - guides/managed-clusters.md
   - guides/scheduler-configuration.md
   - guides/regression-testing.md
   - guides/batch-schedulers.md
-  - guides/control-loops.md
-  - guides/envtest.md
-  - guides/webhooks.md
-  - guides/testing-operators.md
-  - guides/test-fixtures.md
-  - guides/aggregation.md
-  - guides/audit.md
-  - guides/monitoring.md
-  - guides/high-availability.md
+  - guides/whatif.md
+  - guides/node-autoscaling.md
+  - guides/managed-clusters.md
 - Reference:
   - reference/commands.md
+  - guides/troubleshooting.md
   - reference/results.md
   - reference/limits.md
   - reference/saved-state.md
   - reference/yaml.md
+  - guides/test-fixtures.md
+  - reference/scope.md
+  - guides/alternatives.md
   - reference/performance.md
   - reference/releases.md
+  - reference/changelog.md
+  - reference/manifest-check.md
   - reference/scenarios.md
   - reference/scenario-steps.md
   - reference/scenario-checks.md
   - reference/scenario-faults.md
   - reference/lint-codes.md
-  - reference/diagnosis-rules.md
   - reference/lab-files.md
   - reference/lab-checks.md
   - reference/lab-testing.md
+  - guides/versions.md
   - reference/compatibility.md
   - reference/differences.md
   - reference/conformance.md
@@ -107,7 +93,12 @@ nav:
   - reference/authorization.md
   - reference/admission.md
   - reference/fairness.md
+  - reference/webhooks.md
+  - reference/aggregation.md
+  - reference/audit.md
+  - reference/monitoring.md
   - reference/etcd.md
+  - reference/high-availability.md
   - reference/custom-resources.md
   - reference/custom-schemas.md
   - reference/cel.md
@@ -119,13 +110,19 @@ nav:
   - reference/simulated-nodes.md
   - reference/node-console.md
   - reference/kubeadm-commands.md
-  - reference/falco-and-dockerd.md
+  - reference/shell-tools.md
+  - reference/hardening.md
+  - reference/security-tools.md
   - reference/images.md
   - reference/containers.md
   - reference/programs.md
   - reference/api-from-pods.md
   - reference/traffic.md
   - reference/gateway-api.md
+  - tutorials/find-a-bug-in-an-operator.md
+  - guides/control-loops.md
+  - guides/testing-operators.md
+  - guides/envtest.md
 - Internals:
   - internals/building.md
   - internals/benchmarks.md

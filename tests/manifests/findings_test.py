@@ -28,8 +28,8 @@ def broken_site(*changes):
 
 
 class Rules(Case):
-    EXAMPLES = re.findall(r"^## (\S+)\n\n\*\*(\w+)\.\*\* (.*?)```yaml\n(.*?)```",
-                          (TESTS.parent / "docs/reference/diagnosis-rules.md").read_text(), re.MULTILINE | re.DOTALL)
+    EXAMPLES = re.findall(r"^### (\S+)\n\n\*\*(\w+)\.\*\* (.*?)```yaml\n(.*?)```",
+                          (TESTS.parent / "docs/reference/manifest-check.md").read_text(), re.MULTILINE | re.DOTALL)
 
     def test_each_example_gives_its_rule_level_and_line(self):
         for rule, level, _, text in self.EXAMPLES:

@@ -57,7 +57,7 @@ class ManualTest(unittest.TestCase):
         self.assertEqual(broken, [])
 
     def test_broken_links_are_found(self):
-        text = ("# A `b`, c\n[1](#a-b-c) [2](#none) [3](none.md) [4](README.md#guides) [`5`](README.md#none)\n"
+        text = ("# A `b`, c\n[1](#a-b-c) [2](#none) [3](none.md) [4](README.md#terms) [`5`](README.md#none)\n"
                 "```\n# none\n[6](code.md)\n```\n")
         self.assertEqual(list(broken_links(DOCS / "README.md", text)), ["#none", "none.md", "README.md#none"])
 
