@@ -53,8 +53,8 @@ def measure(title, *words):
 
 
 def record(title, program, dump, folder):
-    measure(f"{title}: import", program, "import", dump, "-o", folder)
-    return measure(f"{title}: record", program, "sched", "record", folder / "replay.yaml", "-o", folder / "golden.json")
+    measure(f"{title}: import", program, "import", dump, "--out", folder)
+    return measure(f"{title}: record", program, "sched", "record", folder / "replay.yaml", "--out", folder / "golden.json")
 
 
 def main(folder):
@@ -68,7 +68,7 @@ def main(folder):
         "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
         "profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 4}]}}}]")
     diff = measure("100000 pods: lockstep diff", OURS, "sched", "diff", folder / "ours/replay.yaml", "--lockstep",
-                   "--config", folder / "b.yaml")
+                   "--scheduler-config", folder / "b.yaml")
     print(f"the diff takes {diff / seconds[100_000]:.2f} records")
     if len(sys.argv) > 1:
         with dump.open("w") as file:

@@ -46,7 +46,7 @@ def delay(home):
 def large(home):
     pools = [{"name": zone, "count": 250, "labels": {"topology.kubernetes.io/zone": zone}} for zone in "abcd"]
     (home.folder / "cluster.json").write_text(json.dumps({"nodePools": pools}))
-    home.up("--config", home.folder / "cluster.json", "--store", "memory")
+    home.up("--cluster-config", home.folder / "cluster.json", "--store", "memory")
     home.kubectl("create", "deployment", "many", "--image=nginx", "--replicas=10000")
     home.kubectl("rollout", "status", "deployment", "many", seconds=1200)
     tab = home.tab(home.serve("ui"))

@@ -89,17 +89,17 @@ def labs(programs, _):
 
 def import_dump(programs, pods, nodes):
     pathlib.Path("dump.json").write_text("\n".join(map(json.dumps, large_replay.objects(pods, nodes))))
-    run(programs / "kubeloop", "import", "dump.json", "-o", "imported")
+    run(programs / "kubeloop", "import", "dump.json", "--out", "imported")
 
 
 def replay(programs, _):
     import_dump(programs, 5000, 500)
-    run(programs / "kubeloop", "sched", "record", "imported/replay.yaml", "-o", "recording.json")
+    run(programs / "kubeloop", "sched", "record", "imported/replay.yaml", "--out", "recording.json")
 
 
 def whatif(programs, _):
     import_dump(programs, 900, 30)
-    run(programs / "kubeloop", "whatif", "dump.json", "--remove-zone=z0", "--plays=1", codes=(0, TEST_FAILED))
+    run(programs / "kubeloop", "whatif", "dump.json", "--remove-zone=z0", "--runs=1", codes=(0, TEST_FAILED))
 
 
 def manifests(programs, paths):

@@ -12,7 +12,7 @@ def main(folder):
     for nodes in (100, 1000):
         with dump.open("w") as file:
             file.writelines(json.dumps(one) + "\n" for one in objects(30 * nodes, nodes))
-        seconds[nodes] = measure(f"{nodes} nodes: a zone fails", OURS, "whatif", dump, "--remove-zone=z0", "--plays=1")
+        seconds[nodes] = measure(f"{nodes} nodes: a zone fails", OURS, "whatif", dump, "--remove-zone=z0", "--runs=1")
     print(f"ten times the size takes {seconds[1000] / seconds[100]:.1f} times the CPU")
     dump.write_text("\n".join(json.dumps(one) for one in objects(30_000, 1000) if one["kind"] != "Pod"))
     (folder / "start.yaml").write_text(json.dumps({

@@ -140,7 +140,7 @@ class BesideKubectl(unittest.TestCase):
             "apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": namespace},
             "spec": {"applyMode": "kubectl", "cluster": {"nodes": NODES},
                      "steps": [as_scenario_step(namespace, *step) for step in steps]}})
-        ended = self.call("kubeloop", "run", f"{namespace}.yaml", "--on=both", f"--report=junit={namespace}.xml")
+        ended = self.call("kubeloop", "run", f"{namespace}.yaml", "--name=both", f"--report=junit={namespace}.xml")
         self.assertIn(ended.returncode, (0, 1, 5), ended.stderr)
         lines = (self.home.root / f"{namespace}.xml").read_text().splitlines()
         return sum("<testcase" in line and line.endswith("/>") for line in lines)

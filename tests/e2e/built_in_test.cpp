@@ -78,7 +78,7 @@ TEST_CASE("misspelt commands, options and scenarios get a guess") {
       {{"run", "pod-creation", "--set", "a"}, 2, "--set takes NAME=VALUE"},
       {{"run", "pod-creation", "--set", "a=1", "--set", "a=2"}, 2, "twice"},
       {{"run", "pod-creation", "--selector", "a in"}, 2, "--selector: "},
-      {{"run", "pod-creation", "--on", "other", "--store", "etcd"}, 2, "--name uses a cluster with the store"},
+      {{"run", "pod-creation", "--name", "other", "--store", "etcd"}, 2, "--name uses a cluster with the store"},
       {{"run", "pod-craetion"}, 1, "did you mean pod-creation"},
       {{"run", "rollout"}, 1, " or deployment-rollout"},
       {{"run", "x.yaml", "--seeds", "0"}, 2, "0 is not a number from 1 to 1000000"},
@@ -116,7 +116,8 @@ TEST_CASE("-o json prints the report of a run, and the result of a sweep") {
 TEST_CASE("import and the commands for teachers print JSON too") {
   const Home home;
   const auto imported = home.kubeloop(
-      {"import", source_folder() + "/docs/examples/regression/dump.yaml", "-o", home.file("prod"), "--output", "json"});
+      {"import", source_folder() + "/docs/examples/regression/dump.yaml", "--out", home.file("prod"),
+       "--output", "json"});
   CHECK(nlohmann::json::parse(imported.out)["imported"]["Node"] == 2);
   CHECK(nlohmann::json::parse(imported.out)["leftOut"]["Secret"] == 1);
   REQUIRE(home.kubeloop({"lab", "new", home.file("mine")}).code == 0);

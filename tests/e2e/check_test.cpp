@@ -43,7 +43,7 @@ TEST_CASE("check reports a problem, and with --watch it waits until the problem 
   write_text(home.file("lab.yaml"), kLab);
   write_text(home.file("wrong.yaml"), kMakeWrong);
   write_text(home.file("repair.yaml"), kRepair);
-  auto made = home.kubeloop({"run", home.file("wrong.yaml"), "--on", "kubeloop"});
+  auto made = home.kubeloop({"run", home.file("wrong.yaml"), "--name", "kubeloop"});
   REQUIRE_MESSAGE(made.code == 0, made.all());
 
   auto checked = home.kubeloop({"check", home.file("lab.yaml")});
@@ -52,7 +52,7 @@ TEST_CASE("check reports a problem, and with --watch it waits until the problem 
                  "^FAIL service: The service must lead to the pod: Service selector is app=web, the pods are labelled "
                  "app=webs \\[0 of 4 points\\]\nok   pod: pod/default/web is Ready \\[1 points\\]\nok   order: "));
   CHECK(contains(checked.err, "2 of 3 checks passed, 1 of 5 points"));
-  auto json = home.kubeloop({"check", home.file("lab.yaml"), "--on", "kubeloop", "-o", "json"});
+  auto json = home.kubeloop({"check", home.file("lab.yaml"), "--name", "kubeloop", "-o", "json"});
   CHECK(json.code == 4);
   CHECK(nlohmann::json::parse(json.out.substr(0, json.out.find('\n')))["problem"] ==
         "The service must lead to the pod: Service selector is app=web, the pods are labelled app=webs");
@@ -63,12 +63,12 @@ TEST_CASE("check reports a problem, and with --watch it waits until the problem 
   CHECK(interrupted.wait_for_output("FAIL service"));
   interrupted.kill(SIGINT);
   CHECK(interrupted.wait() == 4);  // the code of the last state
-  auto repaired = home.kubeloop({"run", home.file("repair.yaml"), "--on", "kubeloop"});
+  auto repaired = home.kubeloop({"run", home.file("repair.yaml"), "--name", "kubeloop"});
   CHECK_MESSAGE(repaired.code == 0, repaired.all());
   CHECK(watching.wait_for_output("ok   service: service default/web reaches pods \\[4 points\\]\n"));
   CHECK(watching.wait() == 0);
 
-  CHECK(home.kubeloop({"check", home.file("lab.yaml"), "--on", "nowhere"}).code == 1);
+  CHECK(home.kubeloop({"check", home.file("lab.yaml"), "--name", "nowhere"}).code == 1);
   CHECK(home.kubeloop({"check", home.file("missing.yaml")}).code == 1);
 }
 

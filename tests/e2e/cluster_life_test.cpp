@@ -132,7 +132,7 @@ TEST_CASE("the kubeconfig keeps its mode and its neighbours, and the data is pri
   std::filesystem::create_directory(home.file("data"));
   chmod(home.file("data").c_str(), 0755);
   const mode_t mask = umask(022);
-  home.up("kubeloop", {"--data", home.file("data")});
+  home.up("kubeloop", {"--data-dir", home.file("data")});
   umask(mask);
   CHECK(read_text(home.config() + ".new") == "mine");
   CHECK(mode_of(home.config()) == 0664);
@@ -148,7 +148,7 @@ TEST_CASE("after a stall of all daemons beyond their leases, the cluster works a
   write_text(home.file("cluster.yaml"),
              "nodes: 1\ncomponents: {scheduler: " + flags + ", controller-manager: " + flags + "}\n");
   const auto up = home.kubeloop(
-      {"up", "--config", home.file("cluster.yaml"), "--port", std::to_string(simulator::find_free_port())});
+      {"up", "--cluster-config", home.file("cluster.yaml"), "--port", std::to_string(simulator::find_free_port())});
   REQUIRE_MESSAGE(up.code == 0, up.all());
   const auto daemons = home.record()["daemons"];
   for (const auto& daemon : daemons) ::kill(daemon["pid"].get<int>(), SIGSTOP);

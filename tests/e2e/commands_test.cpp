@@ -136,7 +136,7 @@ TEST_CASE("reports of repeated virtual runs are identical and contain no paths o
 TEST_CASE("flow shows what happened to a pod") {
   RunningCluster cluster;
   REQUIRE(cluster.up.code == 0);
-  auto run = cluster.home.kubeloop({"run", scenario_path("pod-creation"), "--on", "kubeloop"});
+  auto run = cluster.home.kubeloop({"run", scenario_path("pod-creation"), "--name", "kubeloop"});
   CHECK_MESSAGE(run.code == 0, run.all());
   auto flow = cluster.home.kubeloop({"flow", "--pod", "default/web"});
   CHECK(contains(flow.out, "scheduler .*wrote pods/default/web"));
@@ -201,7 +201,7 @@ TEST_CASE("a second up with other options is refused") {
   RunningCluster cluster;
   REQUIRE(cluster.up.code == 0);
   for (const auto& options : std::vector<std::vector<std::string>>{
-           {"--nodes", "2"}, {"--store", "memory"}, {"--insecure"}, {"--data", cluster.home.file("elsewhere")}}) {
+           {"--nodes", "2"}, {"--store", "memory"}, {"--insecure"}, {"--data-dir", cluster.home.file("elsewhere")}}) {
     std::vector<std::string> arguments = {"up"};
     arguments.insert(arguments.end(), options.begin(), options.end());
     auto result = cluster.home.kubeloop(arguments);
@@ -259,7 +259,7 @@ TEST_CASE("an interrupted run leaves no files behind") {
 TEST_CASE("data of another version and damaged data are refused and kept") {
   Home home;
   std::string data = home.file("data");
-  REQUIRE(home.kubeloop({"up", "--nodes", "1", "--data", data}).code == 0);
+  REQUIRE(home.kubeloop({"up", "--nodes", "1", "--data-dir", data}).code == 0);
   REQUIRE(home.kubeloop({"down"}).code == 0);
   CHECK(std::filesystem::exists(data));  // given by the user: kept
   std::string file;
@@ -271,19 +271,19 @@ TEST_CASE("data of another version and damaged data are refused and kept") {
   std::string newer = bytes;
   newer[63] = 99;  // the user version, big-endian at offset 60 of the SQLite header
   write_text(file, newer);
-  auto refused = home.kubeloop({"up", "--nodes", "1", "--data", data});
+  auto refused = home.kubeloop({"up", "--nodes", "1", "--data-dir", data});
   CHECK(refused.code == 1);
   CHECK_MESSAGE(contains(refused.err, "format 99"), refused.err);
   CHECK(read_text(file) == newer);
   std::string damaged = bytes;
   for (std::size_t i = 100; i < damaged.size(); i += 3) damaged[i] = static_cast<char>(i * 37);
   write_text(file, damaged);
-  auto broken = home.kubeloop({"up", "--nodes", "1", "--data", data});
+  auto broken = home.kubeloop({"up", "--nodes", "1", "--data-dir", data});
   CHECK(broken.code == 1);
   CHECK_MESSAGE(contains(broken.err, "damaged|corrupt|malformed"), broken.err);
   CHECK(read_text(file) == damaged);
   write_text(file, bytes);
-  CHECK(home.kubeloop({"up", "--nodes", "1", "--data", data}).code == 0);
+  CHECK(home.kubeloop({"up", "--nodes", "1", "--data-dir", data}).code == 0);
   CHECK(home.kubeloop({"down"}).code == 0);
 }
 

@@ -204,7 +204,7 @@ class Scenario(Case):
 class Envtest(Case):
     def test_the_commands_and_the_report(self):
         write_certificates(self.home)
-        assets = self.kubeloop("envtest", "--report", "reports").strip()
+        assets = self.kubeloop("envtest", "--report-dir", "reports").strip()
         plane = self.enterContext(ControlPlane(assets, self.home, self.home))
         plane.start_etcd()
         plane.start_apiserver()

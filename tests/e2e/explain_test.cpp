@@ -40,7 +40,7 @@ TEST_CASE("a running cluster takes another configuration, explains its pods and 
   expect_of_script(home, "kubeloop up --scheduler-config pod.yaml; echo $?",
                    "^kubeloop: pod.yaml: no kind \"Pod\" .*\n1\n$");
   expect_of_script(home, R"(python3 $TESTS/e2e/extender.py last sh -c '
-      kubeloop up --kubeconfig config --scheduler-config extended.yaml && kubeloop run one.yaml --on kubeloop')",
+      kubeloop up --kubeconfig config --scheduler-config extended.yaml && kubeloop run one.yaml --name kubeloop')",
                    "web is on node-3");
   expect_of_script(home, "kubeloop explain pod/web --node node-1 -o yaml", "- node-1\n  plugin: Extender");
   expect_of_script(home, "kubeloop explain nobody", "^kubeloop: pods \"nobody\" not found in the namespace default\n$");
@@ -55,7 +55,7 @@ TEST_CASE("explain gives one remedy, counts restarts, and warns of an invalid an
   const RunningCluster cluster;
   REQUIRE(cluster.up.code == 0);
   const Home& home = cluster.home;
-  expect_of_script(home, "kubeloop run $TESTS/e2e/troubled-pods.yaml --on kubeloop > out; echo code $?; cat out",
+  expect_of_script(home, "kubeloop run $TESTS/e2e/troubled-pods.yaml --name kubeloop > out; echo code $?; cat out",
                    "^code 0\n");
   expect_of_script(home, "kubeloop explain big | grep -i remedy:",
                    "^ *remedy:  request less, or use larger [^\n]*\n$");

@@ -98,7 +98,7 @@ class Failover(unittest.TestCase):
         self.assertRegex(kubeloop("flow"), r"Z etcd .* wrote configmaps/default/apiserver-2 .* through apiserver-2\n")
 
     def test_the_story_has_lanes_for_its_servers_and_for_etcd(self):
-        kubeloop("run", "pod-creation", "--on", "kubeloop", "--report", f"mermaid={HOME}/story.mmd")
+        kubeloop("run", "pod-creation", "--name", "kubeloop", "--report", f"mermaid={HOME}/story.mmd")
         story = (HOME / "story.mmd").read_text()
         # Only servers that take part have a lane, and after the kills all clients may be at the same one.
         self.assertRegex(story, r" as apiserver-\d\n  participant p\d as etcd\n")

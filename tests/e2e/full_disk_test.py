@@ -56,7 +56,7 @@ WITHOUT_CLUSTER = [
     (f"run web.yaml -o json {REPORTS} --report junit=old.xml --report sarif=old.sarif --report mermaid=old.mmd",
      PRINTS, WRITES),
     ("run s.yaml --seeds 1 --report junit=old.xml", PRINTS, WRITES), ("run fails.yaml --shrink old.yaml", PRINTS, WRITES),
-    ("sched record s.yaml", PRINTS), ("sched record s.yaml -o old.json", SILENT, WRITES),
+    ("sched record s.yaml", PRINTS), ("sched record s.yaml --out old.json", SILENT, WRITES),
     ("sched diff old.json s.yaml --report text=old.txt --report junit=old.xml", PRINTS, WRITES),
     ("sched generate --nodes 1 --pods 1", PRINTS, WRITES), ("import dump.yaml", PRINTS, WRITES),
     (f"whatif dump.yaml --add-nodes 1 --runs 1 {REPORTS}", PRINTS, WRITES), ("capacity web.yaml --dump generated", PRINTS),
@@ -69,7 +69,7 @@ WITHOUT_CLUSTER = [
     (f"quiz exam --track kcna {OWN} {REPORTS} <a finish", PRINTS, WRITES), ("quiz stop --force", SILENT, WRITES),
 ]
 WITH_CLUSTER = [
-    ("up --nodes 1 --port PORT", PRINTS, WRITES), ("run s.yaml --on kubeloop", PRINTS), ("list", PRINTS), ("status", PRINTS),
+    ("up --nodes 1 --port PORT", PRINTS, WRITES), ("run s.yaml --name kubeloop", PRINTS), ("list", PRINTS), ("status", PRINTS),
     ("kubeconfig", PRINTS), ("image load own:1", PRINTS), ("explain web", PRINTS), ("why jane get pods", PRINTS),
     ("reach web kubernetes:443 -o json", PRINTS), ("flow", PRINTS), ("flow --follow", PRINTS), ("check checks.yaml", PRINTS),
     ("logs apiserver", PRINTS), ("logs apiserver --follow", PRINTS), ("ssh node-1 -- hostname", PRINTS),
@@ -159,7 +159,7 @@ class FullDisk(unittest.TestCase):
         self.assertEqual(self.home.run("sh", "-c", "kubeloop help --man | head -c 0", with_stderr=True), "")
 
     def test_paths_are_checked_before_the_input_is_read(self):
-        for line in ("run none.yaml --report json=", "run none.yaml --shrink ", "sched record none.yaml -o ",
+        for line in ("run none.yaml --report json=", "run none.yaml --shrink ", "sched record none.yaml --out ",
                      "sched diff a.json b.json --report json=", "whatif none.yaml --add-nodes 1 --report html=",
                      "import none.yaml --out ", "lab check --report json=", "exam finish --report html=",
                      "quiz exam --report json=", "lab pack none "):

@@ -60,7 +60,7 @@ class HabitsTest(unittest.TestCase):
         self.addCleanup(self.kubeloop, "down", "--ignore-not-found")
         self.kubeloop("up", "--nodes", "1", "--port", str(ports.free_port()), *options)
         (self.home / "shop.yaml").write_text(SCENARIO + SHOP)
-        self.kubeloop("run", "shop.yaml", "--on", "kubeloop")
+        self.kubeloop("run", "shop.yaml", "--name", "kubeloop")
 
     def test_wrong_usage_gets_a_hint(self):
         for line, hint in [("create cluster", "`kubeloop up`"),
@@ -89,7 +89,7 @@ class HabitsTest(unittest.TestCase):
         for text, hint in [("apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\n", "kind's configuration files"),
                            ("apiVersion: v1\nkind: Pod\n---\nkind: Service\n", "found Kubernetes manifests")]:
             (self.home / "other.yaml").write_text(text)
-            self.assertIn(hint, self.kubeloop("up", "--config", "other.yaml", code=1).stderr)
+            self.assertIn(hint, self.kubeloop("up", "--cluster-config", "other.yaml", code=1).stderr)
 
     def test_a_workload_is_not_a_pod_and_down_names_the_context(self):
         config = "{apiVersion: v1, kind: Config, current-context: mine, contexts: [{name: mine}]}"
@@ -97,7 +97,7 @@ class HabitsTest(unittest.TestCase):
         self.start_shop()
         self.assertIn("Node node-1", self.kubeloop("explain", "node", "node-1").stdout)
         (self.home / "job.yaml").write_text(SCENARIO + JOB)
-        self.kubeloop("run", "job.yaml", "--on", "kubeloop")
+        self.kubeloop("run", "job.yaml", "--name", "kubeloop")
         self.assertIn('did you mean "job/once"?', self.kubeloop("explain", "once", code=1).stderr)
         self.assertIn('no Job "none"', self.kubeloop("reach", "job/none", "kubernetes:443", code=1).stderr)
         self.assertIn("about another kind", self.kubeloop("flow", "--pod", "once").stderr)
@@ -138,7 +138,7 @@ class HabitsTest(unittest.TestCase):
     def test_a_failure_is_not_blamed_on_the_last_write_or_recorded_silently(self):
         (self.home / "s.yaml").write_text(SCENARIO + "  steps: [{delete: {object: pod/default/none}}]")
         self.assertIn("may be unrelated", self.kubeloop("run", "s.yaml", "--time", "virtual", code=1).stdout)
-        self.assertIn("contains this failure", self.kubeloop("sched", "record", "s.yaml", "-o", "a", code=4).stderr)
+        self.assertIn("contains this failure", self.kubeloop("sched", "record", "s.yaml", "--out", "a", code=4).stderr)
 
     def test_slashes_in_the_targets_of_why_and_reach(self):
         def asked(target):

@@ -60,7 +60,7 @@ TEST_CASE("kubeloop why answers for a running cluster, whose components' ports w
   CHECK(swapped.out.contains("\"pods\" is not a standard verb; did you mean `kubeloop why jane delete pods`?"));
   CHECK_FALSE(swapped.out.contains("kubectl create role"));
   CHECK(home.kubeloop({"why", "jane", "get", "podz"}).out.contains("nor a CRD; did you mean pods?"));
-  const auto custom = home.kubeloop({"why", "jane", "remove", "pods", "--group", "system:masters"});
+  const auto custom = home.kubeloop({"why", "jane", "remove", "pods", "--as-group", "system:masters"});
   CHECK(custom.code == 0);
   CHECK(custom.out.contains("warning: \"remove\" is not a standard verb"));
   CHECK_FALSE(home.kubeloop({"why", "jane", "impersonate", "users"}).out.contains("warning"));

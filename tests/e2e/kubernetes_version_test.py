@@ -139,12 +139,12 @@ class Clusters(WithHome):
 
     def test_snapshots_and_data_directories_remember_their_version(self):
         home = self.home
-        home.create_cluster("one", "--nodes=0", "--data=data", NEW)
+        home.create_cluster("one", "--nodes=0", "--data-dir=data", NEW)
         home.request("one", CLASSES, GPU_CLASS)
         home.kubeloop("snapshot", "save", "new.snapshot", "--name=one")
         home.kubeloop("down", "--name=one")
-        self.assertIn(LOSS, self.output("up", "--name=one", "--data=data", OLD, code=1))
-        home.create_cluster("one", "--nodes=0", "--data=data")
+        self.assertIn(LOSS, self.output("up", "--name=one", "--data-dir=data", OLD, code=1))
+        home.create_cluster("one", "--nodes=0", "--data-dir=data")
         self.assert_version("one", "1.36")
         self.assert_has_class("one")
 
@@ -201,7 +201,7 @@ class Scenarios(WithHome):
         self.write_scenario({"kubernetesVersion": "1.36"}, [{"assert": {"object": "namespace/default"}}])
         self.home.create_cluster("one", "--nodes=0")
         self.assertIn("is for Kubernetes 1.36, but the cluster one has 1.35",
-                      self.output("run", "scenario.yaml", "--on=one"))
+                      self.output("run", "scenario.yaml", "--name=one"))
 
 
 class Certificates(WithHome):

@@ -121,7 +121,7 @@ TEST_CASE("node pools, flags and disabled components apply to real daemons, also
                               write_scenario(home, "other",
                                              "  times: [real]\n  cluster: {nodePools: [{name: b, count: 9}]}\n  steps: "
                                              "[{assert: {objects: nodes, count: 2}}]\n"),
-                              "--on", cluster});
+                              "--name", cluster});
   CHECK_MESSAGE(other.code == 0, other.all());
   CHECK(contains(other.err, "note: other: its nodePools are ignored, because it runs on an existing cluster"));
   home.kubeloop({"down", "--name", cluster});

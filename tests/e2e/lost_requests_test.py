@@ -56,9 +56,9 @@ class Delay(InHome):
 
     def test_a_running_cluster_has_the_delay_of_its_file_and_notes_each_loss_once(self):
         self.write("cluster.yaml", {"nodes": 1, "kubeProxyDelay": "2s"})
-        self.home.create_cluster("slow", "--config", "cluster.yaml")
+        self.home.create_cluster("slow", "--cluster-config", "cluster.yaml")
         self.addCleanup(self.home.kubeloop, "down", "--name", "slow")
-        self.run_steps([{"kubectl": "delete pod old"}], "--on", "slow", time="real", setup=start(), restless=True)
+        self.run_steps([{"kubectl": "delete pod old"}], "--name", "slow", time="real", setup=start(), restless=True)
 
         def notes():
             log = self.home.request("slow", "/kubeloop/v1/flow?from=1", parse=bytes.decode)

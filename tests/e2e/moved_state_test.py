@@ -49,7 +49,7 @@ class MovedState(unittest.TestCase):
         self.check_move()
 
     def test_a_directory_of_the_user_may_come_along(self):
-        self.check_move("--data=state/my.data")
+        self.check_move("--data-dir=state/my.data")
 
     @unittest.skipUnless(shutil.which("etcd"), "etcd is not in PATH")
     def test_etcd_is_moved_but_not_shared_with_a_copy(self):
@@ -77,7 +77,7 @@ class MovedState(unittest.TestCase):
                 self.old.kubeloop("down", "--name=a")
 
     def test_a_cluster_does_not_start_without_its_data(self):
-        self.prepare("--data=mine")
+        self.prepare("--data-dir=mine")
         self.move()
         self.assertIn("while it ran", self.new.kubeloop("up", "--name=a", code=1, with_stderr=True))
         (self.new.root / "state").rename(self.old.root / "state")
@@ -85,7 +85,7 @@ class MovedState(unittest.TestCase):
         (self.old.root / "mine").rename(self.old.root / "other")
         self.assertIn("mine does not exist", self.old.kubeloop("up", "--name=a", code=1, with_stderr=True))
         self.old.kubeloop("down", "--name=a")
-        self.old.create_cluster("a", "--nodes=1", "--data=other")
+        self.old.create_cluster("a", "--nodes=1", "--data-dir=other")
         self.assertEqual(self.names(self.old), {"prepared"})
 
     def test_a_lab_and_an_exam_go_on(self):

@@ -104,7 +104,7 @@ class NewerDump(unittest.TestCase):
     def imported(self, text, *options):
         """Returns the summary and the warnings."""
         (self.folder / "dump").write_text(text)
-        done = self.kubeloop("import", "dump", "-o", "out", "--output", "json", *options)
+        done = self.kubeloop("import", "dump", "--out", "out", "--output", "json", *options)
         return json.loads(done.stdout), done.stderr
 
     def test_both_readers_name_what_they_do_not_understand(self):
@@ -120,7 +120,7 @@ class NewerDump(unittest.TestCase):
 
     def test_verdicts_repeat_it(self):
         self.imported(DUMP)
-        for words in ("sched", "record", "out/replay.yaml"), ("whatif", "out", "--add-nodes", "1", "--plays", "1"):
+        for words in ("sched", "record", "out/replay.yaml"), ("whatif", "out", "--add-nodes", "1", "--runs", "1"):
             done = self.kubeloop(*words)
             self.assertIn(NOT_UNDERSTOOD[4], done.stdout + done.stderr)
 
@@ -148,7 +148,7 @@ class NewerDump(unittest.TestCase):
             large.write(head)
             large.truncate(2 << 30)
         for name in "plain.db", "packed.db.gz", "large.db":
-            self.assertIn("`kubeloop help high-availability`", self.kubeloop("import", name, "-o", "o", code=1).stderr)
+            self.assertIn("`kubeloop help high-availability`", self.kubeloop("import", name, "--out", "o", code=1).stderr)
         self.assertIn("Opening the snapshot of a real cluster", self.kubeloop("help", "high-availability").stdout)
 
 

@@ -229,7 +229,7 @@ class Programs(unittest.TestCase):
         for kind, code in ("Site", 0), ("Sight", 1):
             self.write_spec(steps=[{"apply": {"apiVersion": "example.com/v1", "kind": kind, "metadata": {"name": "a"}}},
                                    {"assert": {"object": "site/default/a"}}])
-            text = self.home.kubeloop("run", "s.json", "--on=own", code=code, with_stderr=True)
+            text = self.home.kubeloop("run", "s.json", "--name=own", code=code, with_stderr=True)
             self.assertEqual("KL202" in text, code == 1, text)
 
 

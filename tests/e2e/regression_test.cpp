@@ -40,24 +40,25 @@ struct RegressionHome : Home {
 TEST_CASE_FIXTURE(RegressionHome, "all ways to compare name the pod that a weight moves, as the manual shows") {
   const std::string replay = file("prod/replay.yaml"), roomy = kRegressionExample + "roomy.yaml";
   const std::string a = file("a.json"), b = file("b.json");
-  run(0, {"import", kRegressionExample + "dump.yaml", "-o", file("prod")});
-  run(0, {"sched", "record", replay, "-o", a});
-  run(0, {"sched", "record", replay, "-o", b, "--config", roomy});
+  run(0, {"import", kRegressionExample + "dump.yaml", "--out", file("prod")});
+  run(0, {"sched", "record", replay, "--out", a});
+  run(0, {"sched", "record", replay, "--out", b, "--scheduler-config", roomy});
   expect(0, {"sched", "diff", a, replay}, "the same decisions for 2 pods");
 
   std::string change = run(4, {"sched", "diff", a, b, "--report", "junit=" + file("junit.xml")});
   change.erase(0, change.find("prod-replay:"));
   CHECK(change.contains("shop/search: small -> large\n    NodeResourcesFit: "));
-  const std::string in_lockstep = run(4, {"sched", "diff", replay, "--config", roomy, "--lockstep"});
+  const std::string in_lockstep = run(4, {"sched", "diff", replay, "--scheduler-config", roomy, "--lockstep"});
   const std::string manual = read_text(source_folder() + "/docs/tutorials/scheduling-check-in-ci.md");
   CHECK(manual.contains(in_lockstep.substr(in_lockstep.find("prod-replay:"))));
   expect(4, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone", "east"}, "runs only ");
   expect(0, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone=east", "--removal=delete"},
          "PASS: no workload");
   CHECK(read_text(file("junit.xml")).contains(R"(tests="1" failures="1")"));
-  expect(4, {"sched", "diff", a, replay, "--config", roomy}, change);
-  expect(4, {"sched", "diff", replay, "--config", profile("{}"), "--config", roomy}, change);
-  const auto other = write("other", "#!/bin/sh\nexec '" + program("kubeloop") + "' \"$@\" --config '" + roomy + "'\n");
+  expect(4, {"sched", "diff", a, replay, "--scheduler-config", roomy}, change);
+  expect(4, {"sched", "diff", replay, "--scheduler-config", profile("{}"), "--scheduler-config", roomy}, change);
+  const auto other =
+      write("other", "#!/bin/sh\nexec '" + program("kubeloop") + "' \"$@\" --scheduler-config '" + roomy + "'\n");
   std::filesystem::permissions(other, std::filesystem::perms::owner_all);
   expect(4, {"sched", "diff", replay, "--build", program_folder(), "--build", other}, change);
   const auto report = nlohmann::json::parse(run(4, {"sched", "diff", a, b, "-o", "json"}));
@@ -76,7 +77,7 @@ TEST_CASE_FIXTURE(RegressionHome, "in a large cluster the filter is named exactl
       metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: nginx, resources: {requests: {cpu: 3}}}]}}}}
   - sleep: 1s)");
   const auto blind = profile("plugins: {multiPoint: {disabled: [{name: TaintToleration}]}}");
-  const std::string output = run(4, {"sched", "diff", large, "--config", blind});
+  const std::string output = run(4, {"sched", "diff", large, "--scheduler-config", blind});
   CHECK_MESSAGE(contains(output, "default/web-#1: node-\\d+ -> big-1\n    TaintToleration: A rejects big-1"), output);
 }
 
@@ -90,7 +91,7 @@ TEST_CASE_FIXTURE(RegressionHome, "a pod that no longer preempts is a difference
   - apply: {apiVersion: v1, kind: Pod, metadata: {name: high},
             spec: {priorityClassName: system-cluster-critical, containers: *big}}
   - sleep: 15s)");
-  expect(4, {"sched", "diff", full, "--config", profile("plugins: {postFilter: {disabled: [{name: '*'}]}}")},
+  expect(4, {"sched", "diff", full, "--scheduler-config", profile("plugins: {postFilter: {disabled: [{name: '*'}]}}")},
          "default/high: node-1 -> Pending\n    DefaultPreemption: it preempts [default/low] in A, [] in B");
 }
 
@@ -107,7 +108,7 @@ TEST_CASE_FIXTURE(RegressionHome, "an imported cluster stays as it was and repla
   - sleep: 30s
   - assert: {objects: pods, namespace: "*", count: 3, condition: Ready})");
   for (const std::string option : {"--", "--redact"}) {
-    expect(0, {"import", "-o", path(), option, kWorkloadsDump},
+    expect(0, {"import", "--out", path(), option, kWorkloadsDump},
            "left out: 1 Pod (finished), 1 Pod (its node is missing), 1 Secret");
     const std::string state = read_text(file("state.json"));
     CHECK_FALSE(state.contains("hunter2"));
@@ -119,9 +120,9 @@ TEST_CASE_FIXTURE(RegressionHome, "an imported cluster stays as it was and repla
 
 TEST_CASE_FIXTURE(RegressionHome, "the fast reader of dumps agrees with the parsers of YAML and JSON") {
   std::string dump = read_text(kRegressionExample + "dump.yaml");
-  run(0, {"import", write("fast.yaml", dump), "-o", file("fast")});
-  run(0, {"import", write("slow.yaml", dump.insert(dump.find("hunter2"), "&anchor ")), "-o", file("slow")});
-  run(0, {"import", file("fast/state.json"), "-o", path()});
+  run(0, {"import", write("fast.yaml", dump), "--out", file("fast")});
+  run(0, {"import", write("slow.yaml", dump.insert(dump.find("hunter2"), "&anchor ")), "--out", file("slow")});
+  run(0, {"import", file("fast/state.json"), "--out", path()});
   CHECK(read_text(file("fast/state.json")) == read_text(file("slow/state.json")));
   CHECK(read_text(file("fast/state.json")) == read_text(file("state.json")));
 }
@@ -143,7 +144,7 @@ TEST_CASE_FIXTURE(RegressionHome, "a broken dump gives one line and no files") {
       {list + "- {kind: Pod, metadata: {name: p}, spec: {containers: 3}}", "dump:4: Pod \"p\": "},
       {list + "- {kind: Node, metadata: {name: b}, status: {capacity: {cpu: lots}}}", "quantities must match"}};
   for (const auto& [text, part] : cases) {
-    const std::string output = run(1, {"import", write("dump", text), "-o", file("out")});
+    const std::string output = run(1, {"import", write("dump", text), "--out", file("out")});
     CHECK_MESSAGE(output.contains(part), output);
     CHECK(output.find('\n') == output.size() - 1);
   }
@@ -164,10 +165,10 @@ TEST_CASE_FIXTURE(RegressionHome, "up starts the cluster of a file, with importe
   const auto config =
       write("cluster.yaml",
             "state: " + kRegressionExample + "dump.yaml\nnodePools: [{name: gpu, count: 1, capacity: {a.com/gpu: 2}}]");
-  const RunningCluster cluster({"--config", config, "--without", "scheduler"});
+  const RunningCluster cluster({"--cluster-config", config, "--without", "scheduler"});
   REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
   CHECK(cluster.home.pid_of("scheduler") == 0);
-  const auto ran = cluster.home.kubeloop({"run", "--on", "kubeloop", scenario(R"(
+  const auto ran = cluster.home.kubeloop({"run", "--name", "kubeloop", scenario(R"(
   steps:
   - wait: {objects: nodes, count: 1, condition: Ready, matches: {status: {capacity: {a.com/gpu: "2"}}}, within: 1m}
   - wait: {objects: leases, namespace: kube-node-lease, count: 3, within: 1m}

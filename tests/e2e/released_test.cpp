@@ -47,7 +47,7 @@ class Released {
                        {"metadata", {{"name", "released"}}},
                        {"spec", {{"checks", checks}}}};
     write_text(home.file("checks.yaml"), file.dump());
-    succeed({"check", home.file("checks.yaml"), "--on", cluster, "--watch"});
+    succeed({"check", home.file("checks.yaml"), "--name", cluster, "--watch"});
   }
 
   // Every object that kubectl has listed is there, with its identity and its content.
@@ -135,7 +135,7 @@ TEST_CASE("each released cluster upgrades to Kubernetes 1.37 with all objects") 
     };
     upgrade("killed");
     released.find_all("killed", "killed.json");
-    released.start_own_cluster("--data", "data");
+    released.start_own_cluster("--data-dir", "data");
     upgrade("own");
     released.find_all("own", "stopped.json");
     if (commit != "74e0bea") continue;
@@ -148,14 +148,14 @@ TEST_CASE("a released data folder has all objects in a new cluster") {
   for (const char* commit : {"377f91a", "74e0bea"}) {
     INFO(std::string(commit));
     const Released released(commit);
-    released.start_own_cluster("--data", "data");
+    released.start_own_cluster("--data-dir", "data");
     released.find_all("own", "stopped.json");
   }
 }
 
 TEST_CASE("a released imported state starts, and its recording has today's decisions") {
   const Released released("74e0bea");
-  released.start_own_cluster("--config", "imported/cluster.yaml");
+  released.start_own_cluster("--cluster-config", "imported/cluster.yaml");
   released.wait_for("own", json::parse(R"([{"objects": "nodes", "count": 2},
     {"object": "node/node-1", "matches": {"metadata": {"labels": {"disk": "ssd"}}}},
     {"object": "deployment/shop/web"}, {"object": "service/shop/web"},
@@ -197,7 +197,7 @@ TEST_CASE("today's files have a format mark, and a file of a newer format is ref
     CHECK(released.read(name) == newer);
     write_text(home.file(name), before);
   };
-  released.succeed({"import", home.file("killed.json"), "-o", home.file("imported")});
+  released.succeed({"import", home.file("killed.json"), "--out", home.file("imported")});
   check_refusal("imported/state.json", {"run", home.file("imported/replay.yaml")}, 4);
   check_refusal("recording.json", {"sched", "diff", home.file("recording.json"), home.file("recording.json")}, 3, 1);
   check_refusal("result.json", {"lab", "results", home.file("result.json")}, 5, 1);

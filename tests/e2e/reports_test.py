@@ -122,7 +122,7 @@ class Outcomes(Case):
 
     def test_whatif_and_sched_diff_report_an_error(self):
         for words, key, value in ((["whatif", "none.yaml", "--add-nodes=1"], "works", False),
-                                  (["sched", "diff", "none.yaml", "--config=c.yaml"], "differs", True)):
+                                  (["sched", "diff", "none.yaml", "--scheduler-config=c.yaml"], "differs", True)):
             self.write_old_reports()
             self.told(*words, *FILE_REPORTS[:3], "--report=text=out.text", code=1)
             for name in (*FORMATS[:3], "text"):

@@ -28,7 +28,7 @@ constexpr int kCurlRefused = 7;
 void open_shop(const RunningCluster& cluster) {
   REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
   write_text(cluster.home.file("shop.yaml"), kServedShop);
-  const auto made = cluster.home.kubeloop({"run", cluster.home.file("shop.yaml"), "--on", "kubeloop"});
+  const auto made = cluster.home.kubeloop({"run", cluster.home.file("shop.yaml"), "--name", "kubeloop"});
   REQUIRE_MESSAGE(made.code == 0, made.all());
 }
 

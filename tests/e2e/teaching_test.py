@@ -190,7 +190,7 @@ class Exams(Classroom):
         shutil.copy(HERE.parents[1] / "labs/tracks.yaml", self.root / "labs")
         shutil.copytree(LAB, self.root / "labs/third")
         self.own_labs = self.root / "labs"
-        drawn = [self.labs_of_exam("--tasks 1")[0] for _ in range(9)]
+        drawn = [self.labs_of_exam("--count 1")[0] for _ in range(9)]
         self.assertEqual((len(set(drawn)), drawn), (3, drawn[:3] * 3))
 
     def test_only_a_teacher_puts_a_question_or_a_kubeloop_command_into_an_exam(self):

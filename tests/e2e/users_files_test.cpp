@@ -29,8 +29,8 @@ TEST_CASE("scenarios, dumps and recordings may be UTF-16 and come through pipes"
     kubeloop run --time virtual - < s.yaml > out && kubeloop run --time virtual <(cat s.yaml) > out && echo ran
     echo '[{kind: Node, metadata: {name: a}},
            {kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: i}]}}]' \
-      | powershell | kubeloop import - -o prod > out
-    kubeloop sched record prod/replay.yaml -o - | powershell > GOLDEN.JSON
+      | powershell | kubeloop import - --out prod > out
+    kubeloop sched record prod/replay.yaml --out - | powershell > GOLDEN.JSON
     kubeloop sched diff GOLDEN.JSON <(cat GOLDEN.JSON) > out && echo same)sh",
                   "ran\nimported: .*1 Node[^]*same\n");
   expect_in_shell(

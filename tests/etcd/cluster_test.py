@@ -94,7 +94,7 @@ class Refusals(Home):
 class Clusters(Home):
     def test_life_of_three_members_and_three_servers(self):
         data = self.folder / "my data"
-        options = ["--etcd-members=3", "--apiservers=3", "--nodes=1", "--data", data]
+        options = ["--etcd-members=3", "--apiservers=3", "--nodes=1", "--data-dir", data]
         cluster = self.up("ha", *options)
         uid = self.create(cluster, "one")
         self.assertEqual([self.uid(cluster, "one", server=server) for server in cluster["apiservers"]], [uid] * 3)
@@ -117,7 +117,7 @@ class Clusters(Home):
         self.assertEqual(sum("--event-ttl=2h" in daemon["argv"] for daemon in daemons.values()), 3)
         self.kubeloop("down", "--name=ha")
         self.assertFalse((self.folder / "ha").exists())
-        self.assertIn("is for --etcd-members 3", self.kubeloop("up", "--store=etcd", "--data", data, code=1))
+        self.assertIn("is for --etcd-members 3", self.kubeloop("up", "--store=etcd", "--data-dir", data, code=1))
         self.assertEqual(self.uid(self.up("ha", *options), "one"), uid)
 
     def test_an_etcd_that_somebody_else_runs(self):
@@ -172,7 +172,7 @@ class Clusters(Home):
         dump.write_text(json.dumps({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "far"},
                                     "status": {"allocatable": {"cpu": "1", "memory": "1Gi", "pods": "10"}}}))
         self.kubeloop("import", dump, "--out", self.folder / "imported")
-        cluster = self.up("copy", "--store=etcd", "--config", self.folder / "imported/cluster.yaml")
+        cluster = self.up("copy", "--store=etcd", "--cluster-config", self.folder / "imported/cluster.yaml")
         self.assertIsInstance(self.uid(cluster, "far", "/api/v1/nodes"), str)
 
     def test_a_scenario_kills_and_starts_servers_and_members(self):

@@ -80,7 +80,7 @@ TEST_CASE("a complete word is not replaced by a longer one") {
 TEST_CASE("values that depend on the command, and topics") {
   CHECK(at({"lab", "list", "--track", "ck"}).words == Words{"cka", "ckad", "cks"});
   CHECK(at({"quiz", "exam", "--track", ""}).words == Words{"kcna", "kcsa"});
-  CHECK(at({"quiz", "practice", "--domain", "delivery", "--objective", ""}).words == Words{"debugging", "releases"});
+  CHECK(at({"quiz", "start", "--domain", "delivery", "--objective", ""}).words == Words{"debugging", "releases"});
   CHECK(at({"lab", "list", "--domain", "tr"}).words == Words{"troubleshooting"});
   CHECK(at({"lab", "list", "--track", "cks", "--domain", "tr"}).words.empty());
   CHECK(at({"sched", "diff", "--report", "t"}).words == Words{"text="});

@@ -325,7 +325,7 @@ class RealTime(Case):
         self.write("db.yaml", objects)
         self.home.write("apply.yaml", manifest("kubeloop.dev/v1", "Scenario", "a", spec={
             "steps": [{"apply": {"file": ["db.yaml"]}}]}))
-        self.told("run", "apply.yaml", "--on", "kubeloop")
+        self.told("run", "apply.yaml", "--name", "kubeloop")
         wait_until("it has crashed", lambda: "exits with code 1" in self.told("explain", "sts/orders"))
         self.assertIn("it waits, because orders-0 must become Ready", self.told("explain", "sts/orders"))
         for name in ["statefulset/orders", "svc/orders", "orders-0"]:

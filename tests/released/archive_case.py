@@ -139,7 +139,7 @@ class Released(unittest.TestCase):
         check = {"name": "ready", "objects": "pods", "namespace": namespace, "condition": "Ready", "count": count}
         self.home.write("checks.yaml", {"apiVersion": "kubeloop.dev/v1", "kind": "Checks",
                                         "metadata": {"name": "released"}, "spec": {"checks": [check]}})
-        self.home.kubeloop("check", "checks.yaml", "--on", cluster, "--watch")
+        self.home.kubeloop("check", "checks.yaml", "--name", cluster, "--watch")
 
     def resume(self, cluster, directory_format):
         home = self.unpack(f"state/{cluster}")
@@ -178,7 +178,7 @@ class Released(unittest.TestCase):
     def assert_import(self, state_format):
         home = self.unpack("imported")
         self.assertEqual(home.read("imported/state.json")["format"], state_format)
-        home.create_cluster("imported", "--config=imported/cluster.yaml")
+        home.create_cluster("imported", "--cluster-config=imported/cluster.yaml")
         listing = home.read("expected/imported.json")
         keys = [object_key(item["kind"], item["metadata"]) for item in home.read("imported/state.json")["items"]]
         self.assertEqual({key for key in listing if key.startswith(("Pod/", "Node/", "Widget/"))} - set(keys), set())
@@ -194,7 +194,7 @@ class Released(unittest.TestCase):
         self.assertEqual(home.read("recording.json")["format"], recording_format)
         diff = home.kubeloop_json("sched", "diff", "recording.json", "imported/replay.yaml", "--lockstep")
         self.assert_kept({"differs": False, "runs": [{"scenario": "imported-replay", "pods": 4, "changed": []}]}, diff)
-        home.kubeloop("sched", "record", "imported/replay.yaml", "-o", "today.json")
+        home.kubeloop("sched", "record", "imported/replay.yaml", "--out", "today.json")
         released, today = home.read("recording.json")["runs"], home.read("today.json")["runs"]
         # These are sentences for people, and there are more of them now. They still name each plugin that they did.
         for plugin in re.findall(r"(?:[A-Z][a-z]+){2,}", " ".join(released[0].pop("notTested", []))):

@@ -78,7 +78,7 @@ class Cluster:
 
 @contextlib.contextmanager
 def running(name, config):
-    options = ["--config", config, "--insecure", "-o", "json"]
+    options = ["--cluster-config", config, "--insecure", "-o", "json"]
     try:
         yield Cluster(json.loads(kubeloop("up", "--name", name, *options))["server"])
     finally:
@@ -140,7 +140,7 @@ def compare(seed, folder):
             original.create(one)
         for pod, _ in pods[:60]:
             original.place(pod)
-        kubeloop("import", clusters.write_list(folder / "dump.json", original.dump()), "-o", folder / "prod")
+        kubeloop("import", clusters.write_list(folder / "dump.json", original.dump()), "--out", folder / "prod")
         expected = [original.place(pod) for pod, _ in pods[60:]]
     with running("imported", folder / "prod/cluster.yaml") as imported:
         for (pod, _), decision in zip(pods[60:], expected, strict=True):

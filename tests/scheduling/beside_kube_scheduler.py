@@ -23,7 +23,7 @@ VERSION = []  # the options that choose it for an import
 
 
 def replay_of(folder, objects):
-    kubeloop("import", clusters.write_list(folder / "dump.json", objects), "-o", folder / "prod", *VERSION)
+    kubeloop("import", clusters.write_list(folder / "dump.json", objects), "--out", folder / "prod", *VERSION)
     return folder / "prod/replay.yaml"
 
 
@@ -40,14 +40,14 @@ def mixed(folder, options):
     replay = replay_of(folder, clusters.mixed_cluster(1, 30, 200))
     print(expect_same("kube-scheduler follows", lockstep(replay, "--scheduler", options.command)))
     print(expect_same("it leads", lockstep(replay, "--scheduler", options.command, "--scheduler", "kubeloop")))
-    kubeloop("sched", "record", replay, "-o", folder / "golden.json")
+    kubeloop("sched", "record", replay, "--out", folder / "golden.json")
     print(expect_same("it follows a recording", lockstep(replay, folder / "golden.json", "--scheduler", options.command)))
 
 
 def weight(folder, options):
     replay = replay_of(folder, clusters.mixed_cluster(1, 30, 200))
     (folder / "heavier.yaml").write_text(HEAVIER)
-    turned = [pod["pod"] for pod in lockstep(replay, "--config", folder / "heavier.yaml")["changed"]]
+    turned = [pod["pod"] for pod in lockstep(replay, "--scheduler-config", folder / "heavier.yaml")["changed"]]
     assert turned
     for _ in range(5):
         run = lockstep(replay, "--scheduler", f"{options.command} --config {folder}/heavier.yaml")
@@ -75,8 +75,8 @@ def preemption(folder, options):
         pod["spec"]["priority"] = number // 30 * 10
         events.append(json.dumps({"type": "ADDED", "object": pod}))
     (folder / "watch.json").write_text("\n".join(events))
-    kubeloop("import", clusters.write_list(folder / "dump.json", nodes), folder / "watch.json", "--watch",
-             "-o", folder / "prod", *VERSION)
+    kubeloop("import", clusters.write_list(folder / "dump.json", nodes), folder / "watch.json", "--watch-events",
+             "--out", folder / "prod", *VERSION)
     recording = json.loads(kubeloop("sched", "record", folder / "prod/replay.yaml"))
     evictions = recording["runs"][0]["outcome"]["evictions"]
     assert evictions > 10
@@ -124,7 +124,7 @@ def example(folder, options):
     command = f"{options.command} --config {clusters.CHECKOUT}/docs/examples/scheduler/spare-gpus.yaml"
     changed = lockstep(replay, "--scheduler", command)["changed"]
     assert {pod["plugin"] for pod in changed} == {"SpareGPUs"}, changed
-    kubeloop("sched", "record", replay, "--scheduler", command, "-o", golden)
+    kubeloop("sched", "record", replay, "--scheduler", command, "--out", golden)
     assert kubeloop("sched", "record", replay, "--scheduler", command) == golden.read_text()
     print(expect_same("the example follows its recording", lockstep(replay, golden, "--scheduler", command)))
     assert lockstep(replay, golden, "--scheduler", options.command)["changed"]

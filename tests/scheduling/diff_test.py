@@ -14,20 +14,20 @@ HEAVIER = {"plugins": {"score": {"enabled": [{"name": "NodeResourcesFit", "weigh
 class Lockstep(Case):
     def test_it_names_only_the_pods_that_the_change_turns(self):
         replay, heavier = self.replay(clusters.mixed_cluster(1, 30, 200)), self.config(HEAVIER)
-        free = self.diff(replay, "--config", heavier, code=4)["changed"]
-        turned = self.diff(replay, "--config", heavier, "--lockstep", code=4)["changed"]
+        free = self.diff(replay, "--scheduler-config", heavier, code=4)["changed"]
+        turned = self.diff(replay, "--scheduler-config", heavier, "--lockstep", code=4)["changed"]
         self.assertEqual({one["plugin"] for one in turned}, {"NodeResourcesFit"})
         self.assertEqual(len(turned), 75)  # as kube-scheduler with that weight
         self.assertGreater(len(free), len(turned))
-        kubeloop("sched", "record", replay, "-o", self.folder / "golden.json")
-        again = self.diff(self.folder / "golden.json", replay, "--config", heavier, "--lockstep", code=4)["changed"]
+        kubeloop("sched", "record", replay, "--out", self.folder / "golden.json")
+        again = self.diff(self.folder / "golden.json", replay, "--scheduler-config", heavier, "--lockstep", code=4)["changed"]
         self.assertEqual([one["pod"] for one in again], [one["pod"] for one in turned])
 
     def test_a_plugin_without_its_earlier_extension_point_places_no_pod(self):
         replay = self.replay([node("a"), node("b"), pod("web")])
         for point, name in (("preFilter", "NodePorts"), ("preFilter", "NodeResourcesFit"), ("preScore", "TaintToleration")):
             config = self.config({"plugins": {point: {"disabled": [{"name": name}]}}})
-            self.assertEqual(len(self.diff(replay, "--config", config, "--lockstep", code=4)["changed"]), 1)
+            self.assertEqual(len(self.diff(replay, "--scheduler-config", config, "--lockstep", code=4)["changed"]), 1)
 
     def test_another_node_with_the_same_total_is_a_tie(self):
         replay = self.replay([node("a"), node("b"), pod("web")])
@@ -54,7 +54,7 @@ class Lockstep(Case):
         recording = json.loads(kubeloop("sched", "record", replay))
         blind = self.config({"plugins": {"score": {"disabled": [{"name": "TaintToleration"}]}}})
         for side in ([], [self.write("golden.json", recording)]):
-            self.diff(*side, replay, "--lockstep", "--config", blind, code=4)
+            self.diff(*side, replay, "--lockstep", "--scheduler-config", blind, code=4)
         moved = json.dumps(recording).replace(recording["runs"][0]["pods"][0]["node"], "n29")
         self.assertEqual(self.diff(self.write("golden.json", moved), replay, "--lockstep")["ties"], 1)
 
@@ -70,7 +70,7 @@ class Lockstep(Case):
     def test_crowded_clusters_agree_with_their_own_recordings(self):
         for seed in range(40):
             folder = self.folder / str(seed)
-            kubeloop("sched", "generate", "--nodes=4", "--pods=60", "--seed", seed, "-o", folder)
+            kubeloop("sched", "generate", "--nodes=4", "--pods=60", "--seed", seed, "--out", folder)
             golden = self.write("golden.json", kubeloop("sched", "record", folder / "replay.yaml"))
             self.assertEqual(self.diff(golden, folder / "replay.yaml", "--lockstep")["ties"], 0)
 
@@ -81,20 +81,20 @@ class Lockstep(Case):
         for plugin in ("NodeResourcesFit", "SchedulingGates"):
             config = self.config({"plugins": {"multiPoint": {"disabled": [{"name": plugin}]}}})
             for mode in ([], ["--lockstep"], [golden], [golden, "--lockstep"]):
-                self.diff(replay, *mode, "--config", config, code=4)
+                self.diff(replay, *mode, "--scheduler-config", config, code=4)
 
     def test_a_difference_shrinks(self):
-        kubeloop("sched", "generate", "-o", self.folder)
-        options, small = ["--lockstep", "--config", self.config(HEAVIER)], self.folder / "small"
+        kubeloop("sched", "generate", "--out", self.folder)
+        options, small = ["--lockstep", "--scheduler-config", self.config(HEAVIER)], self.folder / "small"
         self.diff(self.folder / "replay.yaml", *options, "--shrink", small, code=4)
         self.assertLessEqual(self.diff(small / "replay.yaml", *options, code=4)["pods"], 5)
         self.assertLessEqual((small / "state.json").read_text().count('"kind":"Node"'), 3)
-        self.assertIn("already exists", kubeloop("sched", "generate", "-o", small, codes=(1,)))
+        self.assertIn("already exists", kubeloop("sched", "generate", "--out", small, codes=(1,)))
 
     def test_a_test_of_nothing_fails(self):
         replay = self.replay([node("a")])
         for options in ([], ["--lockstep"], ["--fail-if", "pending>0"]):
-            self.assertIn("problem", self.diff(replay, "--config", self.config({}), *options, code=4))
+            self.assertIn("problem", self.diff(replay, "--scheduler-config", self.config({}), *options, code=4))
 
 
 class Outcomes(Case):
@@ -104,7 +104,7 @@ class Outcomes(Case):
         learner["spec"]["containers"][0]["resources"]["limits"] = {GPU: "1"}
         pods = [owned(pod(f"web-{i}", "2", second=i)) for i in range(2)]
         self.sides = [self.replay([node("a", **{GPU: "2"}), node("b", zone="west"), *pods, learner]),
-                      "--config", self.config(PACKING)]
+                      "--scheduler-config", self.config(PACKING)]
 
     def test_the_figures_of_both_sides(self):
         outcomes = self.diff(*self.sides, code=4)["outcomes"]

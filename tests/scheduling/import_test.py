@@ -22,7 +22,7 @@ class Forms(Case):
         for path in (self.write("array", objects), self.write("row", "".join(map(json.dumps, objects))),
                      self.write("info", "\n".join([*lists, log])), self.folder / "packed.gz", self.folder / "tree"):
             with self.subTest(path.name):
-                kubeloop("import", path, "-o", self.folder / "again")
+                kubeloop("import", path, "--out", self.folder / "again")
                 self.assertEqual((self.folder / "again/state.json").read_text(), (self.folder / "state.json").read_text())
 
 
@@ -48,8 +48,8 @@ class WhatDecides(Case):
     def test_the_pods_of_every_profile_are_replayed_and_others_are_named(self):
         replay = self.replay([node("a"), pod("web", nodeName="a"), pod("job", nodeName="a", schedulerName="batch")])
         both = self.config({"schedulerName": "default-scheduler"}, {"schedulerName": "batch"})
-        self.assertEqual(self.nodes(replay, "--config", both), {"web": "a", "job": "a"})
-        self.assertIn('1 pod of the scheduler "batch"', " ".join(self.diff(replay, "--config", self.config({}))["notTested"]))
+        self.assertEqual(self.nodes(replay, "--scheduler-config", both), {"web": "a", "job": "a"})
+        self.assertIn('1 pod of the scheduler "batch"', " ".join(self.diff(replay, "--scheduler-config", self.config({}))["notTested"]))
 
     def test_limit_ranges_old_disks_and_a_resize_count(self):
         disk = [{"name": "data", "rbd": {"monitors": ["ceph"], "image": "one"}}]
@@ -81,9 +81,9 @@ class WhatDecides(Case):
         config = self.config({"schedulerName": "acme",
                               "pluginConfig": [{"name": "NodeAffinity", "args": {"addedAffinity": affinity}}]})
         objects = [node("other", "64"), chosen, pod("fits", schedulerName="acme"), pod("large", "3", schedulerName="acme")]
-        kubeloop("import", self.dump(objects), "-o", self.folder / "out", "--redact", "--config", config)
+        kubeloop("import", self.dump(objects), "--out", self.folder / "out", "--redact", "--scheduler-config", config)
         self.assertNotIn("acme", "".join(path.read_text() for path in (self.folder / "out").iterdir()))
-        found = self.nodes(self.folder / "out/replay.yaml", "--config", self.folder / "out/config.yaml")
+        found = self.nodes(self.folder / "out/replay.yaml", "--scheduler-config", self.folder / "out/config.yaml")
         self.assertEqual(sorted(map(bool, found.values())), [False, True])
 
     def test_redacted_images_can_be_pulled(self):
@@ -106,12 +106,12 @@ class Watch(Case):
                                       "deletionGracePeriodSeconds": 0}}
         events = [{"type": "ADDED", "object": first}, {"type": "ADDED", "object": second},
                   {"type": "DELETED", "object": gone}]
-        replay = self.replay([node("a")], self.write("pods.json", "\n".join(map(json.dumps, events))), "--watch")
+        replay = self.replay([node("a")], self.write("pods.json", "\n".join(map(json.dumps, events))), "--watch-events")
         self.assertEqual(self.nodes(replay), {"first": "a", "second": "a"})
-        outcome = self.diff(replay, "--config", self.config({}))["outcomes"]["a"]
+        outcome = self.diff(replay, "--scheduler-config", self.config({}))["outcomes"]["a"]
         self.assertEqual((outcome["pending"], outcome["wait"]), (0, 540))
         kubeloop("run", replay, "--twice")
-        self.assertIn("--watch-events", kubeloop("import", self.folder / "pods.json", "-o", self.folder / "x", codes=(1,)))
+        self.assertIn("--watch-events", kubeloop("import", self.folder / "pods.json", "--out", self.folder / "x", codes=(1,)))
 
 
 if __name__ == "__main__":

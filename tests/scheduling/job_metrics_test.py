@@ -162,7 +162,7 @@ class Gangs(Case):
     def test_a_gang_below_its_minimum_is_placed_in_part_and_strands_its_gpus(self):
         for minimum, expected in ((2, (0, 0, 100)), (3, (1, 16, 0))):
             replay = self.replay([*self.NODES, *pod_group(minimum), *map(member, range(3))])
-            found = self.diff(replay, "--config", self.config({}))["outcomes"]["b"]
+            found = self.diff(replay, "--scheduler-config", self.config({}))["outcomes"]["b"]
             self.assertEqual((found["partial-groups"], found["stranded-gpus"], found["gpu"]), expected)
         # An earlier release has not counted these GPUs, which must not look like a change.
         earlier = json.loads(kubeloop("sched", "record", replay))

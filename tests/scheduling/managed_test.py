@@ -328,7 +328,7 @@ class OtherSchedulers(Managed):
 
     def test_a_configured_profile_is_no_guess(self):
         self.objects = [node("a"), node("b"), *running(with_spec(deployment("web", 1, "3"), schedulerName="packer"), "a")]
-        self.assertEqual(self.verdict("--remove-node=a", "--config", self.config({"schedulerName": "packer"})), "pass")
+        self.assertEqual(self.verdict("--remove-node=a", "--scheduler-config", self.config({"schedulerName": "packer"})), "pass")
 
     def test_a_queue_and_a_gate(self):
         self.objects = [node("a")]

@@ -53,8 +53,8 @@ def mutants():
 class Mutants(Case):
     def golden(self, *command, scheduler=()):
         folder = self.folder / str(len(list(self.folder.iterdir())))
-        kubeloop(*command, "-o", folder)
-        kubeloop("sched", "record", folder / "replay.yaml", "-o", folder / "golden.json", *scheduler)
+        kubeloop(*command, "--out", folder)
+        kubeloop("sched", "record", folder / "replay.yaml", "--out", folder / "golden.json", *scheduler)
         return [folder / "golden.json", folder / "replay.yaml", "--lockstep"]
 
     def report(self, *words):
@@ -72,14 +72,14 @@ class Configurations(Mutants):
         self.assertGreaterEqual(len(list(mutants())), 60)
         for name, profile in mutants():
             with self.subTest(profile):
-                reports = (self.report(*cluster, "--config", self.config(profile)) for cluster in clusters)
+                reports = (self.report(*cluster, "--scheduler-config", self.config(profile)) for cluster in clusters)
                 self.assertEqual(any(report["runs"][0]["changed"] for report in reports), name not in EQUIVALENT)
 
     def test_the_small_example_catches_or_names_each(self):
         cluster = self.golden("import", CHECKOUT / "docs/examples/regression/dump.yaml")
         for name, profile in mutants():
             for sides in (cluster, cluster[1:], cluster[:2]):
-                self.assert_caught_or_named(name, self.report(*sides, "--config", self.config(profile)))
+                self.assert_caught_or_named(name, self.report(*sides, "--scheduler-config", self.config(profile)))
 
 
 @unittest.skipUnless("MUTANT_SCHEDULER" in os.environ, "needs the scheduler in Go, which .ci/nightly builds")

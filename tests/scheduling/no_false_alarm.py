@@ -32,13 +32,13 @@ def main(folder):
     parser.add_argument("--runs", type=int, default=30)
     options = parser.parse_args()
     if options.pod_groups:
-        kubeloop("import", write_list(folder / "dump.json", gangs()), options.pod_groups, "-o", folder)
+        kubeloop("import", write_list(folder / "dump.json", gangs()), options.pod_groups, "--out", folder)
     else:
-        kubeloop("sched", "generate", "--nodes=6", "-o", folder)
+        kubeloop("sched", "generate", "--nodes=6", "--out", folder)
     words = [folder / "replay.yaml", "--scheduler", options.command]
     for run in range(options.runs):
         if run % 10 == 0:
-            kubeloop("sched", "record", *words, "-o", folder / "golden.json")
+            kubeloop("sched", "record", *words, "--out", folder / "golden.json")
             steps = json.loads((folder / "golden.json").read_text())["runs"][0]["ownQueue"]
             assert any(step[1] == "binds" for step in steps) or (steps and not options.pod_groups), steps
         report = json.loads(kubeloop("sched", "diff", folder / "golden.json", *words, "--lockstep", "-o", "json"))["runs"][0]

@@ -54,7 +54,7 @@ class Case(unittest.TestCase):
         return clusters.write_list(self.folder / "dump.json", objects)
 
     def replay(self, objects, *options):
-        kubeloop("import", self.dump(objects), "-o", self.folder, *options)
+        kubeloop("import", self.dump(objects), "--out", self.folder, *options)
         return self.folder / "replay.yaml"
 
     def config(self, *profiles):

@@ -33,7 +33,7 @@ class Dumps(Case):
         packing = self.config({"plugins": {"score": {"disabled": [{"name": "*"}], "enabled": [{"name": "NodeResourcesFit"}]}},
                                "pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": {
                                    "type": "MostAllocated", "resources": [{"name": "cpu", "weight": 1}]}}}]})
-        outcomes = self.diff("--dump", self.dump(self.objects), "--config", packing, "--fail-if=same-node>+0", code=4)["outcomes"]
+        outcomes = self.diff("--dump", self.dump(self.objects), "--scheduler-config", packing, "--fail-if=same-node>+0", code=4)["outcomes"]
         names = ("same-node", "same-zone", "imbalance", "largest-cpu", "largest-memory")
         self.assertEqual([[outcomes[side][name] for name in names] for side in "ab"], [[2, 3, 12.5, 3, 16], [3, 3, 37.5, 4, 16]])
 
@@ -58,7 +58,7 @@ class Dumps(Case):
 class RunningCluster(Case):
     def up(self, cluster):
         self.enterContext(unittest.mock.patch.dict(os.environ, KUBELOOP_HOME=str(self.folder / "home"), KUBECONFIG=str(self.folder / "config")))
-        kubeloop("up", "--config", self.write("cluster.json", cluster), "--port", free_port())
+        kubeloop("up", "--cluster-config", self.write("cluster.json", cluster), "--port", free_port())
         self.addCleanup(kubeloop, "down")
 
     def kubectl(self, *words):

@@ -29,7 +29,7 @@ class Verdicts(Case):
             applied = [json.loads(workload["metadata"]["annotations"].pop("kubectl.kubernetes.io/last-applied-configuration"))
                        for workload in objects if workload["kind"] in ("Deployment", "StatefulSet", "DaemonSet")]
             release = write_list(self.folder / "release.json", applied)
-            self.assertIn("no pod has to move", kubeloop("whatif", self.dump(objects), "--apply", release, "--plays=1"))
+            self.assertIn("no pod has to move", kubeloop("whatif", self.dump(objects), "--apply", release, "--runs=1"))
 
     def test_each_verdict_is_the_real_one_or_depends_on_chance(self):
         counts = collections.Counter()

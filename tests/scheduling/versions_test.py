@@ -105,7 +105,7 @@ class Scheduler(Case):
                 ({"plugins": {"placementScore": {}}}, NEW, OLD, 'unknown field "profiles[0].plugins.placementScore"'),
                 ({"pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": shape}}]}, OLD, NEW,
                  "must be nil when type is not RequestedToCapacityRatio")):
-            words = (replay, "--config", self.config(profile))
+            words = (replay, "--scheduler-config", self.config(profile))
             self.assertEqual(self.nodes(*words, accepting), {"web": "a"})
             self.assertIn(why, kubeloop("sched", "record", *words, refusing, codes=(1,)))
 
@@ -135,7 +135,7 @@ class Imports(Case):
                          ["ResourceSlice objects that are left out because kubeloop rejects their spec.devices (1)"])
 
     def test_whatif_takes_it_too(self):
-        words = ("whatif", self.dump(unbalanced("v1.36.4")), "--add-nodes", "1:cpu=1,memory=1Mi", "--plays=1", "--all")
+        words = ("whatif", self.dump(unbalanced("v1.36.4")), "--add-nodes", "1:cpu=1,memory=1Mi", "--runs=1", "--all")
         self.assertIn("cache: Pending -> uneven", kubeloop(*words, codes=(4,)))  # the new node is too small
         older = kubeloop(*words, OLD, codes=(4,))
         self.assertIn("cache: Pending -> even", older)
@@ -233,7 +233,7 @@ class Diffs(Case):
             for sides in ([NEW], [OLD, NEW], [old, NEW]):
                 self.expect_move(self.diff(replay, *sides, *mode, code=4))
             self.expect_move(self.diff(new, replay, OLD, *mode, code=4), ("1.36", "1.35"), ("uneven", "even"))
-            for sides in ([new], [NEW, "--config", self.config({})]):
+            for sides in ([new], [NEW, "--scheduler-config", self.config({})]):
                 self.assertEqual(self.diff(replay, *sides, *mode)["kubernetesVersions"], {"a": "1.36", "b": "1.36"})
         self.assertIn("Kubernetes 1.35 in A, 1.36 in B", kubeloop("sched", "diff", replay, NEW, codes=(4,)))
 

@@ -40,8 +40,8 @@ class Asking(Case):
     has_all_runs = IS_THOROUGH  # of the command's 16
 
     def ask(self, *words, code=0):
-        if not self.has_all_runs and {"--plays=1", "--runs=1"}.isdisjoint(words):
-            words += ("--plays=3",)
+        if not self.has_all_runs and "--runs=1" not in words:
+            words += ("--runs=3",)
         answer = json.loads(kubeloop("whatif", self.dump(self.objects), *words, "-o", "json", codes=(code,)))
         self.assertEqual(answer["works"], code == 0)
         return answer, {one["pod"].split("/")[1]: one for one in answer["pods"]}
@@ -181,7 +181,7 @@ class AddedDevices(Asking):
     def add_node_for_learner(self, code):
         learner = deployment("learner", 1, "1")
         pod_spec(learner)["containers"][0]["resources"]["limits"] = {self.GPU: "1"}
-        return self.apply(learner, "--add-nodes=1", "--kubernetes-version=1.36", "--plays=1", code=code)
+        return self.apply(learner, "--add-nodes=1", "--kubernetes-version=1.36", "--runs=1", code=code)
 
     def test_a_daemon_holds_its_device_on_a_new_node_too(self):
         agent = pod("agent", nodeName="a", resourceClaims=[{"name": "card", "resourceClaimTemplateName": "card"}])
@@ -222,9 +222,9 @@ class Nodes(Asking):
         del proxy["spec"]["replicas"]
         pod_spec(proxy)["tolerations"] = [{"operator": "Exists"}]
         self.objects += running(proxy, "a", "b", "c")
-        self.ask("--remove-zone=west", "--plays=1")
+        self.ask("--remove-zone=west", "--runs=1")
         pod_spec(proxy)["containers"][0]["image"] = "nginx:2"
-        self.apply(proxy, "--remove-zone=west", "--plays=1")
+        self.apply(proxy, "--remove-zone=west", "--runs=1")
 
     def test_an_applied_job_replaces_an_evicted_pod(self):
         job = thing("batch/v1", "Job", "work", "default", spec={"template": {"spec": pod("work", "1m", restartPolicy="Never")["spec"]}})
@@ -238,24 +238,24 @@ class Nodes(Asking):
         for name in ("count/replicasets.apps", "count/deployments.apps"):
             for used, code in (("4", 0), ("5", 4)):
                 self.objects = [node("a"), quota(name, "5", used)]
-                self.assertIn(name, str(self.apply(deployment("new", 1, "1m"), "--plays=1", code=code)[0]["notTested"]))
+                self.assertIn(name, str(self.apply(deployment("new", 1, "1m"), "--runs=1", code=code)[0]["notTested"]))
         for hard, code in (("6", 0), ("5", 4)):
             release = [{**quota(name, hard, "0"), "status": {}}, deployment("new", 1, "1m")]
-            self.apply({"apiVersion": "v1", "kind": "List", "items": release}, "--plays=1", code=code)
+            self.apply({"apiVersion": "v1", "kind": "List", "items": release}, "--runs=1", code=code)
 
     def test_a_toleration_that_ends_is_awaited(self):
         web = deployment("web", 1, "3")
         pod_spec(web)["tolerations"] = [{"key": "soon", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 120}]
         tainted = {**node("b"), "spec": {"taints": [{"key": "soon", "effect": "NoExecute"}]}}
         self.objects = [node("a"), tainted, *running(web, "a")]
-        self.assertIn("without end", self.ask("--remove-node=a", "--plays=1", code=4)[0]["problems"][0])
+        self.assertIn("without end", self.ask("--remove-node=a", "--runs=1", code=4)[0]["problems"][0])
         self.objects = [node("a", cpu="64"), node("b"), *running(web, "b")]
-        self.assertEqual([one["to"] for one in self.apply(tainted, "--plays=1")[1].values()], ["a"])
+        self.assertEqual([one["to"] for one in self.apply(tainted, "--runs=1")[1].values()], ["a"])
 
     def test_a_budget_that_knows_of_an_unhealthy_pod_follows_a_scale_up(self):
         strict = {**budget("web", "web", maxUnavailable=0), "status": {"expectedPods": 2, "currentHealthy": 1}}
         self.objects = [node("a"), node("b"), *running(deployment("web", 2, "1m"), "a", "a"), strict]
-        self.apply(deployment("web", 5, "1m"), "--remove-node=a", "--plays=1", code=4)
+        self.apply(deployment("web", 5, "1m"), "--remove-node=a", "--runs=1", code=4)
 
     def test_a_budget_objects(self):
         self.objects.append(thing("policy/v1", "PodDisruptionBudget", "db", "default",

@@ -64,7 +64,7 @@ class Live(unittest.TestCase):
         self.home.kubectl("create", "rolebinding", "devs", "--role=reader", "--group=devs")
         self.home.kubectl("delete", "pod", "web", "--as=jane", "--as-group=devs", code=1)
         tab.wait_for(".s-gate[data-gate=authorization][data-state=refuses]")
-        self.assertEqual(tab.text("[data-route=why]"), self.home.kubeloop("why", "jane", "delete", "pods/web", "--group=devs", code=4))
+        self.assertEqual(tab.text("[data-route=why]"), self.home.kubeloop("why", "jane", "delete", "pods/web", "--as-group=devs", code=4))
         self.assertEqual(tab.layout_faults(), [])
         self.home.kubectl("create", "configmap", "mine", "--as=bob", code=1)
         tab.wait_for(".s-sentence", "does not let bob create a new ConfigMap")
