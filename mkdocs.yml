@@ -45,7 +45,7 @@ nav:
   - tutorials/prepare-for-an-exam.md
   - guides/learning.md
   - guides/quiz.md
-  - guides/kubernetes-io.md
+  - reference/kubernetes-io.md
   - guides/kubeadm.md
   - guides/labs.md
   - guides/killercoda.md
@@ -69,7 +69,7 @@ nav:
   - reference/yaml.md
   - guides/test-fixtures.md
   - reference/scope.md
-  - guides/alternatives.md
+  - reference/alternatives.md
   - reference/performance.md
   - reference/releases.md
   - reference/changelog.md
@@ -82,7 +82,7 @@ nav:
   - reference/lab-files.md
   - reference/lab-checks.md
   - reference/lab-testing.md
-  - guides/versions.md
+  - reference/versions.md
   - reference/compatibility.md
   - reference/differences.md
   - reference/conformance.md
@@ -103,6 +103,7 @@ nav:
   - reference/custom-schemas.md
   - reference/cel.md
   - reference/scheduler.md
+  - reference/autoscaler.md
   - reference/devices.md
   - reference/imported-fields.md
   - reference/whatif.md

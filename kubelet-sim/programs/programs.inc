@@ -1,4 +1,4 @@
-// All simulated programs, a row for each. program_table.cpp includes this file, and tools/programs_page.py makes
+// All simulated programs, a row for each. program_table.cpp includes this file, and cmake/manual/ makes
 // docs/reference/programs.md of it; the comments between the rows are its headings.
 //
 // PROGRAM(NAMES, COMMAND, NODE_PROGRAM, OPTIONS)

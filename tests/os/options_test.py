@@ -11,13 +11,13 @@ import tempfile
 import unittest
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(TESTS / "released"), str(TESTS / "tools"), str(TESTS.parent / "tools")]
+sys.path += [str(TESTS / "released"), str(TESTS / "tools")]
 import option_cases  # noqa: E402
-import programs_page  # noqa: E402
+import program_table  # noqa: E402
 import suite  # noqa: E402
 from home import Home  # noqa: E402
 
-SECTIONS = programs_page.sections()
+SECTIONS = program_table.sections()
 REGEX_PARTS = ["a", "b", ".", r"\d", r"\D", r"[\d.]", r"[^a\s]", "[a-c]", "(a|ab)", "(?:b|1)", "(?i:A)", "(?<n{}>b)"]
 REGEX_CONDITIONS = ["(?=b)", "(?!a)", "(?<=a)", "(?<!b1)", r"\b", "|", "$"]
 
@@ -72,9 +72,13 @@ def refusal_and_help(name):
 
 
 class Page(unittest.TestCase):
-    def test_is_current(self):
-        self.assertEqual((TESTS.parent / "docs/reference/programs.md").read_text(), programs_page.page(),
-                         "run: tools/programs_page.py > docs/reference/programs.md")
+    def test_has_each_program_with_its_options(self):
+        page = subprocess.run([os.environ["KUBELOOP"], "help", "programs"], capture_output=True, text=True, check=True)
+        for names, options in (row for rows in SECTIONS.values() for row in rows):
+            cells = [", ".join(f"`{program_table.as_typed(name)}`" for name in names),
+                     " ".join(option.text() for option in options if option.has_effect),
+                     " ".join(option.text() for option in options if not option.has_effect)]
+            self.assertIn("| " + " | ".join(cells) + " |", page.stdout.splitlines())
 
 
 class BesideGnu(unittest.TestCase):
@@ -130,7 +134,7 @@ class BesideGnu(unittest.TestCase):
             self.skipTest("chgrp needs root")
 
     def test_every_program_refuses_other_options_and_lists_its_own(self):
-        rows = [(programs_page.as_typed(name), options) for heading, rows in SECTIONS.items()
+        rows = [(program_table.as_typed(name), options) for heading, rows in SECTIONS.items()
                 for names, options in rows for name in names if "web servers" not in heading]  # nodes have none
         names = " ".join(name for name, _ in rows if " " not in name)
         self.ours(f"apt-get update; apt-get install -y $(for p in {names}; do type -P $p >/dev/null || echo $p; done)")

@@ -1,7 +1,10 @@
 """Tests the links and anchors of all Markdown pages, the lists of the manual's pages, and its generated pages."""
 import collections
+import pathlib
 import re
+import subprocess
 import sys
+import tempfile
 import unittest
 
 import suite
@@ -72,6 +75,39 @@ class ManualTest(unittest.TestCase):
     def test_the_generated_pages_are_current(self):
         for path, text in reference_pages.pages().items():
             self.assertTrue(path.read_text() == text, f"{path.name} is outdated; run tools/reference_pages.py")
+
+
+class CompletedPagesTest(unittest.TestCase):
+    """The pages into which the build puts tables from the code."""
+
+    @classmethod
+    def setUpClass(cls):
+        output = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        subprocess.run(["cmake", f"-DOUTPUT={output}", "-P", suite.ROOT / "cmake/manual/pages.cmake"], check=True)
+        cls.pages = {suite.ROOT / page.relative_to(output): page.read_text() for page in output.rglob("*.md")}
+
+    def test_every_page_with_a_marker_is_completed(self):
+        marked = {page for page in MANUAL if re.search(r"<!-- generated: \w+ -->$", page.read_text(), re.MULTILINE)}
+        self.assertEqual(set(self.pages), marked)
+        for page, text in self.pages.items():
+            self.assertNotRegex(text, "<!--|[\x01-\x03]", page.name)
+            self.assertEqual(list(broken_links(page, text)), [])
+
+    def test_rows_of_each_table(self):
+        for name, row in [
+            ("feature-gates", "| `APIServerTracing` | on | on |  | either value is accepted, without effect |\n"),
+            ("ignored-flags", "| all | `--permit-port-sharing` | `false` |\n"),
+            ("ignored-flags", "`--contention-profiling`"),
+            ("ignored-flags", "| plugins that can only be disabled | `AlwaysDeny`, "),
+            ("images", "| 5432 | as root, the capabilities `SETUID`, `SETGID`; `POSTGRES_PASSWORD` or "),
+            ("programs", "| `base64` | `-d,--decode` `-w,--wrap NUMBER` |  |\n"),
+            ("programs", "`[`, "),
+        ]:
+            self.assertTrue(row in self.pages[DOCS / f"reference/{name}.md"], f"{name} lacks {row}")
+
+    def test_the_changelog_begins_with_this_version(self):
+        version = re.search(r"set\(KUBELOOP_VERSION (.*)\)", (suite.ROOT / "cmake/version.cmake").read_text())[1]
+        self.assertEqual(re.search(r"^## (.*)", self.pages[DOCS / "reference/changelog.md"], re.MULTILINE)[1], version)
 
 
 if __name__ == "__main__":

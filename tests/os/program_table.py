@@ -1,42 +1,11 @@
-#!/usr/bin/env python3
-"""Prints docs/reference/programs.md: the simulated programs and their options, from the table that the programs use.
-
-usage: tools/programs_page.py > docs/reference/programs.md
-"""
+"""Reads the table of the simulated programs and their options, for options_test.py."""
 import itertools
 import pathlib
 import re
 import typing
 
-ROOT = pathlib.Path(__file__).resolve().parents[1]
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 STRINGS = r'(?:"[^"]*"\s*)+'
-HEAD = """# Simulated programs and their options
-
-<!-- Generated: tools/programs_page.py > docs/reference/programs.md -->
-
-A [container](containers.md) has one of these programs if its image has it.
-A [node](node-console.md) also has those under "On nodes".
-`PROGRAM --help` prints the same list. Any other option or value fails with exit code 2:
-
-```
-$ sort -M
-sort: the option -M is unknown or not simulated; 'sort --help' lists what kubeloop has
-```
-
-Long options cannot be abbreviated.
-The last column has options that change nothing in the simulation, such as colors, caches and defaults.
-"""
-OTHERS = """
-## Programs with a syntax of their own
-
-{}
-
-`find --help`, `kubectl --help` and `etcdctl --help` list what these take.
-On a node, so do `kubeadm --help` and `openssl help`.
-Where equal lines allow several shortest results, `diff` may print another one than GNU's.
-`dd` takes `if`, `of`, `bs`, `count`, `skip`, `seek`, `status` and the flags for appending and syncing.
-Servers and the programs of test images ignore the flags that they do not know.
-"""
 
 
 class Option(typing.NamedTuple):
@@ -89,21 +58,3 @@ def sections() -> dict[str, list[Row]]:
             names = [name for row in rows for name in row[1]]
             found.setdefault(heading, []).append((names, [option(word) for word in joined(text).split() if word != "+"]))
     return found
-
-
-def page() -> str:
-    text = HEAD
-    others = [name for heading, names, options in table_rows() for name in names
-              if not options and heading != "Not simulated"]
-    for heading, rows in sections().items():
-        text += f"\n## {heading}\n\n| program | options | accepted without effect |\n|---|---|---|\n"
-        for names, options in sorted(rows, key=lambda row: row[0]):
-            cells = [", ".join(f"`{as_typed(name)}`" for name in names),
-                     " ".join(one.text() for one in options if one.has_effect),
-                     " ".join(one.text() for one in options if not one.has_effect)]
-            text += "| " + " | ".join(cells) + " |\n"
-    return text + OTHERS.format(", ".join(f"`{name}`" for name in sorted(others)))
-
-
-if __name__ == "__main__":
-    print(page(), end="")
