@@ -1,6 +1,6 @@
 # The engine of the playground: bin/engine.wasm, and bin/engine.mjs, which loads it in a Worker or in Node.js.
 # docs/decisions/0020-the-playground.md explains the options.
-kubeloop_library(kubeloop_playground features/playground kubeloop_labs)
+kubeloop_library(kubeloop_playground features/playground kubeloop_features)
 kubeloop_embed(kubeloop_playground built_in "the labs, questions and scenarios" labs/* questions/* scenarios/*)
 
 # These matter less for speed than the API server and its libraries, and -Oz makes them a quarter smaller.
@@ -10,7 +10,7 @@ foreach(library os cel scheduler controller_manager kubelet_sim clusters scenari
 endforeach()
 
 add_executable(engine $<TARGET_OBJECTS:kubeloop_playground>)
-target_link_libraries(engine PRIVATE kubeloop_labs)
+target_link_libraries(engine PRIVATE kubeloop_features)
 # The linker takes the first copy of a template, which should be a fast one.
 foreach(library base http api apiserver)
   target_link_options(engine PRIVATE $<TARGET_OBJECTS:kubeloop_${library}>)

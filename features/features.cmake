@@ -6,6 +6,7 @@ kubeloop_library(kubeloop_web features/web kubeloop_scenario_runner)
 kubeloop_library(kubeloop_manifests features/manifests kubeloop_web kubeloop_static_pods)
 kubeloop_library(kubeloop_scheduling features/scheduling kubeloop_manifests)
 kubeloop_library(kubeloop_labs features/labs kubeloop_scheduling)
+kubeloop_library(kubeloop_features features/register.cpp kubeloop_labs)
 
 embed_tables(kubeloop_toolbox features/toolbox/console/*.files features/toolbox/console/node_files.hpp
              kubeloop::kubelet_sim EmbeddedNodeFiles embedded_node_files)
@@ -25,4 +26,5 @@ endif()
 kubeloop_library(kubeloop_operators features/operators kubeloop_scenario_runner kubeloop_static_pods)
 set(features toolbox web manifests scheduling labs operators)
 list(TRANSFORM features REPLACE "(.+)" "features/\\1/commands" OUTPUT_VARIABLE command_directories)
-kubeloop_library(kubeloop_feature_commands "${command_directories}" kubeloop_cli kubeloop_labs kubeloop_operators)
+kubeloop_library(kubeloop_feature_commands "${command_directories};features/register_commands.cpp" kubeloop_cli
+                 kubeloop_features kubeloop_operators)

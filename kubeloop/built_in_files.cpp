@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "clusters/launcher/cluster_directory.hpp"
-#include "features/labs/attempt.hpp"
+#include "kubeloop/command_features.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -25,7 +25,7 @@ void remove_unused_folders(std::string_view prefix, const std::string& newest) {
   namespace fs = std::filesystem;
   std::error_code error;
   const fs::path state = simulator::clusters_root();
-  if (!lab::attempt_names().empty() || fs::exists(state / "exam.json", error)) return;
+  if (const auto& labs = command_features().labs; labs && labs->is_any_under_way()) return;
   const auto now = fs::last_write_time(newest, error);
   if (error) return;
   for (const auto& entry : fs::directory_iterator(state, error)) {

@@ -8,7 +8,7 @@
 #include "clusters/flow/flow_record.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
-#include "features/labs/attempt.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "libs/base/cancellable.hpp"
 
@@ -48,8 +48,9 @@ ClusterChoice choose_cluster(const std::vector<std::string>& clusters, const std
 }
 
 std::string default_cluster() {
-  const std::string attempt = lab::attempt_in_environment();
-  return lab::is_attempt(attempt) ? attempt : kDefaultCluster;
+  const auto& labs = command_features().labs;
+  const std::string attempt = labs ? labs->cluster_in_environment() : "";
+  return is_lab_cluster(attempt) ? attempt : kDefaultCluster;
 }
 
 std::string cluster_to_ask() {

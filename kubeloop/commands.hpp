@@ -1,4 +1,4 @@
-// The commands of `kubeloop`: each takes its options and returns the exit code (manual.cpp lists them). Data goes to
+// The core's commands: each takes its options and returns the exit code (manual.cpp lists them). Data goes to
 // stdout, everything else to stderr. Where a command has the `name` of a cluster, main() has filled it in.
 #pragma once
 #include <cstdint>
@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "clusters/launcher/store_options.hpp"
-#include "features/manifests/options.hpp"
 #include "libs/base/command_line.hpp"
+#include "scenario-runner/language/manifest_options.hpp"
 #include "scenario-runner/views/questions/why.hpp"
 #include "scheduler/explain/question.hpp"
 
@@ -139,8 +139,6 @@ struct RunCommand {
   PageOptions page;
 };
 int run_run(const RunCommand& command);
-// run/each_write.cpp: --fault-each-write and --fault-at.
-void define_each_write(CommandLine& command, RunCommand& run);
 // `selector` is a label selector; "" lists all.
 int list_scenarios(const std::string& selector, bool is_json);
 
@@ -158,65 +156,6 @@ struct DumpSource {
 
   [[nodiscard]] bool is_given() const { return !paths.empty() || !context.empty(); }
 };
-
-struct ImportCommand {
-  DumpSource source;
-  std::string folder = "imported";
-  bool redacts = false, follows_watch = false;
-  std::vector<std::string> configs, kept_annotations;
-  std::optional<KubernetesRelease> release;  // absent: that of the dump
-  std::string output = "text";
-};
-int run_import(const ImportCommand& command);
-
-struct GenerateCommand {
-  std::string folder = "generated";
-  std::uint64_t seed = 1;
-  int nodes = 24, pods = 0;
-  int jobs = 0;            // if there are any, they take the place of the pods
-  std::string job_system;  // --for
-  std::optional<KubernetesRelease> release;
-};
-int run_sched_generate(const GenerateCommand& command);
-
-struct SchedCommand {
-  GenerateCommand generate;
-  RunCommand selection;  // its files, selector, settings and seed
-  DumpSource source;     // its replay is one more scenario
-  std::vector<std::string> schedulers, scheduler_names;
-  Duration scheduler_timeout = std::chrono::seconds(30);
-  int own_queue = 20;
-  int runs = 2;  // of a program, to see whether it repeats its decisions
-  // record
-  std::string file = "-", config, against;
-  std::optional<KubernetesRelease> release;
-  // diff
-  std::vector<std::string> configs, builds, kubernetes_versions, reports, limits;
-  std::string format = "text", shrunk;
-  bool lists_all = false, is_lockstep = false;
-};
-// Both return 4 when a scenario fails or tests nothing; diff also when the two sides differ.
-int run_sched_record(SchedCommand command);
-int run_sched_diff(SchedCommand command);
-
-struct WhatIfCommand {
-  std::string removal, namespace_;
-  bool tries_each_node = false, tries_each_zone = false, shows_page = false;
-  int plays = 0, workers = 0;
-  PageOptions page;
-  DumpSource source;
-  std::vector<std::string> removed_nodes, removed_zones, additions, manifests, limits, reports;
-  bool wants_fewest_nodes = false, lists_all = false, autoscales = false;
-  std::string upgraded_nodes;  // a label selector, or the name of a pool
-  int surge = 0;
-  std::string shard, pools_file, config, output = "text";
-  std::string accepted_file;
-  bool updates_accepted = false;
-  std::vector<std::string> words;  // of the command line, after the program's name
-  std::optional<KubernetesRelease> release;
-};
-// Returns 4 when a workload does not survive the change, or a drain does not finish.
-int run_what_if(WhatIfCommand command);
 
 struct LintCommand {
   std::vector<std::string> files;
@@ -289,15 +228,6 @@ int run_explain(const ExplainCommand& command);
 bool names_custom_resource(const std::string& cluster, const std::string& word);
 // Whether the argument of `capacity` is KIND/NAME of a workload. A file of that name has priority.
 bool counts_stored_workload(const ExplainCommand& command);
-int run_capacity_of_dump(const ExplainCommand& command);
-
-struct SshCommand {
-  std::string name;
-  std::string node;
-  std::vector<std::string> words;  // of the command; empty: a shell
-};
-// Returns the exit code of the command, or 255 when the node cannot be reached.
-int run_ssh(const SshCommand& command);
 
 struct LogsCommand {
   std::string name;
@@ -324,23 +254,5 @@ int run_version(const VersionCommand& command);
 
 // The directory of this program, from which the daemons are found.
 std::string program_folder();
-
-// The options of all verbs of `lab`, `exam` and `quiz` (lab_commands.hpp).
-struct LabCommand {
-  bool is_virtual = false, tries_mutants = false;
-  std::string id, folder, choice, track, domain, learner, only, output = "text";
-  std::string archive;           // to write
-  std::vector<std::string> ids;  // the labs of an exam
-  bool is_full = false;
-  std::vector<std::string> labs, reports;
-  std::optional<std::uint64_t> seed;
-  int number = 0, minutes = 0, tasks = 0, jobs = 4;  // minutes and tasks: 0 = the default of the exam
-  bool opens_shell = false, is_watching = false, is_for_all = false, is_static = false, is_verbose = false;
-  bool shows_coverage = false, declines_shell = false, omits_built_in = false, hides_solutions = false;
-  bool is_forced = false;
-  std::string objective;
-  std::vector<std::string> questions;        // directories
-  std::optional<KubernetesRelease> release;  // for the labs that name none
-};
 
 }  // namespace kubeloop::cli

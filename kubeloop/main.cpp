@@ -3,10 +3,8 @@
 #include <cstdio>
 #include <string_view>
 
-#include "features/labs/commands/exam_rules.hpp"
 #include "kubeloop/about/help_screens.hpp"
 #include "kubeloop/cluster_choice.hpp"
-#include "kubeloop/former_names.hpp"
 #include "kubeloop/habits.hpp"
 #include "kubeloop/options.hpp"
 #include "kubeloop/output_rules.hpp"
@@ -16,14 +14,17 @@
 #include "libs/base/text.hpp"
 #include "scenario-runner/views/questions/workload.hpp"
 
+#ifdef KUBELOOP_FEATURES
+#include "features/register.hpp"
+#endif
+
 namespace kubeloop::cli {
 namespace {
 
 // Gives the commands that need only an API server theirs.
 Result<void> resolve_server(const CommandLine& line, Commands& commands) {
   for (const auto& [word, name] : {std::pair("flow", &commands.flow.name), std::pair("why", &commands.why.name),
-                                   std::pair("explain", &commands.explain.name), std::pair("ui", &commands.ui.name),
-                                   std::pair("fault", &commands.fault.name)}) {
+                                   std::pair("explain", &commands.explain.name)}) {
     if (!line.has_command(word)) continue;
     const auto server = server_to_ask(line, *name);
     if (!server) return failure(server.error());
@@ -128,26 +129,15 @@ int run_chosen_command(const CommandLine& line, Commands& commands) {
   if (line.has_command("reach")) return unless_in_exam(run_reach, asking(commands.reach));
   if (line.has_command("why")) return unless_in_exam(run_why, commands.why);
   if (line.has_command("explain")) return explain_typed_object(commands.explain, typed_object);
-  if (commands.explain.source.is_given()) return run_capacity_of_dump(commands.explain);
+  if (commands.explain.source.is_given()) return command_features().dump_capacity.value().run(commands.explain);
   if (line.has_command("capacity")) return unless_in_exam(run_explain, asking(commands.explain));
-  if (line.has_command("ssh")) return run_ssh(asking(commands.ssh));
   if (line.has_command("logs")) return run_logs(asking(commands.logs));
   if (line.has_command("export logs")) return unless_in_exam(run_export_logs, asking(commands.export_logs));
   if (line.has_command("flow")) return unless_in_exam(run_flow, commands.flow);
-  if (line.has_command("lab") || line.has_command("exam") || line.has_command("quiz"))
-    return run_lab_command(line, commands.lab);
   if (line.has_command("balance")) return run_balance(commands.balance);
-  if (line.has_command("envtest")) return run_envtest(commands.envtest);
-  if (line.has_command("fault")) return unless_in_exam(run_fault, commands.fault);
   if (line.has_command("run")) return refuses_in_exam(commands.run.on) ? 1 : run_run(commands.run);
-  if (line.has_command("ui")) return run_ui(commands.ui);
   if (line.has_command("copy")) return run_copy(commands.copy);
   if (line.has_command("lint")) return run_lint(commands.lint);
-  if (line.has_command("import")) return run_import(commands.import);
-  if (line.has_command("sched record")) return run_sched_record(commands.sched);
-  if (line.has_command("sched generate")) return run_sched_generate(commands.sched.generate);
-  if (line.has_command("sched diff")) return run_sched_diff(commands.sched);
-  if (line.has_command("whatif")) return run_what_if(commands.what_if);
   if (line.has_command("completion")) return run_completion(commands.completion);
   if (line.has_command("version")) return run_version(commands.version);
   return run_help(line.describe(), commands.help);
@@ -169,8 +159,7 @@ int parse_and_run(int argc, char** argv) {
   CommandLine line = define_commands(commands);
   const auto own = without_kubectl_command({argv + std::min(argc, 1), argv + argc}, commands.run.manifests.kubectl);
   const CommandHelp program = line.describe();
-  const Respelled respelled = with_present_names(program, own);
-  auto arguments = with_own_spellings(program, respelled.arguments);
+  auto arguments = with_own_spellings(program, own);
   if (const auto pointer = pointer_for_foreign_command(arguments); !pointer.empty()) return line.refuse(pointer);
   if (const auto screen = help_screen_for(program, arguments)) return print_help_screen(*screen);
   // The parser must not see the command of `ssh`: it would read "[ -f x ]" as a list.
@@ -184,11 +173,11 @@ int parse_and_run(int argc, char** argv) {
     if (*code != 0) report_wrong_usage(arguments);
     return *code;
   }
-  if (dashes != end) commands.ssh.words.insert(commands.ssh.words.end(), dashes + 1, end);
-  commands.what_if.words = arguments;
   choose_output_rules(line, commands, arguments);
-  for (const auto& warning : respelled.warnings) Terminal().line("warning: " + warning);
   if (line.has_command("run")) hide_literals_of_secret({argv, argv + argc});
+  for (const CommandRunner& run : commands.of_features) {
+    if (const auto code = run(line, arguments)) return *code;
+  }
   return run_chosen_command(line, commands);
 }
 
@@ -197,7 +186,12 @@ int parse_and_run(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   using namespace kubeloop::cli;
-  if (const auto code = run_stand_in(argc, argv)) return *code;
+#ifdef KUBELOOP_FEATURES
+  kubeloop::register_features_and_commands();
+#endif
+  if (const auto run = command_features().run_under_other_name) {
+    if (const auto code = run(argc, argv)) return *code;
+  }
   guard_standard_streams();
   return exit_code_after_output(parse_and_run(argc, argv));
 }

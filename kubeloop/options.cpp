@@ -1,5 +1,7 @@
-// Defines the options of every command, with the checks of their values.
+// Defines the options of the core's commands, with the checks of their values.
 #include "kubeloop/options.hpp"
+
+#include <fmt/format.h>
 
 #include "apiserver/faults/fault.hpp"
 #include "clusters/launcher/cluster_up.hpp"
@@ -12,6 +14,7 @@
 #include "libs/base/text.hpp"
 #include "libs/base/version.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
+#include "scenario-runner/sweep/shard.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -171,33 +174,6 @@ void define_virtual_time(CommandLine& command, RunCommand& run) {
       .named("WORDS");
 }
 
-void define_manifest_options(CommandLine& command, ManifestOptions& options) {
-  command.add("--then", options.next, "then apply this updated version; may be repeated").named("PATH").repeatable();
-  command.add("-f,--values", options.values, "charts: a file of values; may be repeated").named("FILE").repeatable();
-  auto nodes = command.add("--nodes", options.nodes, "number of nodes for manifests (default: 3)").in_range(0, 5000);
-  command.begin_group("Run manifests and charts");
-  command.add("-n,--namespace", options.namespace_, "the namespace for objects that do not specify one").named("NAME");
-  command.add("--release-name", options.release_name, "charts: the name of the release").named("NAME");
-  command.add("--deployed-by", options.deployed_by, "follow the rules of kubectl, helm3, helm4, flux or argocd")
-      .named("TOOL");
-  command.add("--stdin-filename", options.stdin_filename, "the file, chart or kustomization that a pipe comes from")
-      .named("PATH");
-  command.add("--cluster-config", options.cluster_file, "a file that describes the nodes, as for `up`").excludes(nodes);
-  command.add("--exclude", options.excluded, "in a repository: leave out this path or pattern; may be repeated")
-      .named("PATH")
-      .repeatable();
-  command.add("--helm-option", options.helm_options, "an option for `helm template`: --helm-option=--set-string=tag=1")
-      .named("OPTION")
-      .repeatable();
-  command.add("--kustomize-option", options.kustomize_options, "likewise for `kubectl kustomize`: --enable-helm")
-      .named("OPTION")
-      .repeatable();
-  command.add("--image", options.images, "assume that this image exists; may be repeated").named("IMAGE").repeatable();
-  command.add("--project", options.project_file, "read this file instead of ./.kubeloop.yaml").named("FILE");
-  command.add("--declare", options.declares, "add what the manifests need of their cluster to .kubeloop.yaml");
-  command.add("--save", options.save_to, "save the run as a scenario, to edit it").named("FILE");
-}
-
 void define_run(CommandLine& line, RunCommand& run) {
   auto command =
       line.add_command("run", "run your manifests or a scenario on a new cluster, and show what happens and why");
@@ -213,14 +189,16 @@ void define_run(CommandLine& line, RunCommand& run) {
   auto files = define_selection(
       command, run, "manifests (files, directories, charts, kustomizations, - for stdin), or scenarios: ");
   command.add("--list", run.lists_built_in, "list the built-in scenarios").excludes(files);
-  command.add("--ui", run.shows_page, "show the run in the web UI, in virtual time if the scenario allows it");
+  const CommandFeatures& features = command_features();
+  if (features.pages)
+    command.add("--ui", run.shows_page, "show the run in the web UI, in virtual time if the scenario allows it");
   command.add_counter("-v,--verbose", run.verbosity, "tell each step; -vv adds kubectl, etcd, CRI, CNI and kube-proxy");
   command.add("--time", run.time, "real: separate processes; virtual: a simulated clock, fast and repeatable")
       .one_of({"real", "virtual"});
   add_output_option(command, run.output);
-  define_manifest_options(command, run.manifests);
+  if (features.manifests) features.manifests->define_options(command, run.manifests);
   define_virtual_time(command, run);
-  define_each_write(command, run);
+  if (features.each_write) features.each_write->define_options(command, run);
   command.begin_group("Choose the cluster");
   command.add("--store", run.store.store, "keep the objects in etcd").one_of({"etcd"});
   add_etcd_options(command, run.store);
@@ -234,10 +212,10 @@ void define_run(CommandLine& line, RunCommand& run) {
       .excludes(on);
   command.begin_group("Report the result");
   command.add("--fail-on-warnings", run.fails_on_warnings, "exit with code 4 if the diagnosis has a warning");
-  add_report_option(command, run.reports);
+  add_report_option(command, run.reports, run_report_formats());
   command.add("--raw", run.is_raw,
               "show every write and its cause instead of the story; -v adds the stages of requests");
-  add_page_options(command, run.page);
+  if (features.pages) features.pages->define_options(command, run.page);
 }
 
 void define_lint(CommandLine& line, LintCommand& lint) {
@@ -272,15 +250,6 @@ void define_image(CommandLine& line, ImageCommand& image) {
   load.add("IMAGE", image.images, "the image name, as in the pod spec").required().named("IMAGE...");
   load.add("--node", image.nodes, "only this node (default: all that exist now)").named("NODE").repeatable();
   add_asked_cluster(load, image.name);
-}
-
-void define_ssh(CommandLine& line, SshCommand& ssh) {
-  auto command = line.add_command("ssh", "open a shell on a simulated node, with systemctl, journalctl and crictl");
-  command.set_examples("kubeloop ssh node-1 -- systemctl status kubelet");
-  command.add("NODE", ssh.node, "name of the node").required();
-  command.add("COMMAND", ssh.words, "after --: run this instead of a shell, and exit with its code")
-      .named("COMMAND...");
-  add_asked_cluster(command, ssh.name);
 }
 
 std::string check_daemon(const std::string& text) {
@@ -351,6 +320,12 @@ void define_cluster_commands(CommandLine& line, Commands& commands) {
   add_output_option(repair, commands.repair.output);
 }
 
+void define_feature_commands(CommandLine& line, std::string_view after, Commands& commands) {
+  for (const FeatureCommands& entry : command_features().commands) {
+    if (entry.follows == after) commands.of_features.push_back(entry.define(line));
+  }
+}
+
 void define_help_and_version(CommandLine& line, Commands& commands) {
   auto help = line.add_command("help", "show the help of a command, or a page of the manual");
   help.set_examples(
@@ -384,6 +359,16 @@ CommandOption define_selection(CommandLine& command, RunCommand& run, const std:
   return files;
 }
 
+void add_shard_option(CommandLine& command, std::string& shard, const std::string& items) {
+  const auto check = [](const std::string& text) {
+    return simulator::parse_shard(text)
+               ? ""
+               : fmt::format("write it like 2/5: the second of five parts, at most {}", simulator::kMaxShards);
+  };
+  command.add("--shard", shard, "take only this part of the " + items + ", for one job of a CI matrix")
+      .checked(check, "I/N");
+}
+
 void add_output_option(CommandLine& command, std::string& output) {
   command.add("-o,--output", output, "output format").one_of({"text", "json"}).shows_default();
 }
@@ -397,7 +382,7 @@ CommandLine define_commands(Commands& commands) {
   line.set_guess([](const auto& word, const auto& known) { return simulator::did_you_mean(word, known); });
   line.begin_group("See what happens");
   define_run(line, commands.run);
-  define_ui(line, commands.ui);
+  define_feature_commands(line, "run", commands);
   define_copy(line, commands.copy);
   define_lint(line, commands.lint);
   line.begin_group("Run a cluster");
@@ -409,14 +394,7 @@ CommandLine define_commands(Commands& commands) {
   define_check(line, commands.check);
   define_logs(line, commands.logs);
   define_export(line, commands.export_logs);
-  define_ssh(line, commands.ssh);
-  line.begin_group("Learn and teach");
-  define_lab_commands(line, commands.lab);
-  line.begin_group("Test an operator");
-  define_envtest(line, commands.envtest);
-  define_fault(line, commands.fault);
-  line.begin_group("Test scheduling");
-  define_scheduling_commands(line, commands);
+  define_feature_commands(line, "export", commands);
   line.begin_group("About kubeloop");
   define_help_and_version(line, commands);
   define_completion(line, commands.completion);

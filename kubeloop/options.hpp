@@ -1,18 +1,15 @@
-// The options of all commands, defined in one place, and the shell completion that is derived from them. The script
-// that `kubeloop completion SHELL` prints calls the program with the hidden first word `__complete` and gets the
-// candidates for the word at the cursor.
-// `--help` shows the options that a command adds before its first begin_group(), and `--help-all` the others. An option
-// has one name here; its earlier names are in former_names.cpp.
+// The options of the core's commands, and the shell completion that is derived from the options of all. The script that
+// `kubeloop completion SHELL` prints calls the program with the hidden first word `__complete` and gets the candidates
+// for the word at the cursor.
+// `--help` shows the options that a command adds before its first begin_group(), and `--help-all` the others.
 #pragma once
 #include <functional>
 #include <string>
 #include <vector>
 
-#include "features/operators/commands/envtest.hpp"
-#include "features/operators/commands/fault.hpp"
-#include "features/web/commands/ui.hpp"
 #include "kubeloop/cluster/balance.hpp"
 #include "kubeloop/cluster/snapshot.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/inspect/export_logs.hpp"
 #include "libs/base/command_line.hpp"
@@ -29,15 +26,8 @@ struct Commands {
   SnapshotCommand snapshot;
   RepairCommand repair;
   BalanceCommand balance;
-  EnvtestCommand envtest;
-  FaultCommand fault;
-  LabCommand lab;
   RunCommand run;
-  UiCommand ui;
   CopyCommand copy;
-  ImportCommand import;
-  SchedCommand sched;
-  WhatIfCommand what_if;
   LintCommand lint;
   CheckCommand check;
   FlowCommand flow;
@@ -45,12 +35,12 @@ struct Commands {
   ReachCommand reach;
   WhyCommand why;
   ExplainCommand explain;
-  SshCommand ssh;
   LogsCommand logs;
   ExportLogsCommand export_logs;
   CompletionCommand completion;
   HelpCommand help;
   VersionCommand version;
+  std::vector<CommandRunner> of_features;
 };
 
 // The result writes the parsed values into `commands`, which must outlive it.
@@ -70,16 +60,8 @@ CommandOption define_selection(CommandLine& command, RunCommand& run, const std:
 // question_options.cpp: explain, why, reach and capacity.
 void define_questions(CommandLine& line, Commands& commands);
 
-// scheduling_options.cpp: import, sched and whatif.
-// `use` begins their help: "count in".
-void add_dump_options(CommandLine& command, DumpSource& source, const std::string& use);
+// Adds --shard. `items` is what it divides: "seeds".
 void add_shard_option(CommandLine& command, std::string& shard, const std::string& items);
-void define_scheduling_commands(CommandLine& line, Commands& commands);
-
-// lab_options.cpp. `line` must have parsed a verb of `lab`, `exam` or `quiz` before it is run.
-void define_lab_commands(CommandLine& line, LabCommand& command);
-int run_lab_command(const CommandLine& line, const LabCommand& command);
-std::vector<std::string> lab_ids();
 
 inline constexpr const char* kCompleteWord = "__complete";
 

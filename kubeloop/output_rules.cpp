@@ -2,7 +2,7 @@
 #include "kubeloop/output_rules.hpp"
 
 #include <algorithm>
-#include <span>
+#include <iterator>
 
 #include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/standard_streams.hpp"
@@ -10,15 +10,19 @@
 namespace kubeloop::cli {
 namespace {
 
-// They print a file, or the output of another program. Only they may print what looks like a workflow command.
-constexpr const char* kVerbatimCommands[] = {"ssh", "help", "completion", "lab solution"};
-// A line break would change what they print. `help` fits its pages itself.
-constexpr const char* kCommandsOfData[] = {"ssh",     "help", "completion",  "lab solution", "kubeconfig",
-                                           "envtest", "logs", "sched record"};
-// They print their result and end. A command that shows something live, or reads the terminal, cannot have a pager.
-constexpr const char* kPagedCommands[] = {"help",     "explain",     "lint",        "logs",          "flow",
-                                          "lab list", "lab results", "lab play",    "exam standing", "exam finish",
-                                          "whatif",   "sched diff",  "quiz status", "quiz play"};
+// The rule of the chosen command. `help` fits its pages itself.
+OutputRule output_rule_of(const CommandLine& line) {
+  std::vector<OutputRule> rules = {{.command = "help", .is_verbatim = true, .is_data = true, .is_paged = true},
+                                   {.command = "completion", .is_verbatim = true, .is_data = true},
+                                   {.command = "kubeconfig", .is_data = true},
+                                   {.command = "logs", .is_data = true, .is_paged = true},
+                                   {.command = "explain", .is_paged = true},
+                                   {.command = "lint", .is_paged = true},
+                                   {.command = "flow", .is_paged = true}};
+  std::ranges::copy(command_features().output_rules, std::back_inserter(rules));
+  const auto found = std::ranges::find_if(rules, [&line](const auto& rule) { return line.has_command(rule.command); });
+  return found == rules.end() ? OutputRule() : *found;
+}
 
 // Whether -o or --output names a format for programs.
 bool asks_for_data(const std::vector<std::string>& arguments) {
@@ -35,16 +39,14 @@ bool asks_for_data(const std::vector<std::string>& arguments) {
 }  // namespace
 
 void choose_output_rules(const CommandLine& line, const Commands& commands, const std::vector<std::string>& arguments) {
-  const auto is_among = [&line](std::span<const char* const> names) {
-    return std::ranges::any_of(names, [&line](const char* name) { return line.has_command(name); });
-  };
-  if (is_among(kVerbatimCommands)) print_verbatim_from_now_on();
+  const OutputRule rule = output_rule_of(line);
+  if (rule.is_verbatim) print_verbatim_from_now_on();
   if (line.has_command("lint")) hide_confidential_values(commands.lint.files);
   if (line.has_command("check")) hide_confidential_values({commands.check.file});
   if (asks_for_data(arguments) || line.has_option("--schema")) return;
-  if (!is_among(kCommandsOfData)) fit_stdout_from_now_on();
+  if (!rule.is_data) fit_stdout_from_now_on();
   const bool is_live = line.has_option("--follow") || line.has_option("--ui");
-  if ((is_among(kPagedCommands) && !is_live) || line.has_option("--list")) page_stdout_from_now_on();
+  if ((rule.is_paged && !is_live) || line.has_option("--list")) page_stdout_from_now_on();
 }
 
 }  // namespace kubeloop::cli

@@ -47,7 +47,7 @@ void define_capacity(CommandLine& line, ExplainCommand& command) {
       .shows_default();
   add_question_format(capacity, command.question.output);
   add_asked_cluster(capacity, command.name);
-  add_dump_options(capacity, command.source, "count in");
+  if (const auto& dumps = command_features().dump_capacity) dumps->define_options(capacity, command.source);
 }
 
 void define_reach(CommandLine& line, ReachCommand& reach) {

@@ -7,6 +7,7 @@ import re
 API = ["libs/base", "libs/http", "libs/api"]
 CLIENT = [*API, "libs/client", "libs/cel"]
 COMPONENTS = [*CLIENT, "libs/etcd", "libs/os", "apiserver", "scheduler", "controller-manager", "kubelet-sim"]
+FEATURES = ["toolbox", "web", "operators", "manifests", "scheduling", "labs"]
 CORE = [*COMPONENTS, "clusters", "scenario-runner", "kubeloop"]
 
 # Each library, and the others that it may include. None: all.
@@ -28,12 +29,13 @@ LAYERS: dict[str, list[str] | None] = {
     "kubeloop": CORE[:-1],
     "features/toolbox": CORE,
     "features/web": CORE,
-    "features/operators": [*CORE, "features/toolbox"],
+    "features/operators": [*CORE, "features/toolbox", "features/web"],
     "features/manifests": [*CORE, "features/toolbox", "features/web"],
     "features/scheduling": [*CORE, "features/toolbox", "features/web", "features/manifests"],
     "features/labs": [*CORE, "features/toolbox", "features/web", "features/manifests", "features/scheduling"],
     "features/playground": [*CORE, "features/toolbox", "features/web", "features/manifests", "features/scheduling",
-                            "features/labs"],
+                            "features/labs", "features"],
+    "features": [*CORE, *(f"features/{name}" for name in FEATURES)],  # its loose files, which name them all
     "tests": None,
 }
 

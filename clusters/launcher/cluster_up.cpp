@@ -22,7 +22,7 @@
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/program_launch.hpp"
 #include "clusters/spec/scaling_pools.hpp"
-#include "features/scheduling/import/import.hpp"
+#include "clusters/spec/start_state.hpp"
 #include "features/toolbox/control-plane/release_mark.hpp"
 
 namespace kubeloop::simulator {
@@ -108,7 +108,8 @@ class ClusterStarter {
     if (record.store == "memory") return failure(400, "BadRequest", "an imported cluster needs --store sqlite or etcd");
     const auto rescheduled = rescheduled_names(options_.state, scheduler_setup(options_.components));
     if (!rescheduled) return failure(rescheduled.error());
-    const auto start = load_start_state(options_.state, {.rescheduled = *rescheduled, .release = release_of(record)});
+    const auto start =
+        state_reader().load(options_.state, {.rescheduled = *rescheduled, .release = release_of(record)});
     if (!start) return failure(start.error());
     std::error_code ignored;  // writing will fail
     std::filesystem::create_directories(import_folder(), ignored);

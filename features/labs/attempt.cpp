@@ -236,7 +236,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situati
   DaemonLab cluster(host, attempt);
   if (ready) ready = co_await prepare_nodes(cluster);
   if (ready) ready = co_await begin_first_step(cluster);
-  if (ready && has_kubelets) ready = co_await save_daemon_nodes(host, directory);
+  if (ready && has_kubelets) ready = co_await save_daemon_nodes(host.env, host.context, directory);
   if (ready) ready = simulator::write_file(attempt.kubeconfig(), *config);  // last: now the attempt has begun
   if (ready) co_return sync_path(directory.path());
   co_await kill_daemons(host.env, *record);

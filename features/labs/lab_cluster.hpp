@@ -10,16 +10,12 @@
 #include "features/labs/attempt.hpp"
 #include "libs/http/transport.hpp"
 #include "scenario-runner/checks/ask_containers.hpp"
+#include "scenario-runner/checks/daemon_nodes.hpp"
 
 namespace kubeloop::lab {
 
-inline constexpr std::size_t kMaxNodeOutput = 1u << 20;  // bytes, of both streams together
-
-struct CommandCall {
-  std::vector<std::string> command;
-  std::string input;
-  Duration within{};
-};
+using simulator::CommandCall;
+using simulator::kMaxNodeOutput;
 
 // Between two gradings. After a change of an object the shortest applies; files and logs change without a write.
 struct GradingPauses {

@@ -3,8 +3,8 @@
 #include <functional>
 
 #include "clusters/launcher/process.hpp"
-#include "features/manifests/options.hpp"
 #include "libs/base/kubernetes_release.hpp"
+#include "scenario-runner/language/manifest_options.hpp"
 
 namespace kubeloop::simulator {
 

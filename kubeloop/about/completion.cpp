@@ -4,21 +4,19 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <nlohmann/json.hpp>
-#include <set>
 
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/spec/object_reference.hpp"
 #include "kubeloop/about/manual_pages.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/cluster_choice.hpp"
-#include "kubeloop/former_names.hpp"
 #include "kubeloop/habits.hpp"
 #include "kubeloop/results/reports.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
-#include "libs/api/codec/yaml.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/client/api_client.hpp"
@@ -37,13 +35,8 @@ struct SuggestedValues {
   std::string_view command_prefix, option, values;
 };
 constexpr SuggestedValues kSuggestedValues[] = {
-    {"kubeloop quiz", "--track", "kcna kcsa"},
-    {"kubeloop exam standing", "--track", "cka ckad cks kcna kcsa"},
-    {"kubeloop", "--track", "cka ckad cks kcna"},
     {"kubeloop run", "--store", "etcd"},
     {"kubeloop", "--fault-areas", "api component disk node watch"},
-    {"kubeloop", "--with", "controllers kubelets scheduler"},
-    {"kubeloop", "--fail-if", "cpu evictions memory nodes pending skew stranded-gpus wait"},
     {"kubeloop", "--subresource", "attach eviction exec log portforward proxy scale status token"},
     {"kubeloop why", "VERB", "create delete deletecollection get list patch update watch"},
 };
@@ -118,26 +111,6 @@ const OptionHelp* open_positional(const TypedLine& line) {
   return nullptr;
 }
 
-// The domains or the objectives of the built-in exams that fit the options so far.
-CompletionWords exam_topics(const TypedLine& line, bool wants_objectives) {
-  const std::string track = line.value_of("--track");
-  const std::string given_domain = line.value_of("--domain");
-  const auto file = std::ranges::find(built_in_files(), "labs/tracks.yaml", &BuiltInFile::path);
-  const auto documents = api::parse_yaml(file->text, file->path).value();
-  std::set<std::string> names;
-  for (const auto& exam : api::member_of(documents.front().value, "exams").items()) {
-    if (!track.empty() && exam.key() != track) continue;
-    for (const auto& domain : api::member_of(exam.value(), "domains").items()) {
-      if (!wants_objectives) {
-        names.insert(domain.key());
-      } else if (given_domain.empty() || given_domain == domain.key()) {
-        for (const auto& entry : api::member_of(domain.value(), "objectives").items()) names.insert(entry.key());
-      }
-    }
-  }
-  return {names.begin(), names.end()};
-}
-
 class Finder {
  public:
   Finder(const TypedLine& line, const std::string& prefix, const CompletionWords& clusters, const ObjectLookup& lookup)
@@ -174,14 +147,15 @@ class Finder {
     if (name == "COMPONENT" && prefix_.starts_with('k'))
       return {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet-sim"};
     if (name == "COMPONENT") return simulator::component_names(simulator::ControlPlane());
-    if (name == "ID") return lab_ids();
-    if (name == "--domain" || name == "--objective") return exam_topics(line_, name == "--objective");
     if (name == "SCENARIO") return built_in_scenario_names();
     if (name == "--selector") return built_in_scenario_labels();
     if (name == "--namespace") return objects("namespaces", "");
     if (name == "NODE" || name == "--node") return objects("nodes", "");
     if (name == "POD" || name == "--pod" || name == "OBJECT") return pods_or_others(name == "OBJECT");
     CompletionWords values = option.choices;
+    const OpenValue open{line_.command->path, name, [this](const std::string& other) { return line_.value_of(other); }};
+    for (const auto complete : command_features().completions)
+      std::ranges::move(complete(open), std::back_inserter(values));
     if (name == "--kubernetes-version") {
       for (const auto release : kReleases) values.push_back(release.text());
     }
@@ -263,7 +237,6 @@ Candidates find_candidates(const CompletionWords& words, const CompletionWords& 
   CompletionWords before = with_separate_values(joined);
   const std::string last = before.empty() ? "" : before.back();
   if (!before.empty()) before.pop_back();
-  before = with_present_names(program, before).arguments;
   // The words after `help` are those of a command.
   const bool is_help = !before.empty() && before.front() == "help";
   const TypedLine line = read_typed_line(program, std::span(before).subspan(is_help ? 1 : 0));

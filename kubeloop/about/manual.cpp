@@ -10,7 +10,6 @@
 #include "kubeloop/about/help_screens.hpp"
 #include "kubeloop/about/manual_pages.hpp"
 #include "kubeloop/command_runtime.hpp"
-#include "kubeloop/former_names.hpp"
 #include "kubeloop/options.hpp"
 #include "kubeloop/results/fitted_text.hpp"
 #include "kubeloop/results/screen.hpp"
@@ -222,7 +221,7 @@ int run_help(const CommandHelp& program, const HelpCommand& command) {
     fmt::print("{}", command.wants_man_page ? man_page(program) : markdown_page(program));
     return 0;
   }
-  const auto words = with_present_names(program, command.words).arguments;
+  const auto& words = command.words;
   const bool is_page = !words.empty() && (words[0] == "topics" || find_manual_file(words[0]) != nullptr);
   if (is_page && program.find(words[0]) == nullptr) return print_manual_topic(program, words);
   const CommandHelp* topic = &program;

@@ -6,11 +6,11 @@
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
-#include "features/labs/results/results.hpp"
 #include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/api/codec/yaml.hpp"
+#include "libs/base/text_table.hpp"
 
 namespace kubeloop::cli {
 
@@ -41,7 +41,7 @@ nlohmann::ordered_json cluster_json(const simulator::ClusterRecord& record) {
 int run_list(const ListCommand& command) {
   Terminal terminal;
   const std::string current = simulator::cluster_of_context(current_kubectl_context());
-  lab::Table table = {{"CURRENT", "NAME", "STATE", "NODES", "VERSION", "SERVER"}};
+  TextTable table = {{"CURRENT", "NAME", "STATE", "NODES", "VERSION", "SERVER"}};
   auto clusters = nlohmann::ordered_json::array();
   int code = 0;
   for (const auto& name : simulator::cluster_names()) {
@@ -58,7 +58,7 @@ int run_list(const ListCommand& command) {
   if (command.output == "json") {
     print_json({{"clusters", clusters}});
   } else if (!clusters.empty()) {
-    print_text(lab::to_text(table));
+    print_text(table_text(table));
   } else if (code == 0) {
     terminal.line("There is no cluster; `kubeloop up` starts one.");
   }

@@ -9,8 +9,8 @@
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/restore_journal.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
-#include "features/labs/attempt.hpp"
 #include "kubeloop/cluster/owner.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 
@@ -89,7 +89,7 @@ awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
   if (const std::string context = current_context_in(command.kubeconfig); context != old_context)
     terminal.line(context.empty() ? "There is no current context now"
                                   : "The current context is now \"" + context + "\"");
-  if (lab::is_attempt(command.name))
+  if (is_lab_cluster(command.name))
     terminal.line("This cluster belonged to a lab or an exam task, which starts from the beginning when you open it");
   if (record.plane.has_etcd && record.plane.etcd_members == 0) terminal.line("the keys in etcd are kept");
   if (!record.is_data_ours) terminal.line("the data in " + record.data_dir + " is kept");
@@ -102,8 +102,8 @@ awaitable<int> down_all(const Env& env, DownCommand command, Terminal& terminal)
   if (names.empty()) terminal.line("There is no cluster.");
   int code = 0;
   for (const auto& name : names) {
-    if (lab::is_attempt(name)) {
-      const char* ends = name.starts_with(lab::kExamPrefix) ? "exam finish" : "lab stop --all";
+    if (is_lab_cluster(name)) {
+      const char* ends = is_exam_cluster(name) ? "exam finish" : "lab stop --all";
       terminal.line(fmt::format("skipping {}; use `kubeloop {}` to delete it", name, ends));
       continue;
     }

@@ -7,7 +7,7 @@
 #include "clusters/launcher/cluster_snapshot.hpp"
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/restore_journal.hpp"
-#include "features/labs/attempt.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/options.hpp"
 #include "kubeloop/results/result_file.hpp"
@@ -30,13 +30,13 @@ awaitable<int> snapshot(const Env& env, boost::asio::io_context& context, Snapsh
   const ClusterDirectory directory = *ClusterDirectory::of(command.name);
   const auto lock = DirectoryLock::acquire(directory);
   if (!lock) co_return terminal.fail(lock.error());
-  if (lab::is_attempt(command.name))
+  if (is_lab_cluster(command.name))
     terminal.line("warning: a snapshot has no history, so a lab that checks its history has no grade after a restore");
   if (const auto problem = is_restore ? "" : find_disk_problem(*record); !problem.empty())
     terminal.line("warning: " + problem);
   const Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
   const SnapshotJob job = {env, context, directory, program_folder(), command.file, progress,
-                           lab::is_attempt(command.name)};
+                           is_lab_cluster(command.name)};
   auto work = is_restore ? restore_cluster(job) : save_cluster(job);
   const auto count = co_await std::move(work);
   if (!count) co_return terminal.fail(count.error());

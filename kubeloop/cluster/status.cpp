@@ -16,8 +16,7 @@
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/restore_journal.hpp"
 #include "clusters/spec/component_options.hpp"
-#include "features/labs/attempt.hpp"
-#include "kubeloop/cluster/kubeadm_upgrade.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "libs/base/printable.hpp"
@@ -164,11 +163,12 @@ nlohmann::ordered_json status_json(const ClusterRecord& record, const ClusterSta
 std::string find_data_problem(const ClusterDirectory& directory, const ClusterRecord& record) {
   if (RestoreJournal(record.data_dir).is_open())
     return "a `snapshot restore` has not finished; if it was interrupted, `kubeloop up` puts the previous data back";
-  const bool is_lab_unfinished = lab::is_attempt(record.name) && !path_exists(directory.file("kubeconfig"));
+  const bool is_lab_unfinished = is_lab_cluster(record.name) && !path_exists(directory.file("kubeconfig"));
   if (is_lab_unfinished || path_exists(directory.file(kUnfinishedMark)))
     return "its first start has not finished; if that was interrupted, `kubeloop up` completes it";
   const std::string problem = find_disk_problem(record);
-  return problem.empty() ? describe_unfinished_upgrade(record) : problem;
+  const auto& kubeadm = command_features().kubeadm;
+  return problem.empty() && kubeadm ? kubeadm->describe_unfinished(record) : problem;
 }
 
 awaitable<ClusterStatus> find_cluster_status(const Env& env, boost::asio::io_context& context, std::string cluster,

@@ -14,12 +14,12 @@
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/node_disks.hpp"
+#include "clusters/launcher/release_change.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
 #include "clusters/spec/component_options.hpp"
-#include "features/labs/attempt.hpp"
-#include "kubeloop/cluster/kubeadm_upgrade.hpp"
 #include "kubeloop/cluster/owner.hpp"
 #include "kubeloop/cluster_choice.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/run/run.hpp"
@@ -176,22 +176,6 @@ Result<void> tell_unsaved_files(const ClusterDirectory& directory, Terminal& ter
   return {};
 }
 
-// The cluster of a lab continues with its broken nodes. Its dead daemons start, which may be the solution.
-awaitable<Result<void>> resume_lab(const Env& env, boost::asio::io_context& context, ClusterDirectory directory,
-                                   UpOptions& options, Terminal& terminal) {
-  auto attempt = lab::load_attempt(directory.name());
-  if (!attempt) co_return Result<void>();
-  const auto record = directory.read();
-  const bool is_stopped = !attempt->has_begun() || (record && living_daemons(*record).empty());
-  const lab::Host host{env, context, program_folder()};
-  Result<void> done;
-  if (!attempt->has_begun()) done = co_await lab::begin_attempt(host, *attempt);
-  if (done) done = co_await lab::recover_attempt(host, *attempt);
-  options.may_be_broken = is_stopped || !attempt->is_kubeadm();
-  if (const std::string loss = lab::describe_loss(*attempt); !loss.empty()) terminal.line("warning: " + loss);
-  co_return done;
-}
-
 awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand command,
                   std::optional<Ownership> ownership, Terminal& terminal) {
   Instant began = env.clock.now();
@@ -208,8 +192,11 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
     if (!created) directory = std::unexpected(created.error());
   }
   if (!directory) co_return terminal.fail(directory.error());
-  const auto resumed = co_await resume_lab(env, context, *directory, options, terminal);
-  if (!resumed) co_return terminal.fail(resumed.error());
+  const CommandFeatures& features = command_features();
+  if (features.labs) {
+    const auto resumed = co_await features.labs->resume(env, context, command.name, options, terminal);
+    if (!resumed) co_return terminal.fail(resumed.error());
+  }
   auto lock = DirectoryLock::acquire(*directory);
   if (!lock) co_return terminal.fail(lock.error());
   auto files = kubeconfig_files(command.kubeconfig);
@@ -225,12 +212,12 @@ awaitable<int> up(const Env& env, boost::asio::io_context& context, UpCommand co
   if (auto owned = record_owner(*directory, ownership); !owned) co_return terminal.fail(owned.error());
   Progress progress = [&terminal](const std::string& text) { terminal.begin(text); };
   auto record = co_await start_cluster(env, context, *directory, options, progress);
-  const std::string unfinished = record ? describe_unfinished_upgrade(*record) : "";
+  const std::string unfinished = record && features.kubeadm ? features.kubeadm->describe_unfinished(*record) : "";
   if (!unfinished.empty() && !options.release) terminal.line("warning: " + unfinished);
-  if (record && record->is_kubeadm && options.release &&
+  if (record && features.kubeadm && record->is_kubeadm && options.release &&
       (!unfinished.empty() || *options.release != release_of(*record))) {
     const ClusterStart change{env, context, *directory, options, progress, false};
-    record = co_await change_release_with_kubeadm(change, *record);
+    record = co_await features.kubeadm->upgrade(change, *record);
   }
   if (!record) co_return terminal.fail(record.error());
   auto published = co_await publish_context(env, command, *directory, *record, *files, *current_context);

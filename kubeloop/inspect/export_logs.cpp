@@ -14,7 +14,6 @@
 #include "clusters/flow/flow_record.hpp"
 #include "clusters/flow/flow_text.hpp"
 #include "clusters/launcher/credentials.hpp"
-#include "features/labs/results/results.hpp"
 #include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/results/result_file.hpp"
@@ -24,6 +23,7 @@
 #include "libs/api/time.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/text_table.hpp"
 #include "libs/base/version.hpp"
 #include "libs/client/api_client.hpp"
 
@@ -95,7 +95,7 @@ std::string end_of_log(const std::filesystem::path& path) {
 // The message of an event can quote what a probe has printed, so that column is left out.
 std::string exported_table_text(const nlohmann::json& table) {
   using api::member_of;
-  lab::Table lines = {{"Namespace"}};
+  TextTable lines = {{"Namespace"}};
   std::vector<std::size_t> shown;
   const auto& columns = member_of(table, "columnDefinitions");
   for (std::size_t i = 0; i < columns.size(); ++i) {
@@ -112,7 +112,7 @@ std::string exported_table_text(const nlohmann::json& table) {
     }
   }
   const bool has_more = !api::text_at(member_of(table, "metadata"), "continue").empty();
-  return lab::to_text(lines) + (has_more ? "(further rows are left out)\n" : "");
+  return table_text(lines) + (has_more ? "(further rows are left out)\n" : "");
 }
 
 // Who wrote which object when, without any content.

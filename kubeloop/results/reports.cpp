@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <nlohmann/json.hpp>
+#include <map>
 
 #include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/reports_at_signal.hpp"
@@ -21,10 +21,10 @@ namespace {
 
 constexpr int kUsageCode = static_cast<int>(simulator::Verdict::kUsage);
 
-constexpr std::pair<std::string_view, const ReportFormats& (*)()> kReportingCommands[] = {
-    {"kubeloop run", run_report_formats},         {"kubeloop sched diff", sched_diff_report_formats},
-    {"kubeloop whatif", what_if_report_formats},  {"kubeloop lab check", lab_report_formats},
-    {"kubeloop exam finish", lab_report_formats}, {"kubeloop quiz exam", lab_report_formats}};
+std::map<std::string, const ReportFormats*, std::less<>>& reporting_commands() {
+  static std::map<std::string, const ReportFormats*, std::less<>> tables;
+  return tables;
+}
 
 // "text, json=FILE or html=FILE"
 std::string listed_formats(const ReportFormats& table, bool has_notes) {
@@ -77,15 +77,13 @@ Result<void> write_wanted_report(const WantedReport& report, const std::string& 
 }  // namespace
 
 const ReportFormats* report_formats_of(std::string_view command) {
-  for (const auto& [path, table] : kReportingCommands) {
-    if (path == command) return &table();
-  }
-  return nullptr;
+  const auto found = reporting_commands().find(command);
+  return found == reporting_commands().end() ? nullptr : found->second;
 }
 
-void add_report_option(CommandLine& command, std::vector<std::string>& values) {
-  const ReportFormats* table = report_formats_of(command.describe().path);
-  must_hold(table != nullptr, "a command with --report is in kReportingCommands");
+void add_report_option(CommandLine& command, std::vector<std::string>& values, const ReportFormats& formats) {
+  const ReportFormats* table = &formats;
+  reporting_commands()[command.describe().path] = table;
   const bool replaces_text = table->formats.front().target == ReportFormat::Target::kStdout;
   const std::string help = replaces_text ? listed_formats(*table, true) + "; may be repeated (default: text)"
                                          : "also write " + listed_formats(*table, true);
@@ -94,24 +92,6 @@ void add_report_option(CommandLine& command, std::vector<std::string>& values) {
                                               : fmt::format("use {}, not \"{}\"", listed_formats(*table, false), value);
   };
   command.add("--report", values, help).checked(check, "FORMAT=FILE").repeatable();
-}
-
-std::string plain_failure_report(const WantedReport& report, const CommandFailure& failure, const char* verdict_key,
-                                 bool verdict) {
-  const std::string text = failure.details.empty() ? failure.message : failure.details;
-  if (report.format.name == "json") {
-    const nlohmann::ordered_json all = {{"format", 1}, {verdict_key, verdict}, {"error", text}};
-    return all.dump(2, ' ', true, nlohmann::json::error_handler_t::replace) + "\n";
-  }
-  if (report.format.name == "junit") {
-    const simulator::JunitCase test{.name = failure.subject, .verdict = simulator::Verdict::kError, .message = text};
-    return simulator::suites_to_junit({{failure.subject, {test}}});
-  }
-  const std::string title = failure.subject + " has no result";
-  if (report.format.name != "html") return title + ":\n" + text + "\n";
-  const std::string body = fmt::format("<main><h1>{}</h1><pre>{}</pre></main>\n", simulator::escape_markup(title),
-                                       simulator::escape_markup(text));
-  return simulator::page_of_lead(title, {body, ""});
 }
 
 std::expected<Reports, int> Reports::open(const ReportFormats& table, const std::vector<std::string>& values,

@@ -56,7 +56,7 @@ struct ReportTable : ReportFormats {
     Text text;
   };
 
-  ReportTable(std::initializer_list<Row> rows, decltype(of_failure) failure_text) {
+  ReportTable(const std::vector<Row>& rows, decltype(of_failure) failure_text) {
     of_failure = failure_text;
     for (const Row& row : rows) {
       formats.push_back(row.format);
@@ -71,20 +71,12 @@ struct ReportTable : ReportFormats {
   std::vector<Text> texts;
 };
 
-// The tables, each beside its command.
 const ReportFormats& run_report_formats();
-const ReportFormats& sched_diff_report_formats();
-const ReportFormats& what_if_report_formats();
-const ReportFormats& lab_report_formats();
-// By the path of a command, such as "kubeloop sched diff". Null if it has no formats.
+
+// Adds --report. `formats` must live as long as the program.
+void add_report_option(CommandLine& command, std::vector<std::string>& values, const ReportFormats& formats);
+// By the path of a command that has got that option, such as "kubeloop sched diff". Null for any other.
 const ReportFormats* report_formats_of(std::string_view command);
-
-// Adds --report, with the formats of that command.
-void add_report_option(CommandLine& command, std::vector<std::string>& values);
-
-// For tables with the formats text, json, junit and html. The JSON has `verdict_key` with the value `verdict`.
-std::string plain_failure_report(const WantedReport& report, const CommandFailure& failure, const char* verdict_key,
-                                 bool verdict);
 
 class ReportsAtSignal;
 

@@ -6,10 +6,8 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "features/labs/commands/lab_commands.hpp"
-#include "features/labs/parsing/lint_files.hpp"
-#include "features/manifests/provided/project_file.hpp"
 #include "kubeloop/built_in_files.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/editor_schemas.hpp"
@@ -17,6 +15,7 @@
 #include "libs/base/printable.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/lint.hpp"
+#include "scenario-runner/lint/finding_of_line.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -56,10 +55,11 @@ Result<void> advise_on_directory(const PathContents& contents, Terminal& termina
 
 std::vector<LintFinding> lint_single_file(const std::string& file) {
   const PathContents contents = contents_of(file);
-  if (contents.kind == PathKind::kProjectFile) {
-    const auto project = load_project_file(file, false);
+  const CommandFeatures& features = command_features();
+  if (features.manifests && contents.kind == PathKind::kProjectFile) {
+    const auto project = features.manifests->check_project_file(file);
     if (project) return {};
-    return {lab::finding_of_line(file, project.error().message())};
+    return {finding_of_line(file, project.error().message())};
   }
   if (contents.gives_manifests() || contents.kind == PathKind::kSchedulerConfig) {
     return {{.code = "KL106",
@@ -67,15 +67,15 @@ std::vector<LintFinding> lint_single_file(const std::string& file) {
              .message = fmt::format("this is no scenario: it {}", what_path_is(contents)),
              .suggestion = right_command(contents)}};
   }
-  auto own = lab::lint_file_without_kind(file);
+  auto own = features.labs ? features.labs->lint_file_without_kind(file) : std::nullopt;
   return own ? std::move(*own) : lint_scenario_file(file);
 }
 
 Result<LintTargets> find_lint_targets(const std::vector<std::string>& named, Terminal& terminal) {
   LintTargets targets;
+  const auto& lab_support = command_features().labs;
   for (const auto& path : named) {
-    auto labs = lab::lab_folders(path);
-    std::erase_if(labs, [](const std::string& folder) { return !lab::looks_like_lab(folder); });
+    const auto labs = lab_support ? lab_support->directories_at(path) : std::vector<std::string>();
     for (const auto& folder : labs) targets.add_lab(folder);
     if (labs.empty()) {
       if (auto named_well = advise_on_directory(contents_of(path), terminal); !named_well)
@@ -84,7 +84,7 @@ Result<LintTargets> find_lint_targets(const std::vector<std::string>& named, Ter
     const auto files = find_scenario_files({path}, [&](const std::string& note) { terminal.line("note: " + note); });
     if (!files && labs.empty()) return failure(files.error());
     for (const auto& file : files.value_or(std::vector<ScenarioFile>())) {
-      const std::string folder = lab::lab_of_file(file.path);
+      const std::string folder = lab_support ? lab_support->directory_of_file(file.path) : "";
       const bool is_template = !file.is_named && std::filesystem::path(folder).filename().string().starts_with('_');
       if (folder.empty()) {
         targets.files.push_back(file.path);
@@ -101,16 +101,10 @@ Result<LintTargets> find_lint_targets(const std::vector<std::string>& named, Ter
 Result<std::vector<LintFinding>> lint_targets(const LintTargets& targets) {
   std::vector<LintFinding> found;
   for (const auto& file : targets.files) std::ranges::move(lint_single_file(file), std::back_inserter(found));
-  std::map<std::string, lab::Tracks> tracks;  // by the folder above a lab, which may have a tracks.yaml
-  for (const auto& folder : targets.labs) {
-    const std::string above = (std::filesystem::path(folder) / "..").lexically_normal();
-    if (!tracks.contains(above)) {
-      const auto read = tracks_for_lab(folder);
-      if (!read) return failure(read.error());
-      tracks[above] = *read;
-    }
-    std::ranges::move(lab::lint_lab_folder(folder, tracks[above]), std::back_inserter(found));
-  }
+  if (targets.labs.empty()) return found;
+  auto of_labs = command_features().labs.value().lint_labs(targets.labs);
+  if (!of_labs) return of_labs;
+  std::ranges::move(*of_labs, std::back_inserter(found));
   return found;
 }
 

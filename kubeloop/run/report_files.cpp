@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "libs/base/printable.hpp"
@@ -22,28 +23,35 @@ using ReportTarget = ReportFormat::Target;
 std::string report_of_failed_run(const WantedReport& wanted, const CommandFailure& failure);
 
 // To add a format, add a row.
+std::vector<ReportTable<RunReports>::Row> run_report_rows() {
+  std::vector<ReportTable<RunReports>::Row> rows = {
+      {{"text", Syntax::kText, "", ReportTarget::kStdout},  // it is printed after each run
+       [](const RunReports&, const std::string&) { return std::string(); }},
+      {{"diagnosis", Syntax::kText, "without the story", ReportTarget::kStdout},
+       [](const RunReports& reports, const std::string&) { return to_diagnosis_text(reports); }},
+      {{"github", Syntax::kText, "annotations for GitHub Actions", ReportTarget::kWorkflowCommands},
+       [](const RunReports& reports, const std::string&) { return to_github_annotations(reports); }},
+      {{"json", Syntax::kJson}, [](const RunReports& reports, const std::string&) { return to_json_text(reports); }},
+      {{"html", Syntax::kMarkup, "a self-contained web page"},
+       [](const RunReports& reports, const std::string&) {
+         return command_features().pages.value().html_of(reports);
+       }},
+      {{"mermaid", Syntax::kText, "a sequence diagram; Markdown when FILE ends in .md"},
+       [](const RunReports& reports, const std::string& path) {
+         return path.ends_with(".md") ? to_mermaid_page(reports) : to_mermaid(reports);
+       }},
+      {{"svg", Syntax::kMarkup, "the sequence diagram as an image"},
+       [](const RunReports& reports, const std::string&) {
+         return to_sequence_svg(reports, [](const std::string& text) { return without_confidential_values(text); });
+       }},
+      {{"junit", Syntax::kMarkup}, [](const RunReports& reports, const std::string&) { return to_junit(reports); }},
+      {{"sarif", Syntax::kJson}, [](const RunReports& reports, const std::string&) { return to_sarif(reports); }}};
+  if (!command_features().pages) std::erase_if(rows, [](const auto& row) { return row.format.name == "html"; });
+  return rows;
+}
+
 const ReportTable<RunReports>& run_report_table() {
-  static const ReportTable<RunReports> table(
-      {{{"text", Syntax::kText, "", ReportTarget::kStdout},  // it is printed after each run
-        [](const RunReports&, const std::string&) { return std::string(); }},
-       {{"diagnosis", Syntax::kText, "without the story", ReportTarget::kStdout},
-        [](const RunReports& reports, const std::string&) { return to_diagnosis_text(reports); }},
-       {{"github", Syntax::kText, "annotations for GitHub Actions", ReportTarget::kWorkflowCommands},
-        [](const RunReports& reports, const std::string&) { return to_github_annotations(reports); }},
-       {{"json", Syntax::kJson}, [](const RunReports& reports, const std::string&) { return to_json_text(reports); }},
-       {{"html", Syntax::kMarkup, "a self-contained web page"},
-        [](const RunReports& reports, const std::string&) { return to_html(reports); }},
-       {{"mermaid", Syntax::kText, "a sequence diagram; Markdown when FILE ends in .md"},
-        [](const RunReports& reports, const std::string& path) {
-          return path.ends_with(".md") ? to_mermaid_page(reports) : to_mermaid(reports);
-        }},
-       {{"svg", Syntax::kMarkup, "the sequence diagram as an image"},
-        [](const RunReports& reports, const std::string&) {
-          return to_sequence_svg(reports, [](const std::string& text) { return without_confidential_values(text); });
-        }},
-       {{"junit", Syntax::kMarkup}, [](const RunReports& reports, const std::string&) { return to_junit(reports); }},
-       {{"sarif", Syntax::kJson}, [](const RunReports& reports, const std::string&) { return to_sarif(reports); }}},
-      report_of_failed_run);
+  static const ReportTable<RunReports> table(run_report_rows(), report_of_failed_run);
   return table;
 }
 
@@ -110,20 +118,10 @@ Result<void> ReportFiles::write(std::vector<RunReport> reports, const std::strin
   return reports_.write(run_report_table().of(reports));
 }
 
-Result<void> ReportFiles::write_sweep(const std::vector<RunReport>& verdicts, const std::string& junit) const {
+Result<void> ReportFiles::write_with(const std::vector<RunReport>& reports, const OwnReport& own) const {
   return reports_.write([&](const WantedReport& wanted) {
-    return wanted.format.name == "junit" ? junit : run_report_table().of(verdicts)(wanted);
-  });
-}
-
-Result<void> ReportFiles::write_repository(const RepositoryReport& report, bool is_verbose) const {
-  const RunReports runs = report.runs();
-  if (has_text_) print_text(repository_text(report, is_verbose));
-  return reports_.write([&](const WantedReport& wanted) -> std::string {
-    const std::string_view name = wanted.format.name;
-    if (name == "diagnosis") return has_text_ ? "" : repository_text(report, is_verbose);
-    if (name == "json") return repository_json(report);
-    return name == "html" ? repository_html(report) : run_report_table().of(runs)(wanted);
+    auto text = own(wanted.format.name);
+    return text ? std::move(*text) : run_report_table().of(reports)(wanted);
   });
 }
 

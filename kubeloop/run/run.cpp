@@ -6,7 +6,7 @@
 #include <cstring>
 
 #include "clusters/spec/component_options.hpp"
-#include "features/web/commands/ui.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/long_work.hpp"
@@ -110,8 +110,8 @@ RunReport run_real_time(const RunCommand& command, const Scenario& scenario, Det
       options.on_long_step = [&terminal] {
         terminal.line("note: this waits in real time; --time virtual skips all waits");
       };
-    if (command.shows_page)
-      options.beside = std::bind_front(serve_running_scenario, std::cref(env), std::ref(context), command.page);
+    if (const auto& pages = command_features().pages; pages && command.shows_page)
+      options.beside = std::bind_front(pages->serve_live, std::cref(env), std::ref(context), command.page);
     auto result = co_await run_in_real_time(env, context, scenario, options);
     report = std::move(result.report);
     if (!result.kept_cluster.empty()) {
@@ -223,15 +223,18 @@ int select_and_run(const RunCommand& command, const ReportFiles& wanted, std::ve
     terminal.error("--port, --no-browser and --all-interfaces need --ui");
     return static_cast<int>(Verdict::kUsage);
   }
-  if (const auto code = run_if_repository(command, wanted, terminal)) return *code;
+  const CommandFeatures& features = command_features();
+  const auto& manifests = features.manifests;
+  if (const auto code = manifests ? manifests->run_if_repository(command, wanted, terminal) : std::nullopt)
+    return *code;
   auto runs = select_runs(command, terminal, &findings);
   if (!runs) return runs.error();
-  if (command.manifests.declares) return declare_what_is_missing(command, runs->front().scenario, terminal);
+  if (manifests && command.manifests.declares) return manifests->declare(command, runs->front().scenario, terminal);
   if (command.fails_on_warnings) make_warnings_fail(*runs);
   if (command.on.empty() && std::ranges::any_of(*runs, &Scenario::is_start_instant, &SelectedRun::scenario))
     terminal.line(kInstantStartNote);
-  if (!command.faulted_program.empty() || !command.fault_points.empty())
-    return run_each_write(command, *runs, wanted, terminal);
+  if (features.each_write && (!command.faulted_program.empty() || !command.fault_points.empty()))
+    return features.each_write->run(command, *runs, wanted, terminal);
   if (command.seeds > 0) return run_sweep(command, *runs, wanted, terminal);
   std::vector<RunReport> reports;
   const bool is_complete = run_each(command, *runs, wanted, reports, terminal);
@@ -241,7 +244,8 @@ int select_and_run(const RunCommand& command, const ReportFiles& wanted, std::ve
     const std::size_t unrun = runs->size() - reports.size();
     terminal.line(summary(reports) + (unrun > 0 ? fmt::format("; {} not run", unrun) : ""));
   }
-  if (is_complete && verdict == Verdict::kAssertion) point_to_declare(command, runs->front(), terminal);
+  if (manifests && is_complete && verdict == Verdict::kAssertion)
+    manifests->point_to_declare(command, runs->front(), terminal);
   auto written = wanted.write(reports, is_complete ? "" : kInterruptedMessage);
   if (!written) terminal.error(written.error().message());
   auto failed = std::ranges::find_if(reports, [](const auto& r) { return r.verdict != Verdict::kPassed; });
@@ -251,7 +255,9 @@ int select_and_run(const RunCommand& command, const ReportFiles& wanted, std::ve
     if (!shrunk) terminal.error(shrunk.error().message());
   }
   if (!is_complete) return kInterrupted;
-  if (const int code = command.shows_page ? serve_recording(to_html(reports), command.page) : 0; code != 0) return code;
+  if (const auto& pages = features.pages; pages && command.shows_page) {
+    if (const int code = pages->serve_recording(pages->html_of(reports), command.page); code != 0) return code;
+  }
   return static_cast<int>(worse(verdict, written ? Verdict::kPassed : Verdict::kError));
 }
 

@@ -3,12 +3,11 @@
 #pragma once
 #include <cstdint>
 #include <expected>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "features/manifests/report/repository_report.hpp"
-#include "features/manifests/request.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/results/reports.hpp"
@@ -37,21 +36,6 @@ bool needs_virtual_time(const RunCommand& command);
 std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& command, Terminal& terminal,
                                                          std::vector<simulator::FileFinding>* findings = nullptr);
 
-// --- Manifests instead of a scenario (run_manifests.cpp).
-
-// `terminal` must outlive the result.
-simulator::CheckRequest check_request_of(const RunCommand& command, Terminal& terminal);
-// The scenario that applies and diagnoses the manifests of the command. Writes it to a file if the command asks for it.
-Result<simulator::Scenario> scenario_of_manifests(const RunCommand& command, Terminal& terminal,
-                                                  std::vector<simulator::FileFinding>& findings);
-
-// --- What the target cluster must provide (declare.cpp).
-
-// --declare: extends the project file by what the scenario's manifests need, and returns the exit code.
-int declare_what_is_missing(const RunCommand& command, const simulator::Scenario& scenario, Terminal& terminal);
-// After a failed run: says what --declare would add, if it has checked manifests and there is something.
-void point_to_declare(const RunCommand& command, const SelectedRun& run, Terminal& terminal);
-
 // --- The files that --report asks for (report_files.cpp). They are checked before anything runs and written at the
 // end.
 
@@ -64,8 +48,9 @@ class ReportFiles {
   // Writes all reports, even if one of them fails, and returns the first failure. With `why_unfinished`, they show a
   // failure also if the runs so far have passed.
   Result<void> write(std::vector<simulator::RunReport> reports, const std::string& why_unfinished = "") const;
-  Result<void> write_sweep(const std::vector<simulator::RunReport>& verdicts, const std::string& junit) const;
-  Result<void> write_repository(const simulator::RepositoryReport& report, bool is_verbose) const;
+  // The same for a result that has its own text in some formats. `own` returns nothing for the others.
+  using OwnReport = std::function<std::optional<std::string>(std::string_view format)>;
+  Result<void> write_with(const std::vector<simulator::RunReport>& reports, const OwnReport& own) const;
   // Ends the command. If nothing was written, the reports get the last error and the findings. Returns `exit_code`.
   int finish(int exit_code, std::vector<simulator::FileFinding> findings = {}) const;
 
@@ -82,11 +67,6 @@ class ReportFiles {
   bool has_text_ = false;
 };
 
-// --- The applications of a repository (run_repository.cpp).
-
-// Checks them, and returns the exit code. Nothing if the command's paths are one application, or scenarios.
-std::optional<int> run_if_repository(const RunCommand& command, const ReportFiles& reports, Terminal& terminal);
-
 // --- Many runs in virtual time: --seeds (sweep.cpp).
 
 // Runs a sweep and returns the exit code of the worst run.
@@ -96,9 +76,6 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
 // The options for a single run in virtual time.
 simulator::VirtualRunOptions virtual_options(const RunCommand& command, const simulator::Scenario& scenario);
 
-// --- A fault at each write of a program (each_write.cpp). Returns the exit code of the worst run.
-int run_each_write(const RunCommand& command, const std::vector<SelectedRun>& runs, const ReportFiles& reports,
-                   Terminal& terminal);
 // Says which programs the scenario will start, because it may come from somebody else.
 void announce_programs(const simulator::Scenario& scenario, Terminal& terminal);
 

@@ -10,10 +10,12 @@
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "kubeloop/built_in_files.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/run/path_advice.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/base/cancellable.hpp"
+#include "libs/base/missing_feature.hpp"
 #include "libs/base/whole_files.hpp"
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/language/host_access.hpp"
@@ -263,7 +265,9 @@ std::expected<std::vector<SelectedRun>, int> select_manifests(const RunCommand& 
   }
   for (const auto& contents : given) note_unrendered_parts(contents, terminal);
   std::vector<FileFinding> unwanted;
-  auto scenario = scenario_of_manifests(command, terminal, findings ? *findings : unwanted);
+  const auto& manifests = command_features().manifests;
+  auto scenario = manifests ? manifests->scenario_of(command, terminal, findings ? *findings : unwanted)
+                            : missing_feature("running manifests without a scenario", "manifests");
   if (!scenario) return std::unexpected(terminal.fail(scenario.error()));
   std::vector<SelectedRun> runs = {{"", std::move(*scenario), !needs_real_time(command)}};
   if (const int code = adapt_clusters(command, runs, terminal); code != 0) return std::unexpected(code);

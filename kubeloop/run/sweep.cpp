@@ -218,7 +218,9 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
   } else {
     print_sweep(command, runs, *result);
   }
-  const auto written = reports.write_sweep(sweep_verdicts(command, runs, *result), sweep_junit(command, runs, *result));
+  const auto written = reports.write_with(sweep_verdicts(command, runs, *result), [&](std::string_view format) {
+    return format == "junit" ? std::optional(sweep_junit(command, runs, *result)) : std::nullopt;
+  });
   if (!written) terminal.error(written.error().message());
   if (Interruption::is_requested()) {
     terminal.line(fmt::format("interrupted after {} of {} runs", result->runs, seeds * scenarios.size()));

@@ -6,7 +6,6 @@
 #include <filesystem>
 #include <set>
 
-#include "features/manifests/provided/project_file.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"

@@ -8,6 +8,8 @@
 
 namespace kubeloop::simulator {
 
+inline constexpr const char* kProjectFileName = ".kubeloop.yaml";
+
 struct PathContents {
   std::string path;  // as it was given
   PathKind kind = PathKind::kUnknown;

@@ -6,6 +6,7 @@
 
 #include "clusters/flow/flow_record.hpp"
 #include "clusters/flow/object_record.hpp"
+#include "scenario-runner/run/run_features.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::simulator {
@@ -21,15 +22,8 @@ void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecor
     report.plain_story = tell_story(events, objects, frame);
     report.pods = pod_phases(events, objects);
   }
-  if (detail == Detail::kObjects) {
-    std::vector<Moment> faults;
-    for (const auto& fault : report.faults)
-      faults.push_back(outside_moment(MomentKind::kStep, fault.time, "fault", fault.text));
-    // The answer is the author's claim, which only a run that has passed supports.
-    const StoryToPlay story{&report.plain_story, report.question,
-                            report.verdict == Verdict::kPassed ? report.answer : ""};
-    report.stage = record_stage(events, objects, frame, faults, story);
-  }
+  if (const auto record_stage = run_features().record_stage; record_stage && detail == Detail::kObjects)
+    report.stage = record_stage(report, events, objects, frame);
   report.flow_events = events.size();
   report.is_truncated = flow.is_full() || objects.is_full();
   if (!events.empty()) report.began = events.front().time;

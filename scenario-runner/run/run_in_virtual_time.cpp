@@ -7,14 +7,13 @@
 #include "clusters/observe/observer.hpp"
 #include "clusters/sim_loop.hpp"
 #include "clusters/spec/component_options.hpp"
-#include "features/scheduling/import/import.hpp"
-#include "features/scheduling/schedulers/scheduler_program.hpp"
-#include "features/scheduling/schedulers/verdicts.hpp"
+#include "clusters/spec/program_launch.hpp"
+#include "clusters/spec/start_state.hpp"
 #include "libs/base/invariant.hpp"
-#include "libs/base/printable.hpp"
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/heartbeat_plan.hpp"
 #include "scenario-runner/run/pausable_run.hpp"
+#include "scenario-runner/run/run_features.hpp"
 #include "scenario-runner/run/size_guard.hpp"
 #include "scenario-runner/run/virtual_run.hpp"
 #include "scheduler/config/configuration.hpp"
@@ -100,7 +99,7 @@ Result<StartState> start_state_of(const Scenario& scenario, const StartState* gi
   if (scenario.state.path.empty()) return StartState();
   const auto rescheduled = rescheduled_names(scenario.state, setup);
   if (!rescheduled) return failure(rescheduled.error());
-  auto start = load_start_state(scenario.state, {.rescheduled = *rescheduled, .release = release});
+  auto start = state_reader().load(scenario.state, {.rescheduled = *rescheduled, .release = release});
   if (start && rescheduled->empty()) start->timeline.clear();
   if (start && rescheduled->empty()) start->header.is_one_by_one = false;
   return start;
@@ -279,26 +278,8 @@ RunReport PausableRun::finish() {
 RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
   const ComponentSetup setup = scheduler_setup(scenario.components);
   if (setup.program.line.empty()) return PausableRun(scenario, options, std::move(at_end)).finish();
-  auto launch = read_launch(setup);
-  if (!launch) return with_error(empty_report(scenario, options), launch.error());
-  launch->release = release_of(scenario);
-  // A scenario may come from somebody else.
-  fmt::print(stderr, "note: the scenario runs a program on this machine: {}\n", printable_line(setup.program.line));
-  SchedulerProgram program(*launch, options.spectator.has_quit);
-  Scenario driven = scenario;
-  driven.components["scheduler"] = driver_setup(setup, launch->names);
-  VirtualRunOptions steered = options;
-  steered.commit_observer = &program;
-  steered.steering.pause_after_plans = kPauseAfterPlans;
-  steered.steering.review = [&program](const scheduler::Attempt& attempt, scheduler::Verdict& verdict) {
-    adopt_verdict(verdict, program.decide(attempt, true));
-    program.note_outcome(attempt.pod, verdict);
-  };
-  const auto has_quit = options.spectator.has_quit;
-  steered.spectator.has_quit = [&] { return program.error() || (has_quit && has_quit()); };
-  RunReport report = PausableRun(driven, steered, std::move(at_end)).finish();
-  const auto& error = program.error();
-  return error ? with_error(std::move(report), *error) : report;
+  auto report = run_features().run_with_scheduler_program(scenario, options, std::move(at_end));
+  return report ? std::move(*report) : with_error(empty_report(scenario, options), report.error());
 }
 
 RunReport run_and_compare(const Scenario& scenario, VirtualRunOptions options, bool is_twice) {

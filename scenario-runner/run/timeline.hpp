@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "clusters/cluster/virtual_cluster.hpp"
-#include "features/scheduling/import/import.hpp"
+#include "clusters/spec/start_state.hpp"
 
 namespace kubeloop::simulator {
 

@@ -1,11 +1,13 @@
 // Runs the step `drain`: evicts the pods of a node as `kubectl drain` does. Declared in step_actions.hpp.
-#include "features/scheduling/import/import.hpp"
 #include "libs/api/codec/object_parts.hpp"
 #include "scenario-runner/steps/step_actions.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+
+#include "clusters/spec/cluster_view.hpp"
+#include "clusters/spec/start_state.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -27,7 +29,7 @@ struct DrainedPod {
 bool is_skipped_by_drain(const json& pod) {
   const auto& metadata = pod["metadata"];
   if (metadata.value("annotations", json::object()).contains("kubernetes.io/config.mirror")) return true;
-  if (!annotation_of(pod, kPinnedAnnotation).empty()) return true;
+  if (!text_at(pod, {"metadata", "annotations", kPinnedAnnotation}).empty()) return true;
   return text_at(api::controller_reference_of(pod), {"kind"}) == "DaemonSet";
 }
 

@@ -107,7 +107,7 @@ class Runner {
         faults_(context.faults),
         wait_policy_(context.wait_policy),
         client_(context.cluster.admin(), identity()),
-        installation_(make_installer(context, client_, scenario)),
+        installation_(installer_factory()(context, client_, scenario)),
         background_(context.env, context.cluster, identity(), context.progress),
         checks_(context, identity()),
         kubectl_(context, identity().actor) {}

@@ -1,4 +1,4 @@
-// What the steps ask of the installation of manifests. features/manifests/install/ implements it.
+// What the steps ask of the installation of manifests.
 #pragma once
 #include <memory>
 
@@ -23,8 +23,10 @@ class Installer {
   virtual awaitable<Result<Diagnosis>> diagnose_now() = 0;
 };
 
-// All arguments must outlive it.
-std::unique_ptr<Installer> make_installer(const StepContext& context, client::ApiClient& client,
-                                          const Scenario& scenario);
+// All arguments must outlive the result.
+using MakeInstaller = std::unique_ptr<Installer> (*)(const StepContext& context, client::ApiClient& client,
+                                                     const Scenario& scenario);
+// Until a feature replaces it, it makes an installer that applies objects in their order, and refuses to diagnose them.
+MakeInstaller& installer_factory();
 
 }  // namespace kubeloop::simulator

@@ -8,7 +8,6 @@
 #include "kubeloop/about/manual_pages.hpp"
 #include "kubeloop/cluster_choice.hpp"
 #include "kubeloop/command_runtime.hpp"
-#include "kubeloop/former_names.hpp"
 #include "kubeloop/options.hpp"
 #include "libs/base/text.hpp"
 #include "tests/support/command.hpp"
@@ -66,27 +65,6 @@ TEST_CASE("lab, exam and quiz share the verbs start, status and stop") {
   for (const char* command : {"lab", "exam", "quiz"}) {
     for (const char* verb : {"start", "status", "stop"}) CHECK(program.find(command)->find(verb) != nullptr);
   }
-}
-
-TEST_CASE("former names become the present ones, but not in a value or after --") {
-  using Words = std::vector<std::string>;
-  const CommandHelp program = help_of_program();
-  const auto present = [&program](const Words& words) { return with_present_names(program, words).arguments; };
-  CHECK(present({"up", "--config", "a", "--data=b"}) == Words{"up", "--cluster-config", "a", "--data-dir=b"});
-  CHECK(present({"import", "--config=a"}) == Words{"import", "--scheduler-config=a"});
-  CHECK(present({"run", "--shuffle", "--on", "a"}) == Words{"run", "--shuffle", "--name", "a"});
-  CHECK(present({"sched", "record", "-oa", "-o=b"}) == Words{"sched", "record", "--out=a", "--out=b"});
-  CHECK(present({"quiz", "practice", "--count", "1"}) == Words{"quiz", "start", "--count", "1"});
-  for (const Words& same : {Words{"run", "--break", "--on"}, Words{"run", "--", "--on"}, Words{"list", "-o", "json"}})
-    CHECK(present(same) == same);
-}
-
-TEST_CASE("-o with the name of a format gets a warning where it names a path") {
-  const CommandHelp program = help_of_program();
-  CHECK(with_present_names(program, {"sched", "record", "-o", "json"}).warnings.at(0).contains("writes to ./json"));
-  CHECK(with_present_names(program, {"import", "-oyaml"}).warnings.at(0).contains("the format with --output"));
-  CHECK(with_present_names(program, {"sched", "record", "-o", "a.json"}).warnings.empty());
-  CHECK(with_present_names(program, {"sched", "record", "--out", "json"}).warnings.empty());
 }
 
 TEST_CASE("a search of the manual begins with the page that has the words in its title") {

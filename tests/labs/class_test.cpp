@@ -155,7 +155,7 @@ TEST_CASE("a class's tables flag an edited lab, accuse no older result, and coun
   const std::vector<Outcome> outcomes = {result_of("ada", "good", false), result_of("ada", "bad", true),
                                          result_of("bob", "bad", true), result_of("cy", "", false),
                                          result_of("di", "good", true)};
-  CHECK(to_text(class_table(outcomes, originals)) ==
+  CHECK(table_text(class_table(outcomes, originals)) ==
         "LEARNER  web\nada      50%\nbob      100% (lab edited)\ncy       50%\ndi       100%\n(mean)   75%\n");
   CHECK(class_sheet(outcomes, originals).at(2) == std::vector<std::string>{"bob", "100%", "web: lab edited"});
   CHECK(failed_checks_table(outcomes, originals).at(1) == std::vector<std::string>{"web", "2", "3", "Second of ada"});

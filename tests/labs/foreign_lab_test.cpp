@@ -155,7 +155,7 @@ TEST_CASE("every file that a class hands in has a row or a line") {
 TEST_CASE("no name in the table of a class becomes a formula, or reaches the terminal as a command") {
   for (const char* name : {"\t=1+1", "\r@a", " +1", "\u00a0=1", "＝1", "="}) CHECK(to_csv({{name}}).starts_with("\"'"));
   CHECK(to_csv({{"-", "a\x1b[2J\"b"}}) == "\"-\",\"a\\x1b[2J\"\"b\"\n");
-  CHECK(to_text(Table{{"a\x1b[2J"}}) == "a\\x1b[2J\n");
+  CHECK(table_text(Table{{"a\x1b[2J"}}) == "a\\x1b[2J\n");
 }
 
 }  // namespace

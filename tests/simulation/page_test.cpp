@@ -3,9 +3,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "features/web/report/html.hpp"
 #include "features/web/report/page_data.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::simulator {

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "features/web/report/html.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 #include "tests/support/effort.hpp"
 
 namespace kubeloop::simulator {

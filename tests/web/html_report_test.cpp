@@ -4,9 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "features/web/report/html.hpp"
 #include "features/web/report/page_data.hpp"
 #include "libs/base/crypto/encoding.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 #include "tests/scenario-runner/sample_report.hpp"
 
 namespace kubeloop::simulator {

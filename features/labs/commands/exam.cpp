@@ -264,7 +264,7 @@ awaitable<Result<int>> exam_status(LabCall& call) {
     co_return 0;
   }
   print_text(fmt::format("{}\n{} `kubeloop exam task N` opens a task, `flag N` marks it, `finish` grades all.\n",
-                         lab::to_text(table), time_left(call, *exam)));
+                         table_text(table), time_left(call, *exam)));
   co_return 0;
 }
 

@@ -115,7 +115,7 @@ int print_coverage(LabCall& call, const lab::Catalogue& catalogue) {
 // On a terminal that is too narrow for it, the table loses the domains, and long titles take two lines.
 std::string lab_list_text(lab::Table table) {
   constexpr int kDomainColumn = 2;
-  std::string text = lab::to_text(table);
+  std::string text = table_text(table);
   const auto screen = screen_of(STDOUT_FILENO);
   if (!screen || screen_rows(text, screen->columns) <= table.size()) return text;
   for (auto& row : table) {

@@ -12,6 +12,24 @@ namespace kubeloop::cli {
 inline constexpr int kNotPassed = 4;
 inline constexpr const char* kLabShellVariable = "KUBELOOP_LAB_SHELL";  // set in the shell that enter() opens
 
+// The options of all verbs of `lab`, `exam` and `quiz`.
+struct LabCommand {
+  bool is_virtual = false, tries_mutants = false;
+  std::string id, folder, choice, track, domain, learner, only, output = "text";
+  std::string archive;           // to write
+  std::vector<std::string> ids;  // the labs of an exam
+  bool is_full = false;
+  std::vector<std::string> labs, reports;
+  std::optional<std::uint64_t> seed;
+  int number = 0, minutes = 0, tasks = 0, jobs = 4;  // minutes and tasks: 0 = the default of the exam
+  bool opens_shell = false, is_watching = false, is_for_all = false, is_static = false, is_verbose = false;
+  bool shows_coverage = false, declines_shell = false, omits_built_in = false, hides_solutions = false;
+  bool is_forced = false;
+  std::string objective;
+  std::vector<std::string> questions;        // directories
+  std::optional<KubernetesRelease> release;  // for the labs that name none
+};
+
 struct LabCall {
   lab::Host host;
   const LabCommand& command;
@@ -41,6 +59,11 @@ std::optional<int> best_percent(const std::string& id);
 // The cluster of the lab that the command names, else of that in $KUBECONFIG, else of the only one that runs.
 Result<std::string> present_attempt(const LabCommand& command);
 
+// lab_options.cpp. `line` must have parsed a verb of `lab`, `exam` or `quiz` before it is run.
+void define_lab_commands(CommandLine& line, LabCommand& command);
+int run_lab_command(const CommandLine& line, const LabCommand& command);
+std::vector<std::string> lab_ids();
+
 // `otherwise` if the variable is unset or empty.
 std::string environment_value(const char* name, const std::string& otherwise);
 // Since 1970.
@@ -68,6 +91,7 @@ void print_task(const lab::Attempt& attempt);
 Result<int> enter(LabCall& call, const lab::Attempt& attempt, const std::string& next);
 // Adds the learner, the release and the time.
 void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t started);
+const ReportFormats& lab_report_formats();
 // Checks the files of --report. On failure, prints the error and returns the exit code.
 std::expected<Reports, int> open_outcome_reports(const LabCommand& command);
 // Writes them.

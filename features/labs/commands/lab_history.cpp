@@ -140,7 +140,7 @@ awaitable<Result<int>> lab_status(LabCall& call) {
     print_json({{"labs", labs}});
     co_return 0;
   }
-  print_text(labs.empty() ? "No lab is running, and none has a result yet.\n" : lab::to_text(table));
+  print_text(labs.empty() ? "No lab is running, and none has a result yet.\n" : table_text(table));
   call.terminal.line(running_labs().empty() ? "\n`kubeloop lab next` suggests a lab."
                                             : "\n`kubeloop lab task ID` continues a running lab.");
   co_return 0;

@@ -151,7 +151,7 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
     verb.add("--count", to.tasks, "how many tasks (default: up to 8, with --full up to 17)").in_range(1, 50);
   }
   if (name == "--report") {
-    add_report_option(verb, to.reports);
+    add_report_option(verb, to.reports, lab_report_formats());
     verb.add("--learner", to.learner, "your name in the result (default: $USER)").named("NAME");
   }
 }

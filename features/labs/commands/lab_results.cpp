@@ -40,11 +40,11 @@ Result<lab::Originals> originals_for(LabCall& call, const std::vector<lab::Outco
 }
 
 std::string class_text(const std::vector<lab::Outcome>& outcomes, const lab::Originals& originals) {
-  std::string text = lab::to_text(lab::class_table(outcomes, originals));
+  std::string text = table_text(lab::class_table(outcomes, originals));
   lab::Table failed = lab::failed_checks_table(outcomes, originals);
   if (failed.size() == 1) return text;
   failed.resize(std::min(failed.size(), kShownFailedChecks + 1));
-  return text + "\nMost frequently failed checks:\n" + lab::to_text(failed);
+  return text + "\nMost frequently failed checks:\n" + table_text(failed);
 }
 
 std::string class_excel(const std::vector<lab::Outcome>& outcomes, const lab::Originals& originals, char separator) {

@@ -212,7 +212,7 @@ Result<int> quiz_status(LabCall& call) {
   if (call.command.output == "json") {
     print_json({{"objectives", objectives}});
   } else {
-    print_text(lab::to_text(table));
+    print_text(table_text(table));
   }
   if (state->exam) call.terminal.line("\nA mock exam is running; `kubeloop quiz exam` continues it.");
   return 0;

@@ -13,12 +13,6 @@
 namespace kubeloop::lab {
 namespace {
 
-awaitable<std::string> take_input(std::string_view& unsent) {
-  std::string message(unsent.substr(0, simulator::kStdinMessageBytes));
-  unsent.remove_prefix(message.size());
-  co_return message;
-}
-
 bool is_own_server(const simulator::ClusterDirectory& directory, std::string server) {
   const auto record = directory.read();
   if (server.ends_with('/')) server.pop_back();
@@ -62,47 +56,8 @@ Result<std::string> DaemonLab::read_work_file(const std::string& name) {
   return simulator::read_referenced_file(work_folder() + "/" + name);
 }
 
-awaitable<Result<simulator::CommandEnd>> run_on_daemon_node(Host host, simulator::ClusterDirectory directory,
-                                                            std::string node, const CommandCall& call) {
-  auto record = directory.read();
-  if (!record) co_return failure(record.error());
-  const simulator::Daemon& daemon = record->daemons["kubelet-sim"];
-  if (simulator::state_of(daemon.process) != simulator::ProcessState::kRunning)
-    co_return failure(503, "ServiceUnavailable", "kubelet-sim, which simulates the nodes, is not running");
-  const auto transport = simulator::connect_to_daemon(host.env, host.context, daemon.port);
-  if (!transport) co_return failure(transport.error());
-  simulator::CommandEnd end;
-  std::string_view unsent = call.input;
-  simulator::ExecStreams streams;
-  streams.read_input = [&unsent] { return take_input(unsent); };
-  streams.take_output = [&end](std::string_view bytes, bool is_error) -> Result<void> {
-    (is_error ? end.err : end.out) += bytes;
-    if (end.out.size() + end.err.size() <= kMaxNodeOutput) return {};
-    return failure(413, "RequestEntityTooLarge", fmt::format("it prints more than {} MiB", kMaxNodeOutput >> 20));
-  };
-  const std::string path = simulator::node_control_path(directory, daemon.port, node);
-  const auto request = simulator::exec_request(path + "/console?input=1&output=1&error=1", call.command);
-  const auto code = co_await with_deadline(host.env, call.within, run_exec(host.env, **transport, request, streams));
-  if (!code) co_return failure(504, "Timeout", "it does not finish within " + format_duration(call.within));
-  if (!*code) co_return failure(code->error());
-  end.exit_code = **code;
-  co_return end;
-}
-
-awaitable<Result<void>> save_daemon_nodes(Host host, simulator::ClusterDirectory directory) {
-  auto record = directory.read();
-  if (!record) co_return failure(record.error());
-  const int port = record->daemons["kubelet-sim"].port;
-  const http::Request request("POST", "save");
-  const auto saved = co_await simulator::ask_kubelets(host.env, host.context, directory, port, request);
-  if (saved) co_return Result<void>();
-  if (saved.error().reason() != simulator::kNotListening) co_return failure(saved.error());
-  const std::string log = directory.file("logs/kubelet-sim.log");
-  co_return failure(500, "InternalError", "kubelet-sim exited before it had saved the nodes; see " + log);
-}
-
 awaitable<Result<simulator::CommandEnd>> DaemonLab::run_on_node(std::string node, const CommandCall& call) {
-  return run_on_daemon_node(host_, attempt_.directory, std::move(node), call);
+  return run_on_daemon_node(host_.env, host_.context, attempt_.directory, std::move(node), call);
 }
 
 awaitable<Result<simulator::CommandEnd>> DaemonLab::run_as_learner(std::string script, Duration within) {

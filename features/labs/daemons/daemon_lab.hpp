@@ -5,12 +5,6 @@
 
 namespace kubeloop::lab {
 
-// LabCluster::run_on_node() for any cluster of daemons. `call` must outlive the call.
-awaitable<Result<simulator::CommandEnd>> run_on_daemon_node(Host host, simulator::ClusterDirectory directory,
-                                                            std::string node, const CommandCall& call);
-// Returns when the state of the nodes is on the disk. Unlike save_disks(), this fails if kubelet-sim has exited.
-awaitable<Result<void>> save_daemon_nodes(Host host, simulator::ClusterDirectory directory);
-
 class DaemonLab final : public LabCluster {
  public:
   // `attempt` must outlive this.

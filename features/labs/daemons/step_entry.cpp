@@ -78,13 +78,13 @@ class StepEntry {
   awaitable<Result<void>> run_script(std::size_t script) {
     auto end = co_await on_node_of(script, kOpenScriptRecord);
     if (!end || end->exit_code != 0) co_return add_script_result(next_, scripts_[script], end);
-    auto done = co_await save_daemon_nodes(host_, directory_);
+    auto done = co_await save_daemon_nodes(host_.env, host_.context, directory_);
     if (done) done = write_file(mark_, "");
     if (done) done = sync_path(directory_.file("data"));
     if (!done) co_return done;
     end = co_await on_node_of(script, kStartScriptOnce);
     if (end) end = co_await on_node_of(script, kAwaitScript);
-    done = co_await save_daemon_nodes(host_, directory_);
+    done = co_await save_daemon_nodes(host_.env, host_.context, directory_);
     if (!done) co_return done;
     done = add_script_result(next_, scripts_[script], end);
     if (done || !end) co_return done;

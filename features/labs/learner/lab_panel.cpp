@@ -5,9 +5,9 @@
 
 #include "features/labs/daemons/handover.hpp"
 #include "features/labs/steps.hpp"
+#include "features/web/report/html.hpp"
 #include "features/web/ui/page_server.hpp"
 #include "libs/http/url.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 #include "scenario-runner/views/story/ascii_json.hpp"
 
 namespace kubeloop::lab {

@@ -6,7 +6,7 @@
 #include "features/labs/daemons/handover.hpp"
 #include "features/labs/grading/judge.hpp"
 #include "features/labs/steps.hpp"
-#include "scenario-runner/views/report/formats.hpp"
+#include "features/web/report/html.hpp"
 
 namespace kubeloop::lab {
 

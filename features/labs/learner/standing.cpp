@@ -121,8 +121,9 @@ Table past_exams_table(const Standing& standing) {
 
 std::string standing_text(const Standing& standing) {
   std::string text = fmt::format("{} (pass mark: {} %)\n\n{}\n", standing.title, standing.pass_percent,
-                                 to_text(domains_table(standing)));
-  text += standing.exams.empty() ? "You have not finished a practice exam yet.\n" : to_text(past_exams_table(standing));
+                                 table_text(domains_table(standing)));
+  text +=
+      standing.exams.empty() ? "You have not finished a practice exam yet.\n" : table_text(past_exams_table(standing));
   if (!standing.advice.empty()) text += "\nPractice next: " + standing.advice;
   return text + "\n" + kStandingCaveat + "\n";
 }

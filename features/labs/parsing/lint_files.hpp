@@ -22,8 +22,4 @@ std::vector<simulator::LintFinding> lint_lab_folder(const std::string& folder, c
 // Objectives are not checked.
 std::optional<std::vector<simulator::LintFinding>> lint_file_without_kind(const std::string& path);
 
-// For a line of a parser's error, "PATH:LINE:COLUMN: MESSAGE (CODE)", in which the position and the code may lack. PATH
-// begins with `folder`.
-simulator::LintFinding finding_of_line(const std::string& folder, std::string_view line);
-
 }  // namespace kubeloop::lab

@@ -137,7 +137,7 @@ std::string exam_review_text(const MockExam& exam, const std::string& options) {
         {domain, fmt::format("{} of {}", right[domain], count), fmt::format("{} %", 100 * right[domain] / count)});
   }
   const lab::Outcome outcome = outcome_of_mock_exam(exam);
-  return fmt::format("{}\n{}\n{} %: {}passed (pass mark: {} %)\n", text, lab::to_text(table), outcome.percent(),
+  return fmt::format("{}\n{}\n{} %: {}passed (pass mark: {} %)\n", text, table_text(table), outcome.percent(),
                      outcome.is_passed() ? "" : "not ", exam.pass_percent);
 }
 

@@ -341,8 +341,8 @@ std::string to_text(const TaskResult& task, bool has_color) {
 std::string to_text(const Outcome& outcome, bool has_color) {
   if (outcome.pass_percent == 0) return to_text(outcome.tasks.at(0), has_color);
   // The review fills many screens. A pager shows its start and a terminal its end, so both have the verdict.
-  std::string text = fmt::format("{}\n\n{}\n{}\n", verdict_line(outcome), to_text(table_of_tasks(outcome)),
-                                 to_text(table_of_domains(outcome)));
+  std::string text = fmt::format("{}\n\n{}\n{}\n", verdict_line(outcome), table_text(table_of_tasks(outcome)),
+                                 table_text(table_of_domains(outcome)));
   int number = 0;
   for (const auto& task : outcome.tasks) {
     text += fmt::format("Task {}: {} ({})\n{}{}{}", ++number, printable_line(task.title), printable_line(task.id),
@@ -392,23 +392,6 @@ Result<Outcome> parse_outcome(const std::string& text) {
   } catch (const nlohmann::json::exception&) {
     return failure(400, "BadRequest", refusal);
   }
-}
-
-std::string to_text(const Table& table) {
-  Table shown = table;
-  std::map<std::size_t, std::size_t> widths;
-  for (auto& row : shown) {
-    std::ranges::transform(row, row.begin(), printable_line);  // learners choose their names
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], utf8_length(row[i]));
-  }
-  std::string text;
-  for (const auto& row : shown) {
-    for (std::size_t i = 0; i < row.size(); ++i) {
-      text += row[i];
-      text += i + 1 < row.size() ? std::string(widths[i] - utf8_length(row[i]) + 2, ' ') : "\n";
-    }
-  }
-  return text;
 }
 
 }  // namespace kubeloop::lab

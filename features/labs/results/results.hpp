@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "libs/base/result.hpp"
+#include "libs/base/text_table.hpp"
 
 namespace kubeloop::lab {
 
@@ -72,7 +73,6 @@ std::string to_json_text(const Outcome& outcome);
 // 400 when the text is no result, or its checksum is wrong.
 Result<Outcome> parse_outcome(const std::string& text);
 
-using Table = std::vector<std::vector<std::string>>;  // the first row has the headings
-std::string to_text(const Table& table);
+using Table = TextTable;
 
 }  // namespace kubeloop::lab

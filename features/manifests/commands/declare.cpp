@@ -1,8 +1,8 @@
-// `kubeloop run --declare`, and the note that points to it. Declared in run.hpp.
+// `kubeloop run --declare`, and the note that points to it.
 #include "features/manifests/provided/declare.hpp"
 
+#include "features/manifests/commands/manifest_commands.hpp"
 #include "kubeloop/command_runtime.hpp"
-#include "kubeloop/run/run.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::cli {

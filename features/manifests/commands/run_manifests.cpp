@@ -1,6 +1,6 @@
-// Hands the manifests of `kubeloop run` to features/manifests/. Declared in run.hpp.
+// Hands the manifests of `kubeloop run` to features/manifests/.
 #include "features/manifests/check/manifest_scenario.hpp"
-#include "kubeloop/run/run.hpp"
+#include "features/manifests/commands/manifest_commands.hpp"
 
 namespace kubeloop::cli {
 namespace {

@@ -1,4 +1,4 @@
-// `kubeloop run` for paths with several applications, or with the objects of Flux or Argo CD. Declared in run.hpp.
+// `kubeloop run` for paths with several applications, or with the objects of Flux or Argo CD.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,9 +8,10 @@
 
 #include "clusters/spec/component_options.hpp"
 #include "features/manifests/check/repository_check.hpp"
+#include "features/manifests/commands/manifest_commands.hpp"
 #include "features/manifests/provided/declare.hpp"
+#include "features/manifests/report/repository_report.hpp"
 #include "kubeloop/long_work.hpp"
-#include "kubeloop/run/run.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 #include "scenario-runner/language/path_contents.hpp"
@@ -51,6 +52,16 @@ bool are_files_or_directories(const std::vector<std::string>& paths) {
     std::error_code ignored;
     return !path.starts_with("/dev/") && !path.starts_with("/proc/") && path != "-" &&
            (std::filesystem::is_directory(path, ignored) || std::filesystem::is_regular_file(path, ignored));
+  });
+}
+
+Result<void> write_repository_reports(const ReportFiles& reports, const simulator::RepositoryReport& report,
+                                      bool is_verbose) {
+  if (reports.has_text()) print_text(repository_text(report, is_verbose));
+  return reports.write_with(report.runs(), [&](std::string_view format) -> std::optional<std::string> {
+    if (format == "diagnosis") return reports.has_text() ? "" : repository_text(report, is_verbose);
+    if (format == "json") return repository_json(report);
+    return format == "html" ? std::optional(repository_html(report)) : std::nullopt;
   });
 }
 
@@ -95,7 +106,7 @@ int check_applications(const RunCommand& command, simulator::Repository reposito
   if (!reports.has_text() && !reports.has_format("diagnosis")) terminal.line(counts_line(*report));
   if (const std::string hint = simulator::declare_hint(report->needs); !hint.empty())
     terminal.line(std::string(trim(hint)));
-  if (const auto written = reports.write_repository(*report, command.verbosity > 0); !written)
+  if (const auto written = write_repository_reports(reports, *report, command.verbosity > 0); !written)
     return terminal.fail(written.error());
   return static_cast<int>(report->verdict());
 }

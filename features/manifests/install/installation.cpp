@@ -256,9 +256,4 @@ awaitable<Result<Diagnosis>> Installation::settle(const DiagnoseStep& step, cons
   }
 }
 
-std::unique_ptr<Installer> make_installer(const StepContext& context, client::ApiClient& client,
-                                          const Scenario& scenario) {
-  return std::make_unique<Installation>(context, client, scenario);
-}
-
 }  // namespace kubeloop::simulator

@@ -2,11 +2,10 @@
 // (docs/guides/manifests-in-ci.md).
 #pragma once
 #include "features/manifests/provided/declarations.hpp"
+#include "scenario-runner/language/path_contents.hpp"
 #include "scenario-runner/language/scenario.hpp"
 
 namespace kubeloop::simulator {
-
-inline constexpr const char* kProjectFileName = ".kubeloop.yaml";
 
 struct ProjectFile {
   std::string path;        // "": there is none

@@ -11,11 +11,11 @@
 #include <span>
 #include <utility>
 
+#include "features/web/report/html.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/word_wrap.hpp"
 #include "scenario-runner/diagnosis/guesses.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {
 namespace {

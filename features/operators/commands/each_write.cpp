@@ -1,13 +1,13 @@
-// Prints the results of `kubeloop run --fault-each-write`. Declared in run.hpp.
-#include "features/operators/each-write/each_write.hpp"
+// Prints the results of `kubeloop run --fault-each-write`.
+#include "features/operators/commands/each_write.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "clusters/launcher/cluster_up.hpp"
+#include "features/operators/each-write/each_write.hpp"
 #include "kubeloop/built_in_files.hpp"
-#include "kubeloop/run/run.hpp"
 #include "kubeloop/story_output.hpp"
 #include "libs/base/command_line.hpp"
 

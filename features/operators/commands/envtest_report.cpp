@@ -7,10 +7,10 @@
 #include <algorithm>
 
 #include "clusters/launcher/cluster_directory.hpp"
+#include "features/web/report/html.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "libs/base/cancellable.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {
 

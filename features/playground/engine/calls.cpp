@@ -7,9 +7,9 @@
 #include "features/playground/engine/course.hpp"
 #include "features/playground/engine/results.hpp"
 #include "features/playground/engine/work.hpp"
+#include "features/web/report/html.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::playground {
 namespace {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "features/playground/engine/calls.hpp"
+#include "features/register.hpp"
 
 // clang-format off
 EM_JS(int, size_of_call, (), { return Module["call"].length; });
@@ -15,6 +16,7 @@ EM_JS(void, give_answer, (const char* text, int size), {
 // clang-format on
 
 extern "C" EMSCRIPTEN_KEEPALIVE void serve_call() {
+  kubeloop::register_features();
   std::string call(static_cast<std::size_t>(size_of_call()), '\0');
   copy_call(call.data());
   const std::string answer = kubeloop::playground::answer_call(call);

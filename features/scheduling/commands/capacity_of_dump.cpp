@@ -1,7 +1,8 @@
 // `kubeloop capacity` for a dump: loads it into an API server and a scheduler in virtual time, and asks those. Declared
-// in commands.hpp.
+// in scheduling_commands.hpp.
 #include "clusters/cluster/virtual_cluster.hpp"
 #include "features/scheduling/commands/dump_reading.hpp"
+#include "features/scheduling/commands/scheduling_commands.hpp"
 #include "kubeloop/long_work.hpp"
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/language/input_files.hpp"

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "features/scheduling/commands/scheduling_commands.hpp"
 #include "features/scheduling/import/import.hpp"
 #include "kubeloop/command_runtime.hpp"
-#include "kubeloop/commands.hpp"
 
 namespace kubeloop::cli {
 

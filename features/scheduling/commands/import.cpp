@@ -9,6 +9,7 @@
 #include <filesystem>
 
 #include "clusters/launcher/cluster_directory.hpp"
+#include "features/scheduling/commands/scheduling_commands.hpp"
 #include "features/scheduling/import/newer_parts.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/results/result_file.hpp"

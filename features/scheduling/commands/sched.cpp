@@ -6,6 +6,7 @@
 #include "features/scheduling/cases/cases.hpp"
 #include "features/scheduling/commands/dump_reading.hpp"
 #include "features/scheduling/commands/sched_sides.hpp"
+#include "features/scheduling/commands/scheduling_commands.hpp"
 #include "features/scheduling/regression/job_outcome.hpp"
 #include "features/scheduling/regression/repeatability.hpp"
 #include "features/scheduling/replay/direct_replay.hpp"

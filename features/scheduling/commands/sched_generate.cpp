@@ -9,6 +9,7 @@
 #include "clusters/launcher/cluster_directory.hpp"
 #include "features/scheduling/cases/cases.hpp"
 #include "features/scheduling/commands/dump_reading.hpp"
+#include "features/scheduling/commands/scheduling_commands.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "kubeloop/run/run.hpp"
 

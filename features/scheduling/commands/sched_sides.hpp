@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "features/scheduling/commands/scheduling_commands.hpp"
 #include "features/scheduling/regression/recording.hpp"
 #include "kubeloop/run/run.hpp"
 

@@ -1,9 +1,11 @@
-// Defines the options of the commands that test scheduling: import, sched and whatif. Declared in options.hpp.
+// Defines the options of the commands that test scheduling, import, sched and whatif, and registers them.
 #include <fmt/format.h>
 
 #include <array>
 #include <span>
 
+#include "features/scheduling/commands/register.hpp"
+#include "features/scheduling/commands/scheduling_commands.hpp"
 #include "features/scheduling/regression/outcome.hpp"
 #include "features/scheduling/whatif/whatif.hpp"
 #include "features/web/commands/ui.hpp"
@@ -29,6 +31,14 @@ void add_context_option(CommandLine& command, DumpSource& source, const std::str
       .add("--context", source.context,
            "the cluster of this kubeconfig context, only read: " + use + " a copy")
       .named("NAME");
+}
+
+// `use` begins their help: "count in".
+void add_dump_options(CommandLine& command, DumpSource& source, const std::string& use) {
+  command.add("--dump", source.paths, use + " this output of `kubectl get -o yaml`, or directory of `kubeloop import`")
+      .named("PATH")
+      .repeatable();
+  add_context_option(command, source, use);
 }
 
 void define_import(CommandLine& line, ImportCommand& import) {
@@ -95,7 +105,7 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
       .repeatable()
       .excludes(lockstep);
   diff.add("-o,--output", sched.format, "output format").one_of({"text", "json", "junit"}).shows_default();
-  add_report_option(diff, sched.reports);
+  add_report_option(diff, sched.reports, sched_diff_report_formats());
   diff.begin_group("Other sides");
   diff.add("--build", sched.builds, "another build of kubeloop for B; give two to set A and B")
       .named("PATH")
@@ -223,35 +233,55 @@ void define_what_if(CommandLine& line, WhatIfCommand& what_if) {
       .repeatable();
   command.add("--accepted", what_if.accepted_file, "do not fail on the weaknesses that this file lists").named("FILE");
   command.add("--update-accepted", what_if.updates_accepted, "write that file, so that this question passes");
-  add_report_option(command, what_if.reports);
+  add_report_option(command, what_if.reports, what_if_report_formats());
   add_output_option(command, what_if.output);
   command.add("--all", what_if.lists_all, "list all weaknesses, workloads and pods");
   add_rare_what_if_options(command, what_if, each, autoscale);
 }
 
+CommandRunner define_scheduling_commands(CommandLine& line) {
+  struct Options {
+    ImportCommand import;
+    SchedCommand sched;
+    WhatIfCommand what_if;
+  };
+  const auto options = std::make_shared<Options>();
+  line.begin_group("Test scheduling");
+  define_import(line, options->import);
+  define_sched(line, options->sched);
+  define_what_if(line, options->what_if);
+  return [options](const CommandLine& parsed, const std::vector<std::string>& arguments) -> std::optional<int> {
+    if (parsed.has_command("import")) return run_import(options->import);
+    if (parsed.has_command("sched record")) return run_sched_record(options->sched);
+    if (parsed.has_command("sched generate")) return run_sched_generate(options->sched.generate);
+    if (parsed.has_command("sched diff")) return run_sched_diff(options->sched);
+    if (!parsed.has_command("whatif")) return std::nullopt;
+    options->what_if.words = arguments;
+    return run_what_if(options->what_if);
+  };
+}
+
+std::vector<std::string> complete_limit(const OpenValue& value) {
+  std::vector<std::string> names;
+  if (value.option != "--fail-if") return names;
+  const bool is_what_if = value.command == "kubeloop whatif";
+  for (const auto& figure : is_what_if ? simulator::what_if_figures() : simulator::outcome_figures())
+    names.emplace_back(figure.name);
+  return names;
+}
+
 }  // namespace
 
-void add_dump_options(CommandLine& command, DumpSource& source, const std::string& use) {
-  command.add("--dump", source.paths, use + " this output of `kubectl get -o yaml`, or directory of `kubeloop import`")
-      .named("PATH")
-      .repeatable();
-  add_context_option(command, source, use);
-}
-
-void add_shard_option(CommandLine& command, std::string& shard, const std::string& items) {
-  const auto check = [](const std::string& text) {
-    return simulator::parse_shard(text)
-               ? ""
-               : fmt::format("write it like 2/5: the second of five parts, at most {}", simulator::kMaxShards);
-  };
-  command.add("--shard", shard, "take only this part of the " + items + ", for one job of a CI matrix")
-      .checked(check, "I/N");
-}
-
-void define_scheduling_commands(CommandLine& line, Commands& commands) {
-  define_import(line, commands.import);
-  define_sched(line, commands.sched);
-  define_what_if(line, commands.what_if);
+void register_scheduling_commands(CommandFeatures& features) {
+  features.commands.push_back({"export", define_scheduling_commands});
+  features.output_rules.insert(features.output_rules.end(), {{.command = "sched record", .is_data = true},
+                                                             {.command = "sched diff", .is_paged = true},
+                                                             {.command = "whatif", .is_paged = true}});
+  features.completions.push_back(complete_limit);
+  features.dump_capacity = DumpCapacity{
+      .define_options = [](CommandLine& capacity,
+                           DumpSource& source) { add_dump_options(capacity, source, "count in"); },
+      .run = run_capacity_of_dump};
 }
 
 }  // namespace kubeloop::cli

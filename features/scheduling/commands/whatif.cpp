@@ -11,9 +11,10 @@
 
 #include "clusters/spec/component_options.hpp"
 #include "features/scheduling/commands/dump_reading.hpp"
+#include "features/scheduling/commands/scheduling_commands.hpp"
 #include "features/scheduling/whatif/accepted_file.hpp"
 #include "features/web/commands/ui.hpp"
-#include "kubeloop/commands.hpp"
+#include "features/web/report/html.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/reports.hpp"
@@ -23,7 +24,6 @@
 #include "libs/base/real_clock.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {
 namespace {

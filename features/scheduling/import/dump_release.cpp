@@ -90,11 +90,6 @@ std::vector<std::string> fit_to_release(Dump& dump) {
   return {paths.begin(), paths.end()};
 }
 
-KubernetesRelease release_of(const ClusterSpec& spec) {
-  if (spec.release) return *spec.release;
-  return spec.state.path.empty() ? KubernetesRelease() : peek_state_header(spec.state).release;
-}
-
 const api::KindInfo* kind_in_release(std::string_view name, KubernetesRelease release) {
   for (const auto& kind : api::Schema::of(release)->kinds()) {
     if (kind->is_served && kind->kind == name) return kind.get();

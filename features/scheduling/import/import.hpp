@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "apiserver/storage/store.hpp"
-#include "clusters/spec/cluster_spec.hpp"
 #include "clusters/spec/definitions.hpp"
+#include "clusters/spec/start_state.hpp"
 #include "libs/base/result.hpp"
 
 namespace kubeloop::simulator {
@@ -26,8 +26,6 @@ inline constexpr std::size_t kMaxDumpObjects = 500'000;
 // Format 4 has the annotations of start_times.hpp, and is likewise written only for a state that has any.
 inline constexpr int kStateFormat = 4;
 
-// Marks the pods of DaemonSets and static pods, which are never scheduled again.
-inline constexpr const char* kPinnedAnnotation = "kubeloop.dev/pinned";
 // "Job/backup": the pod's controller, if that does not run here. The stand-in controller replaces such a pod.
 // On a PDB: its owner, if that is a custom object.
 inline constexpr const char* kStandInAnnotation = "kubeloop.dev/stand-in-for";
@@ -43,19 +41,6 @@ inline constexpr const char* kWasUnreadyAnnotation = "kubeloop.dev/was-unready";
 // that was last applied.
 inline constexpr const char* kDigestsAnnotation = "kubeloop.dev/template-digests";
 inline constexpr const char* kAppliedAnnotation = "kubeloop.dev/applied";
-
-// What state.json says besides its objects.
-struct StateHeader {
-  int format = 0;  // 0: a dump as kubectl has written it
-  bool is_redacted = false;
-  bool is_one_by_one = false;              // a replay decides about each pod before the next one arrives
-  std::set<std::string> kept_annotations;  // besides those that are always kept
-  std::vector<std::string> gaps;           // what the dump has lacked, as "not tested" says it
-  // Reading raises it to that of the newest node. To choose another, set it before the dump is settled.
-  KubernetesRelease release;
-
-  bool is_by_arrival() const { return format >= 2; }
-};
 
 // What reading has found that some release lacks. fit_to_release() turns it into gaps.
 struct NewerFindings {
@@ -95,8 +80,6 @@ Result<std::string> read_dump_text(const std::string& path);
 // dump_release.cpp. A dump is read with the fields of the newest release. This removes those that its own release
 // lacks, and adds the gaps that say so. Returns the paths of the fields. A second call changes nothing.
 std::vector<std::string> fit_to_release(Dump& dump);
-// The release of a cluster: the one that the spec names, else that of its state, else the default.
-KubernetesRelease release_of(const ClusterSpec& spec);
 // The served kind with exactly this name, or null.
 const api::KindInfo* kind_in_release(std::string_view name, KubernetesRelease release);
 
@@ -167,26 +150,6 @@ void redact(Dump& dump, std::span<nlohmann::json> configurations = {});
 std::string find_unredacted_name(nlohmann::json configuration);
 
 // start_state.cpp.
-struct TimedChange {
-  Duration after;  // since the beginning
-  apiserver::Change change;
-};
-struct StartState {
-  StateHeader header;
-  std::vector<apiserver::Change> objects;
-  WallTime taken_at{};                // no time in the objects is later
-  std::vector<TimedChange> timeline;  // in order
-};
-struct StateOptions {
-  std::set<std::string> rescheduled;  // the pods of these schedulers begin without a node
-  // If set, it gets the objects in the place of StartState::objects, and without what only kubelets and controllers
-  // need. `key` is that of the store.
-  std::function<void(const api::KindInfo& kind, std::string key, nlohmann::json object)> take;
-  std::uint64_t uid_seed = 1;
-  bool has_webhooks = false;  // the caller has completed their configurations, and answers their calls
-  // Of the cluster that gets the state. load_start_state() refuses one that lacks fields of the objects.
-  KubernetesRelease release = kNewestRelease;
-};
 // `dump` must be settled. 400 for an object that the API server would refuse.
 Result<StartState> make_start_state(Dump dump, const StateOptions& options);
 apiserver::Change make_change(const api::KindInfo& kind, std::string key, nlohmann::json object,
@@ -203,7 +166,5 @@ Result<StartState> load_start_state(const StateFile& file, const StateOptions& o
 // The same, several times faster and without holding all objects at once, for a file that is as state_text() wrote it.
 // It checks only the types of the fields. Nothing for any other file; `options.take` may have been called then.
 std::optional<StartState> load_written_state(const StateFile& file, const StateOptions& options);
-// Writes the database with which a new API server starts. 409 when the folder has data already.
-Result<void> write_database(const std::vector<apiserver::Change>& objects, const std::string& folder);
 
 }  // namespace kubeloop::simulator

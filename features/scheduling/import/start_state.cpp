@@ -1,6 +1,5 @@
-// Turns a settled dump into the first contents of the store, and writes them into a database. Declared in import.hpp.
+// Turns a settled dump into the first contents of the store. Declared in import.hpp.
 #include "apiserver/storage/object_header.hpp"
-#include "apiserver/storage/sqlite_disk.hpp"
 #include "features/scheduling/import/import.hpp"
 #include "features/scheduling/import/state_maker.hpp"
 
@@ -29,15 +28,6 @@ apiserver::Change make_change(const api::KindInfo& kind, std::string key, nlohma
   stored->forget();
   change.object = std::move(stored);
   return change;
-}
-
-Result<void> write_database(const std::vector<apiserver::Change>& objects, const std::string& folder) {
-  apiserver::DiskContents contents;
-  const auto disk = apiserver::SqliteDisk::open(folder, apiserver::SqliteDiskOptions(), contents);
-  if (!disk) return failure(disk.error());
-  if (contents.current > 0) return failure(409, "Conflict", folder + " has the data of another cluster");
-  if (auto written = (*disk)->append(objects); !written) return failure(written.error());
-  return {};
 }
 
 }  // namespace kubeloop::simulator

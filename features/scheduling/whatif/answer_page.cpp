@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "features/scheduling/whatif/answer.hpp"
+#include "features/web/report/html.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -73,6 +73,10 @@ std::optional<Measurement> measure_object(const std::string& name, const Availab
 
 }  // namespace
 
+std::span<const OutcomeFigure> what_if_figures() {
+  return kWhatIfFigures;
+}
+
 bool WhatIfLimit::is_about_nodes() const {
   return is_metric_of_nodes(metric());
 }

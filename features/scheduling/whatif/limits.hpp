@@ -22,6 +22,8 @@ struct WhatIfLimit {
 
 // 400 with what is wrong.
 Result<WhatIfLimit> parse_what_if_limit(std::string_view text);
+// What a limit can be about.
+std::span<const OutcomeFigure> what_if_figures();
 // 400 for a pattern that matches none of `subjects`, which are like "Deployment shop/web".
 Result<void> check_patterns(std::span<const WhatIfLimit> limits, std::span<const std::string> subjects);
 // Whether there are `subjects`, and each pattern matches one.

@@ -12,6 +12,7 @@
 #include "features/scheduling/whatif/judge.hpp"
 #include "features/scheduling/whatif/play.hpp"
 #include "features/scheduling/whatif/webhooks.hpp"
+#include "features/web/report/html.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "libs/api/time.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
@@ -19,7 +20,6 @@
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scenario-runner/sweep/worker_pool.hpp"
 #include "scenario-runner/views/questions/explain.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::simulator {
 namespace {

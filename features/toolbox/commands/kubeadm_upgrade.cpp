@@ -1,15 +1,15 @@
 // Installs the packages of a release on the nodes, and runs `kubeadm upgrade` there, the control plane first.
-#include "kubeloop/cluster/kubeadm_upgrade.hpp"
+#include "features/toolbox/commands/kubeadm_upgrade.hpp"
 
 #include <fmt/format.h>
 
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/credentials.hpp"
-#include "features/labs/daemons/daemon_lab.hpp"
 #include "kubelet-sim/runtime/control_plane.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/task_group.hpp"
+#include "scenario-runner/checks/daemon_nodes.hpp"
 #include "scenario-runner/language/text_check.hpp"
 
 namespace kubeloop::cli {
@@ -48,26 +48,27 @@ awaitable<Result<std::vector<std::string>>> kubeadm_node_names(const simulator::
   co_return names;
 }
 
-awaitable<void> watch_for_full_disk(lab::Host host, simulator::ClusterDirectory directory, Result<void>& saved,
+awaitable<void> watch_for_full_disk(const simulator::ClusterStart& change, Result<void>& saved,
                                     std::shared_ptr<CancelGate> upgrade) {
   while (saved || !simulator::is_disk_full(saved.error().message())) {
-    co_await sleep_for(host.env, 2s);
-    saved = co_await lab::save_daemon_nodes(host, directory);
+    co_await sleep_for(change.env, 2s);
+    saved = co_await save_daemon_nodes(change.env, change.context, change.directory);
   }
   upgrade->cancel();
 }
 
 // On a full disk, kubeadm would wait for minutes, and then blame a component.
-awaitable<Result<simulator::CommandEnd>> run_unless_disk_fills(lab::Host host, simulator::ClusterDirectory directory,
-                                                               std::string node, const lab::CommandCall& call) {
+awaitable<Result<simulator::CommandEnd>> run_unless_disk_fills(const simulator::ClusterStart& change, std::string node,
+                                                               const simulator::CommandCall& call) {
   const auto gate = std::make_shared<CancelGate>();
   Result<void> saved;
-  TaskGroup watcher(host.env);
-  watcher.spawn("disk", watch_for_full_disk(host, directory, saved, gate));
+  TaskGroup watcher(change.env);
+  watcher.spawn("disk", watch_for_full_disk(change, saved, gate));
   Result<simulator::CommandEnd> end;
   std::exception_ptr cancellation;
   try {
-    end = co_await run_cancellable(host.env.executor, lab::run_on_daemon_node(host, directory, node, call), gate);
+    auto running = run_on_daemon_node(change.env, change.context, change.directory, node, call);
+    end = co_await run_cancellable(change.env.executor, std::move(running), gate);
   } catch (...) {
     cancellation = std::current_exception();
   }
@@ -95,15 +96,14 @@ awaitable<Result<simulator::ClusterRecord>> change_release_with_kubeadm(const si
   if (auto fits = simulator::check_kubeadm_release(record, release); !fits) co_return failure(fits.error());
   const auto nodes = co_await kubeadm_node_names(change, record.daemons["kubelet-sim"].port);
   if (!nodes) co_return failure(nodes.error());
-  const lab::Host host{change.env, change.context, change.options.bin_dir};
   auto done = write_file(upgrade_mark(record), release.text());
   if (done) done = sync_path(record.data_dir);
   if (!done) co_return failure(done.error());
   for (const auto& node : *nodes) {
     change.progress(fmt::format("Running `kubeadm upgrade` for {} on {}", release.version(), node));
     const std::string script = node_upgrade_script(release, node == nodes->front());
-    const lab::CommandCall call{{"bash", "-c", script}, "", kNodeUpgradeLimit};
-    const auto end = co_await run_unless_disk_fills(host, change.directory, node, call);
+    const simulator::CommandCall call{{"bash", "-c", script}, "", kNodeUpgradeLimit};
+    const auto end = co_await run_unless_disk_fills(change, node, call);
     if (!end)
       co_return failure(500, "InternalError",
                         node + ": " + end.error().message() + "\n" + describe_unfinished_upgrade(record));
@@ -115,7 +115,7 @@ awaitable<Result<simulator::ClusterRecord>> change_release_with_kubeadm(const si
   }
   if (auto read = change.directory.read()) record = std::move(*read);
   done = change.directory.write(record);
-  if (done) done = co_await lab::save_daemon_nodes(host, change.directory);
+  if (done) done = co_await save_daemon_nodes(change.env, change.context, change.directory);
   if (!done) co_return failure(done.error());
   std::remove(upgrade_mark(record).c_str());
   co_return co_await simulator::start_cluster(change.env, change.context, change.directory, change.options,

@@ -11,6 +11,7 @@
 
 #include "clusters/launcher/credentials.hpp"
 #include "features/toolbox/commands/host_editor.hpp"
+#include "features/toolbox/commands/ssh.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/results/standard_streams.hpp"

@@ -9,14 +9,14 @@
 
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/credentials.hpp"
-#include "features/labs/learner/lab_panel.hpp"
+#include "features/web/report/html.hpp"
 #include "features/web/ui/live_cluster.hpp"
 #include "features/web/ui/page_server.hpp"
 #include "kubeloop/cluster_choice.hpp"
+#include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/standard_streams.hpp"
-#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -62,7 +62,8 @@ awaitable<int> serve_until_interrupted(const Env& env, asio::io_context& context
 }
 
 struct LiveRoutes {
-  lab::Host host;
+  const Env& env;
+  asio::io_context& context;
   std::string name;
   std::string about;                // JSON
   simulator::LiveCluster* cluster;  // null in an exam
@@ -72,8 +73,8 @@ awaitable<http::Response> route_live_page(const LiveRoutes& routes, http::Reques
   const http::Url url = http::parse_url(request.target);
   if (request.method == "GET" && url.path == "/") co_return simulator::html_answer(simulator::live_page(routes.name));
   if (request.method == "GET" && url.path == "/about") co_return simulator::json_answer(routes.about);
-  if (url.path.starts_with("/lab"))
-    co_return co_await lab::serve_lab_panel(routes.host, routes.name, std::move(request));
+  if (const auto& labs = command_features().labs; labs && url.path.starts_with("/lab"))
+    co_return co_await labs->serve_panel(routes.env, routes.context, routes.name, std::move(request));
   if (!routes.cluster) co_return simulator::no_such_page();
   co_return co_await routes.cluster->serve(std::move(request));
 }
@@ -87,7 +88,7 @@ awaitable<int> serve_live_page(const Env& env, asio::io_context& context, UiComm
   const bool is_context = command.name.starts_with(simulator::kByContext);
   const auto record = is_context ? simulator::ClusterRecord() : simulator::read_cluster(command.name);
   if (!record) co_return Terminal().fail(record.error());
-  const bool is_lab = lab::is_attempt(command.name), is_exam = is_lab && command.name.starts_with(lab::kExamPrefix);
+  const bool is_lab = is_lab_cluster(command.name), is_exam = is_exam_cluster(command.name);
   // In a lab, a button could do the learner's work.
   simulator::LiveCluster cluster(env, context, *simulator::directory_of_server(command.name),
                                  !is_lab && !is_context && !command.page.follows_run);
@@ -96,7 +97,7 @@ awaitable<int> serve_live_page(const Env& env, asio::io_context& context, UiComm
                                 {"daemons", simulator::daemon_names(*record)},
                                 {"lab", is_lab},
                                 {"exam", is_exam}};
-  const LiveRoutes routes{{env, context, program_folder()}, command.name, about.dump(), is_exam ? nullptr : &cluster};
+  const LiveRoutes routes{env, context, command.name, about.dump(), is_exam ? nullptr : &cluster};
   TaskGroup tasks(env, TaskGroup::OnException::kEnd);
   if (!is_exam) cluster.start(tasks);
   const http::Handler handler = [&routes](http::Request request) {

@@ -1,11 +1,11 @@
 // Writes the reports of one or more runs as an HTML page. Its scripts draw the data from page_data.cpp. Declared in
 // formats.hpp.
-#include "scenario-runner/views/report/formats.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "features/web/report/html.hpp"
 #include "features/web/report/page_data.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"

@@ -16,6 +16,7 @@
 #include "scenario-runner/views/moments/classify.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
 #include "scenario-runner/views/moments/traits.hpp"
+#include "scenario-runner/views/questions/problems.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -176,22 +177,6 @@ const json& element_with(const json& list, const char* member, const std::string
   static const json kNone;
   const auto found = std::ranges::find_if(list, [&](const json& one) { return api::text_at(one, member) == value; });
   return found == list.end() ? kNone : *found;
-}
-
-bool is_system_object(const ObjectParts& name, const json& object) {
-  static constexpr auto kOwnResources = std::to_array<std::string_view>(
-      {"apiservices", "controllerrevisions", "csidrivers", "csinodes", "endpoints", "ipaddresses", "servicecidrs"});
-  const std::string& resource = name.resource;
-  if (resource == "pods" || resource == "nodes") return false;
-  if (std::ranges::count(kOwnResources, resource) > 0 || name.namespace_.starts_with("kube-")) return true;
-  if (name.name.starts_with("system:") || name.name == "kube-root-ca.crt") return true;
-  if (resource == "namespaces") return name.name == "default" || name.name.starts_with("kube-");
-  if (resource == "serviceaccounts") return name.name == "default";
-  if (resource == "storageclasses") return name.name == "standard";
-  if (resource == "priorityclasses") return name.name.starts_with("system-");
-  if (name.namespace_ == "default" && name.name == "kubernetes") return true;
-  return at(object, {"metadata", "labels", "kubernetes.io/bootstrapping"}) != nullptr ||
-         at(object, {"metadata", "annotations", "apf.kubernetes.io/autoupdate-spec"}) != nullptr;
 }
 
 json card_of(const ObjectParts& name, const json& object, const PrintedRow& row, std::string_view phase) {

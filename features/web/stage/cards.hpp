@@ -15,7 +15,4 @@ nlohmann::json card_of(const ObjectParts& name, const nlohmann::json& object, co
 // The first element of the list whose member has that value; a null value if there is none.
 const nlohmann::json& element_with(const nlohmann::json& list, const char* member, const std::string& value);
 
-// Whether every cluster has the object, or keeps it for itself.
-bool is_system_object(const ObjectParts& name, const nlohmann::json& object);
-
 }  // namespace kubeloop::simulator

@@ -17,6 +17,7 @@
 #include "scenario-runner/views/moments/moment_words.hpp"
 #include "scenario-runner/views/moments/parts.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
+#include "scenario-runner/views/questions/problems.hpp"
 
 namespace kubeloop::simulator {
 namespace {

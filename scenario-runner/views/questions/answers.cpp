@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "features/web/stage/recording.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/base/text.hpp"
@@ -12,6 +11,8 @@
 #include "scheduler/explain/question.hpp"
 
 #include <algorithm>
+
+#include "scenario-runner/views/report/stage_recording.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -1,8 +1,8 @@
 // Ranks the objects of a cluster for the diagnosis, and gives its findings the keys of the diagram.
 #include "scenario-runner/views/questions/problems.hpp"
 
+#include "clusters/spec/cluster_view.hpp"
 #include "clusters/spec/object_reference.hpp"
-#include "features/web/stage/cards.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
 
@@ -27,6 +27,22 @@ bool is_node_unwell(const json& node) {
 }
 
 }  // namespace
+
+bool is_system_object(const ObjectParts& name, const nlohmann::json& object) {
+  static constexpr auto kOwnResources = std::to_array<std::string_view>(
+      {"apiservices", "controllerrevisions", "csidrivers", "csinodes", "endpoints", "ipaddresses", "servicecidrs"});
+  const std::string& resource = name.resource;
+  if (resource == "pods" || resource == "nodes") return false;
+  if (std::ranges::count(kOwnResources, resource) > 0 || name.namespace_.starts_with("kube-")) return true;
+  if (name.name.starts_with("system:") || name.name == "kube-root-ca.crt") return true;
+  if (resource == "namespaces") return name.name == "default" || name.name.starts_with("kube-");
+  if (resource == "serviceaccounts") return name.name == "default";
+  if (resource == "storageclasses") return name.name == "standard";
+  if (resource == "priorityclasses") return name.name.starts_with("system-");
+  if (name.namespace_ == "default" && name.name == "kubernetes") return true;
+  return at(object, {"metadata", "labels", "kubernetes.io/bootstrapping"}) != nullptr ||
+         at(object, {"metadata", "annotations", "apf.kubernetes.io/autoupdate-spec"}) != nullptr;
+}
 
 std::span<const char* const> Suspects::resources() {
   static constexpr auto kResources = std::to_array(

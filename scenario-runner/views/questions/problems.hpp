@@ -1,15 +1,19 @@
-// What is wrong in a cluster, for the web UI: chooses the objects to diagnose, and writes the result for the page
-// (`Problems` in page/model/types.js). Pure.
+// What is wrong in a cluster, for `kubeloop explain` and the web UI: chooses the objects to diagnose, and writes the
+// result (`Problems` in the page's types.js). Pure.
 #pragma once
 #include <array>
 #include <span>
 
+#include "clusters/flow/flow_text.hpp"
 #include "clusters/flow/object_record.hpp"
 #include "scenario-runner/diagnosis/diagnose.hpp"
 
 namespace kubeloop::simulator {
 
 inline constexpr std::size_t kMaxSuspects = 200;
+
+// Whether every cluster has the object, or keeps it for itself.
+bool is_system_object(const ObjectParts& name, const nlohmann::json& object);
 
 // Collects the objects that may have a problem. Beyond kMaxSuspects, it leaves out first those that belong to a
 // workload, and then those that look well.

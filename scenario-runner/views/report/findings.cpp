@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "features/manifests/report/placed_findings.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
 #include "scenario-runner/views/report/formats.hpp"
+#include "scenario-runner/views/report/placed_findings.hpp"
 
 namespace kubeloop::simulator {
 namespace {

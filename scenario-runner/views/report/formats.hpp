@@ -1,4 +1,4 @@
-// Turns RunReports into an HTML page, JUnit XML or a sequence diagram, and escapes text for these formats.
+// Turns RunReports into JUnit XML, SARIF or a sequence diagram, and escapes text for these formats.
 // run_report.hpp makes plain text and JSON. Pure: equal runs give equal bytes. Each format has a .cpp file of its own.
 #pragma once
 #include <functional>
@@ -10,21 +10,6 @@
 #include "scenario-runner/views/report/run_report.hpp"
 
 namespace kubeloop::simulator {
-
-// What stands at the top of a page. Its HTML has no style attributes and no scripts.
-struct PageLead {
-  std::string html, css;
-};
-// A page with nothing else.
-std::string page_of_lead(const std::string& title, const PageLead& lead);
-
-// A single HTML page that needs no network and no other file: the stage, the steps, the story and the phases of the
-// pods. Names from the cluster cannot inject scripts: they are always shown as text, and the page's
-// Content-Security-Policy allows only the page's own script.
-std::string to_html(const std::vector<RunReport>& reports, const PageLead& lead = {});
-
-// The same page without a recording, which gets its steps from the server of `kubeloop ui`.
-std::string live_page(const std::string& title);
 
 // JUnit XML for build servers: one test suite per run, one test case per step. A failed assertion or a timeout is a
 // failure, any other problem an error; a step that was not reached, or left out under faults, is skipped. A run that

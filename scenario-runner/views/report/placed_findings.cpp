@@ -1,5 +1,5 @@
 // Chooses the place of each finding, merges equal ones, and computes their fingerprints.
-#include "features/manifests/report/placed_findings.hpp"
+#include "scenario-runner/views/report/placed_findings.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

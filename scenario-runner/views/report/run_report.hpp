@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "clusters/flow/pod_phases.hpp"
-#include "features/web/stage/recording.hpp"
 #include "scenario-runner/steps/engine.hpp"
+#include "scenario-runner/views/report/stage_recording.hpp"
 #include "scenario-runner/views/story/plain_story.hpp"
 #include "scenario-runner/views/story/story.hpp"
 

@@ -1,0 +1,16 @@
+// The parts of `kubeloop run` for manifests. ManifestRuns in kubeloop/command_features.hpp describes most of them.
+#pragma once
+#include "features/manifests/request.hpp"
+#include "kubeloop/run/run.hpp"
+
+namespace kubeloop::cli {
+
+// `terminal` must outlive the result.
+simulator::CheckRequest check_request_of(const RunCommand& command, Terminal& terminal);
+Result<simulator::Scenario> scenario_of_manifests(const RunCommand& command, Terminal& terminal,
+                                                  std::vector<simulator::FileFinding>& findings);
+int declare_what_is_missing(const RunCommand& command, const simulator::Scenario& scenario, Terminal& terminal);
+void point_to_declare(const RunCommand& command, const SelectedRun& run, Terminal& terminal);
+std::optional<int> run_if_repository(const RunCommand& command, const ReportFiles& reports, Terminal& terminal);
+
+}  // namespace kubeloop::cli
