@@ -30,7 +30,7 @@ class Checker : public Observer {
   // The scenario has ended and the cluster is at rest; `state` is everything in the store.
   virtual void check_rest(const RestState&) {}
 
-  // From begin_quiet() to end_quiet() the cluster is at rest, and nothing may happen in it.
+  // From begin_quiet() to end_quiet() the cluster is at rest, unless a timer ends that.
   virtual void begin_quiet() {}
   virtual void end_quiet() {}
 

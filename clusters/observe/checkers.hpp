@@ -10,6 +10,8 @@
 
 namespace kubeloop::simulator {
 
+class Interference;
+
 // Which checks make sense at rest: without the controllers or the kubelets, the status of objects is no longer updated.
 struct RestScope {
   bool has_controllers = true;
@@ -32,6 +34,7 @@ class Checkers final : public Observer {
 
   void committed(const apiserver::Change& change, Instant at) override;
   void skipped(apiserver::Revision revision) override;
+  void asked(std::string_view actor, const http::Request& request) override;
   void answered(const Answered& answer, Instant at) override;
   void watch_opened(const WatchOpened& watch, Instant at) override;
   void watch_line(const WatchLine& line, Instant at) override;
@@ -39,7 +42,7 @@ class Checkers final : public Observer {
   void hub_restarted(apiserver::Revision current, Instant at) override;
   void came_to_rest(const StoredObjects& objects, Instant at) override;
 
-  // Between these calls nothing may happen in the cluster (checker "quiet").
+  // Between these calls the cluster is at rest (checker "quiet").
   void begin_quiet();
   void end_quiet();
   void set_rest_scope(RestScope scope) { scope_ = scope; }
@@ -58,6 +61,8 @@ class Checkers final : public Observer {
   WallTime wall_at_start_;
   RestScope scope_;
   Ledger ledger_;
+  std::unique_ptr<Interference> interference_;
+  const Commit* commit_ = nullptr;  // the one that is being checked
   std::vector<std::unique_ptr<Checker>> checkers_;
   std::vector<Checker*> controller_checkers_;
   Checker* leftovers_checker_ = nullptr;

@@ -144,6 +144,7 @@ awaitable<Result<http::Response>> ObservedTransport::send(http::Request request)
   std::string method = request.method;
   std::string target = request.target;
   const Instant asked_at = clock.now();
+  if (method != "GET") observer.asked(actor, request);
   auto response = co_await inner_.send(std::move(request));
   if (!response) co_return response;
   if (!is_watch || !response->is_stream()) {

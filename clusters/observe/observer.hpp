@@ -12,6 +12,10 @@
 #include "apiserver/storage/store.hpp"
 #include "libs/base/time.hpp"
 
+namespace kubeloop::http {
+struct Request;
+}  // namespace kubeloop::http
+
 namespace kubeloop::simulator {
 
 // The response to any request except a watch.
@@ -53,6 +57,8 @@ class Observer {
   virtual void committed(const apiserver::Change& change, Instant at) {}
   // A revision of etcd has changed no object that the hubs serve.
   virtual void skipped(apiserver::Revision revision) {}
+  // A request other than GET is about to be sent.
+  virtual void asked(std::string_view actor, const http::Request& request) {}
   virtual void answered(const Answered& answer, Instant at) {}
   virtual void watch_opened(const WatchOpened& watch, Instant at) {}
   virtual void watch_line(const WatchLine& line, Instant at) {}
@@ -74,6 +80,9 @@ class Observers final : public Observer {
   }
   void skipped(apiserver::Revision revision) override {
     for (auto* one : all_) one->skipped(revision);
+  }
+  void asked(std::string_view actor, const http::Request& request) override {
+    for (auto* one : all_) one->asked(actor, request);
   }
   void answered(const Answered& answer, Instant at) override {
     for (auto* one : all_) one->answered(answer, at);

@@ -1,43 +1,25 @@
-// Checker "quiet": while the cluster is at rest, nothing is written except leases, heartbeats, and updates and
-// deletions of old events. begin_quiet() and end_quiet() say when the cluster is at rest.
+// Checker "quiet": finds a hot loop of our components among the writes that do not disturb a cluster's rest, which are
+// those of Events and nodes. Kubernetes repeats them for as long as a probe fails or a node is under pressure, but at a
+// limited rate. Any other write ends the rest: a timer has fired, such as a CronJob's or a deadline's.
 #include <fmt/core.h>
+
+#include <map>
 
 #include "clusters/observe/checker.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
-// The text without its heartbeat times.
-std::string without_heartbeats(std::string_view text) {
-  constexpr std::string_view kMember = R"("lastHeartbeatTime":")";
-  std::string out;
-  while (true) {
-    auto at = text.find(kMember);
-    if (at == std::string_view::npos) break;
-    out += text.substr(0, at);
-    text.remove_prefix(at + kMember.size());
-    text.remove_prefix(std::min(text.find('"'), text.size()));
-  }
-  return out.append(text);
-}
-
-bool is_heartbeat_commit(const Commit& commit) {
-  if (!commit.is_of("nodes") || commit.is_delete() || !commit.before) return false;
-  return without_heartbeats(commit.change.object->stored()->json) ==
-         without_heartbeats(commit.before->object->stored()->json);
-}
-
-// The last update of an event series is written only some time after its last event.
-bool is_end_of_series(const Commit& commit) {
-  return commit.is_of("events") && !commit.is_delete() && commit.before && !commit.part("series").empty();
-}
+// In the three minutes for which a run watches the rest. An Event's spam filter lets a burst of 25 pass and then one in
+// five minutes; a kubelet reports its node at most every 10 s.
+constexpr int kMostWritesAtRest = 30;
 
 class Quiet final : public Checker {
  public:
   std::string_view name() const override { return "quiet"; }
   std::string_view rule() const override {
-    return "while the cluster is at rest, nothing is committed except leases, the heartbeats in nodes' conditions, "
-           "deletions of expired events and the last update of an event series";
+    return "while the cluster is at rest, no node is written more than 30 times, and neither are the Events about one "
+           "object";
   }
   void check(const Commit& commit) override;
   void begin_quiet() override { is_on_ = true; }
@@ -45,17 +27,21 @@ class Quiet final : public Checker {
 
  private:
   bool is_on_ = false;
+  std::map<std::string, int> writes_;
 };
 
 void Quiet::check(const Commit& commit) {
   if (!is_on_ || commit.is_of("leases.coordination.k8s.io")) return;
-  if (commit.is_of("events") && commit.is_delete()) return;
-  if (is_heartbeat_commit(commit) || is_end_of_series(commit)) return;
-  const char* what = commit.is_delete() ? "deleted" : commit.before ? "changed" : "created";
-  report_violation(
-      fmt::format("{} was {} at revision {} although the cluster is at rest", commit.name(), what,
-                  commit.change.revision),
-      commit.change.revision, commit.at);
+  const bool is_event = commit.is_of("events");
+  if (is_event && commit.is_delete()) return;
+  if (!is_event && !commit.is_of("nodes")) return end_quiet();
+  std::string subject = commit.name();
+  // An Event's name is that of its object, a dot, and a time.
+  if (is_event) subject = subject.substr(0, subject.rfind('.')) + ".*";
+  if (++writes_[subject] != kMostWritesAtRest + 1) return;
+  report_violation(fmt::format("{} was written more than {} times although the cluster is at rest, last at revision {}",
+                               subject, kMostWritesAtRest, commit.change.revision),
+                   commit.change.revision, commit.at);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "clusters/observe/rest_state.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/schema/custom_groups.hpp"
+#include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
 
 namespace kubeloop::simulator {
@@ -28,8 +29,12 @@ bool is_ready_node(const api::Node& node) {
 
 // The garbage collector cannot ask for an owner whose kind is not served, so it may keep the dependents.
 bool is_undefined(const RestState& state, const api::OwnerReference& owner) {
-  return api::is_custom_group(api::group_of(owner.apiVersion)) &&
-         !state.custom_kinds.contains(owner.apiVersion + " " + owner.kind);
+  const auto group = api::group_of(owner.apiVersion);
+  if (api::is_custom_group(group)) return !state.custom_kinds.contains(owner.apiVersion + " " + owner.kind);
+  const std::string_view whole = owner.apiVersion;
+  const auto version = whole.substr(whole.find('/') + 1);
+  const api::KindInfo* kind = api::Schema::newest().find_kind(group, version, owner.kind);
+  return kind == nullptr || !kind->is_served;
 }
 
 class RestLeftovers final : public Checker {
@@ -60,7 +65,8 @@ void RestLeftovers::check_owners(const RestState& state) {
     const auto* owner = api::controller_of(object.metadata);
     // An object that is being deleted but held by a finalizer may outlive its owner.
     if (!owner || uids.contains(owner->uid) || !object.metadata.deletionTimestamp.empty()) continue;
-    if (is_undefined(state, *owner)) continue;
+    const auto is_unknown = [&state](const api::OwnerReference& any) { return is_undefined(state, any); };
+    if (std::ranges::any_of(object.metadata.ownerReferences, is_unknown)) continue;
     report_violation(fmt::format("{} exists, but its owner {} {} does not", object.title, owner->kind, owner->name), 0,
                      state.at);
   }
@@ -99,8 +105,10 @@ void RestLeftovers::check_namespaces(const RestState& state) {
   for (const auto& one : state.namespaces) {
     // The namespace controller removes only its own finalizer from the spec.
     const auto is_foreign = [](const std::string& finalizer) { return finalizer != "kubernetes"; };
+    // It cannot know that the namespace is empty while an aggregated API does not respond.
+    const auto* discovery = api::find_condition(one.status.conditions, "NamespaceDeletionDiscoveryFailure");
     const bool is_held = !one.metadata.finalizers.empty() || std::ranges::any_of(one.spec.finalizers, is_foreign) ||
-                         used.contains(one.metadata.name);
+                         used.contains(one.metadata.name) || (discovery != nullptr && discovery->status == "True");
     if (is_held || !is_overdue(one.metadata, state.wall)) continue;
     report_violation(fmt::format("namespaces/{} is still terminating, although it is empty", one.metadata.name), 0,
                      state.at);

@@ -4,6 +4,7 @@
 
 #include "apiserver/authorization/policy.hpp"
 #include "clusters/observe/checker.hpp"
+#include "clusters/observe/interference.hpp"
 #include "libs/api/status.hpp"
 
 namespace kubeloop::simulator {
@@ -22,8 +23,7 @@ class WithinRights final : public Checker {
 
   void answered(const Answered& answer, Instant at) override {
     if (answer.code != 403 || are_roles_changed_) return;
-    const auto program = answer.actor.substr(0, answer.actor.find('/'));
-    if (program != "scheduler" && program != "controller-manager" && program != "kubelet-sim") return;
+    if (!is_component_actor(answer.actor)) return;
     const auto message = api::parse_status(answer.code, answer.text()).message();
     // Admission refuses with other words. A kubelet may ask for the token of a pod that has just been deleted.
     if (!message.contains("forbidden: User \"") || message.contains("no relationship found")) return;

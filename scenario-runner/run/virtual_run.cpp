@@ -23,8 +23,8 @@ namespace {
 constexpr Duration kVirtualSettle = std::chrono::milliseconds(200);
 // Faults in spec.faults are healed at the latest this long after the last one has begun.
 constexpr Duration kAfterLastFault = std::chrono::seconds(90);
-// The cluster is at rest when only background writes have happened for kRest. This is longer than the longest timeout
-// in Kubernetes, the progress deadline of a Deployment (10 minutes). After that, it must stay at rest for kQuiet.
+// The cluster is at rest when only background writes have happened for kRest. This is longer than the longest default
+// timeout in Kubernetes, a Deployment's progress deadline (10 minutes). The checker "quiet" then watches it for kQuiet.
 constexpr Duration kRest = std::chrono::minutes(11);
 constexpr Duration kQuiet = std::chrono::minutes(3);
 constexpr Duration kRestWithin = std::chrono::minutes(40);

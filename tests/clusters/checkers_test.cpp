@@ -388,41 +388,38 @@ TEST_CASE("a lease may be taken over after it was released or has expired, not b
   CHECK(world.checkers.count() == 2);
 }
 
-TEST_CASE("quiet: only leases, heartbeats and events may change, and events may only repeat or expire") {
+TEST_CASE("quiet: Events and nodes may be written at rest, but not in a hot loop") {
   CheckersWorld world;
   auto one = node("node-1");
-  world.put("nodes", one);
-  world.put("events", {{"kind", "Event"}, {"metadata", {{"name", "e"}}}});
-  json series = {{"kind", "Event"}, {"metadata", {{"name", "s"}}}, {"series", {{"count", 2}}}};
-  world.put("events", series);
+  const auto write_both = [&](int count) {
+    world.put("events", {{"kind", "Event"}, {"metadata", {{"name", "web." + std::to_string(count)}}}});
+    one["status"]["conditions"][0]["status"] = count % 2 == 0 ? "True" : "False";
+    world.put("nodes", one);
+    world.put("leases.coordination.k8s.io", lease("a", 0));
+  };
   world.checkers.begin_quiet();
-  series["series"]["count"] = 7;
-  world.put("events", series);
-  one["status"]["conditions"][0]["lastHeartbeatTime"] = "2026-01-01T00:05:00Z";
-  world.put("nodes", one);
-  world.put("leases.coordination.k8s.io", lease("a", 0));
-  world.remove("events", "e");
+  for (int count = 0; count < 30; ++count) write_both(count);
   CHECK(world.found() == "");
-  one["status"]["conditions"][0]["lastHeartbeatTime"] = "2026-01-01T00:10:00Z";
-  one["status"]["conditions"][0]["status"] = "Unknown";
-  world.put("nodes", one);
-  world.put("events", {{"kind", "Event"}, {"metadata", {{"name", "f"}}}});
-  world.remove("nodes", "node-1");
-  world.checkers.end_quiet();
-  world.put("nodes", one);
-  CHECK(world.found() ==
-        "quiet: nodes/node-1 was changed at revision 8 although the cluster is at rest\n"
-        "quiet: events/default/f was created at revision 9 although the cluster is at rest\n"
-        "quiet: nodes/node-1 was deleted at revision 10 although the cluster is at rest\n");
+  SUBCASE("one more is a loop") {
+    write_both(30);
+    CHECK(world.found() ==
+          "quiet: events/default/web.* was written more than 30 times although the cluster is at rest, last at "
+          "revision 91\n"
+          "quiet: nodes/node-1 was written more than 30 times although the cluster is at rest, last at revision 92\n");
+  }
+  SUBCASE("any other write ends the rest") {
+    world.put("configmaps", config("a"));
+    write_both(30);
+    CHECK(world.found() == "");
+  }
 }
 
 TEST_CASE("all violations are counted, the first twenty are kept") {
   CheckersWorld world;
-  world.checkers.begin_quiet();
-  for (int i = 0; i < 25; ++i) world.put("configmaps", config("a" + std::to_string(i)));
+  for (int i = 0; i <= 25; ++i) world.put("leases.coordination.k8s.io", lease("holder-" + std::to_string(i), i));
   CHECK(world.checkers.count() == 25);
   CHECK(world.checkers.violations().size() == 20);
-  CHECK(world.checkers.first()->revision == 1);
+  CHECK(world.checkers.first()->revision == 2);
 }
 
 }  // namespace

@@ -43,6 +43,17 @@ bool belongs_to_workload(const nlohmann::json& object) {
   });
 }
 
+// An evicted pod whose containers exit with code 0 is Succeeded, and has no reason in its status.
+std::string final_pod_state(const nlohmann::json& pod) {
+  if (is_terminating(pod)) return "Terminating";
+  const auto is_eviction = [](const nlohmann::json& condition) {
+    return api::text_at(condition, "reason") == "TerminationByKubelet" && api::text_at(condition, "status") == "True";
+  };
+  const bool is_evicted_in_silence = text_at(pod, {"status", "reason"}).empty() &&
+                                     std::ranges::any_of(nested(pod, {"status", "conditions"}), is_eviction);
+  return pod_state_in_words(pod) + (is_evicted_in_silence ? " (evicted by the kubelet)" : "");
+}
+
 using LastChanges = std::map<std::string_view, const RecordedChange*>;
 
 // "NAMESPACE/NAME" of the PVCs that pods name.
@@ -101,7 +112,7 @@ std::string final_state_in_words(const ObjectRecord& objects, const std::functio
       if (lacks_endpoints(latest, name, object)) troubles.push_back(object_in_words(name) + " has no ready endpoint");
     } else if (name.resource == "pods") {
       if (is_counted_by_workload(object)) continue;
-      pods_by_state[is_terminating(object) ? "Terminating" : pod_state_in_words(object)].push_back(short_name(name));
+      pods_by_state[final_pod_state(object)].push_back(short_name(name));
     } else if (!belongs_to_workload(object)) {
       const auto state = workload_state(name.resource, object);
       workloads.insert(state.is_complete ? workloads.end() : workloads.begin(),
