@@ -127,3 +127,4 @@ nav:
 - Internals:
   - internals/building.md
   - internals/benchmarks.md
+  - internals/invariants.md
