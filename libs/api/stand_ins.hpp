@@ -1,5 +1,5 @@
 // The marks of stand-ins: objects that take the place of what a real cluster provides. A stand-in is assumed to work,
-// and what depends on it is a guess (docs/guides/manifests-in-ci.md).
+// and what depends on it is a guess (docs/reference/manifest-check.md).
 #pragma once
 #include <string>
 #include <string_view>

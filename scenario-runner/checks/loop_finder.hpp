@@ -1,7 +1,7 @@
 // Finds what goes wrong in the control loops of external clients (is_external), for the story, the web UI and the check
 // `controlLoops`. It reads the flow log in order, with the states of the written objects.
 // It finds fights, denials and stuck finalizers itself. Whether writes or failures go on for ever, the log cannot show:
-// it collects them for LoopWatch, which waits and experiments. docs/guides/control-loops.md has the rules. Pure.
+// it collects them for LoopWatch, which waits and experiments. See docs/reference/scenario-checks.md. Pure.
 #pragma once
 #include <memory>
 #include <set>

@@ -1,5 +1,5 @@
 // The rules of the diagnosis. Users name their IDs in files and annotations, so an ID never changes.
-// docs/reference/diagnosis-rules.md has an example of each.
+// docs/reference/manifest-check.md has an example of each.
 #pragma once
 #include <optional>
 #include <span>

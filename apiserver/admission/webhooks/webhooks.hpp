@@ -1,4 +1,4 @@
-// Admission webhooks, as the rest of the hub uses them (docs/guides/webhooks.md). HubState::webhooks is null until the
+// Admission webhooks, as the API server uses them (docs/reference/webhooks.md). HubState::webhooks is null until the
 // first configuration is stored, so that a cluster without webhooks pays for one comparison.
 #pragma once
 #include <functional>

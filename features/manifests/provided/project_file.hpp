@@ -1,5 +1,5 @@
 // Reads .kubeloop.yaml, which tells a check of manifests what the target cluster provides and which findings to ignore
-// (docs/guides/manifests-in-ci.md).
+// (docs/reference/manifest-check.md).
 #pragma once
 #include "features/manifests/provided/declarations.hpp"
 #include "scenario-runner/language/path_contents.hpp"

@@ -21,7 +21,7 @@ struct OutcomeFigure {
   bool is_job_time = false;   // seconds that are shown as "1h20m", and that have no end if a job never finishes
   bool is_per_queue = false;  // it also exists for each queue, as "NAME[QUEUE]"
 };
-// In the order of the reports. docs/guides/regression-testing.md defines them.
+// In the order of the reports. docs/reference/scheduler.md defines them.
 std::span<const OutcomeFigure> outcome_figures();
 // `name` must be one of them.
 const OutcomeFigure& outcome_figure(std::string_view name);

@@ -1,4 +1,4 @@
-// What a simulated container answers as a webhook: the rules of its behaviour `webhook` (docs/guides/webhooks.md).
+// What a simulated container answers as a webhook: the rules of its behaviour `webhook` (docs/reference/webhooks.md).
 // Pure.
 #pragma once
 #include <optional>
