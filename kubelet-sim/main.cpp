@@ -128,8 +128,8 @@ int main(int argc, char** argv) {
            "how often a node computes its status (default 10s)");
   line.add("--node-lease-renew-interval", timings.lease_renew,
            "time between two renewals of a node's lease (default 10s)");
-  bool hides_key = false;
-  line.add("--hide-key", hides_key, "keep the key of its port out of the Nodes; the hub needs --kubelet-key-file");
+  bool hides_key = true;
+  line.add("--hide-key", hides_key, "false: put the key of its port into the Nodes, for all who read them (true)");
   int ingress_port = 0;
   line.add("--serve", ingress_port, "serve Ingresses at this port of 127.0.0.1, and node ports at their own")
       .in_range(1, 65535);

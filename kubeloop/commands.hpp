@@ -10,6 +10,7 @@
 
 #include "clusters/launcher/store_options.hpp"
 #include "libs/base/command_line.hpp"
+#include "scenario-runner/language/input_file.hpp"
 #include "scenario-runner/language/manifest_options.hpp"
 #include "scenario-runner/views/questions/why.hpp"
 #include "scheduler/explain/question.hpp"
@@ -103,6 +104,7 @@ struct RunCommand {
   ManifestOptions manifests;
   bool fails_on_warnings = false;
   bool allows_host_access = false;    // also to the files that kubeloop finds by itself
+  bool means_scenarios = false;       // whatever else a directory has
   std::vector<std::string> files;     // files, directories, or the names of built-in scenarios
   std::string selector;               // selects scenarios by their labels
   std::vector<std::string> settings;  // "replicas=3": values for parameters of the matrix
@@ -162,10 +164,11 @@ struct LintCommand {
   std::string output = "text";         // or json
   std::vector<std::string> explained;  // lint codes
   std::string schema;                  // the name of one to print
+  bool allows_host_access = false;
 };
 int run_lint(const LintCommand& command);
 // Prints the findings of the linter to stderr. Returns false if one of them is an error.
-bool lint_before_run(const std::vector<std::string>& files, const simulator::Definitions* installed);
+bool lint_before_run(const std::vector<simulator::InputFile>& files, const simulator::Definitions* installed);
 
 struct CheckCommand {
   std::string file;

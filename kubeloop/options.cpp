@@ -19,6 +19,8 @@
 namespace kubeloop::cli {
 namespace {
 
+constexpr const char* kHostAccessHelp =
+    "let files that you did not name start programs, call servers and read any file";
 // A seed is a whole number from 0 to 2^64 - 1. strtoull would accept "-1" and clip larger numbers.
 std::string check_seed(const std::string& text) {
   bool is_number = !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
@@ -222,6 +224,7 @@ void define_lint(CommandLine& line, LintCommand& lint) {
   auto command = line.add_command("lint", "find errors in scenarios, labs and cluster files without running them");
   command.set_examples("kubeloop lint pod-creation.yaml\nkubeloop lint my-lab cluster.yaml");
   command.add("SCENARIO", lint.files, kScenarioArgument).named("SCENARIO...");
+  command.add("--allow-host-access", lint.allows_host_access, kHostAccessHelp);
   add_output_option(command, lint.output);
   command.add("--explain", lint.explained, "explain what a code like KL101 means and how to fix it")
       .named("CODE")
@@ -353,8 +356,7 @@ CommandOption define_selection(CommandLine& command, RunCommand& run, const std:
       .named("NAME=VALUE")
       .repeatable();
   command.add("--seed", run.seed, "use this seed instead of the scenario's own").checked(check_seed, "SEED");
-  command.add("--allow-host-access", run.allows_host_access,
-              "let .kubeloop.yaml and scenarios among manifests start programs, call servers and read any file");
+  command.add("--allow-host-access", run.allows_host_access, kHostAccessHelp);
   command.begin_group("");
   return files;
 }

@@ -23,6 +23,7 @@
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/run/run.hpp"
+#include "scenario-runner/language/loading.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -53,7 +54,7 @@ Result<UpOptions> describe_cluster(const UpCommand& command) {
   options.nodes = command.nodes;
   options.store = command.store;
   if (!command.cluster_file.empty()) {
-    const auto scenario = load_cluster_file(command.cluster_file);
+    const auto scenario = load_cluster_file(InputFile::named(command.cluster_file));
     if (!scenario) return failure(scenario.error());
     if (scenario->is_start_instant && command.is_kubeadm)
       return failure(400, "BadRequest", "\"podStart: instant\" cannot be used with --kubeadm");

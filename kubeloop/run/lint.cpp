@@ -24,7 +24,7 @@ using namespace simulator;
 
 constexpr int kLintUsage = 2;
 
-std::vector<LintFinding> lint_files(const std::vector<std::string>& files, const Definitions* installed) {
+std::vector<LintFinding> lint_files(const std::vector<InputFile>& files, const Definitions* installed) {
   std::vector<LintFinding> found;
   for (const auto& file : files) {
     for (auto& finding : lint_scenario_file(file, installed)) found.push_back(std::move(finding));
@@ -34,7 +34,7 @@ std::vector<LintFinding> lint_files(const std::vector<std::string>& files, const
 
 // A lab is checked as a whole and once, however many of its files are named or found.
 struct LintTargets {
-  std::vector<std::string> files;
+  std::vector<InputFile> files;
   std::set<std::string> labs;
 
   void add_lab(const std::string& folder) { labs.insert((std::filesystem::path(folder) / "").parent_path()); }
@@ -46,14 +46,16 @@ Result<void> advise_on_directory(const PathContents& contents, Terminal& termina
   if (contents.gives_manifests()) {
     if (contents.scenarios.empty()) return failure(400, "BadRequest", path_advice(contents));
     terminal.line("note: only its scenarios are linted: " + path_advice(contents));
-  } else if (!contents.unused_manifests.empty()) {
-    terminal.line("note: to check these manifests, which no scenario uses, give them to `kubeloop run`: " +
-                  first_paths(contents.unused_manifests));
+  } else if (!contents.other_manifests.empty()) {
+    terminal.line("note: to check these manifests, which no scenario checks, give them to `kubeloop run`: " +
+                  first_paths(contents.other_manifests));
   }
   return {};
 }
 
-std::vector<LintFinding> lint_single_file(const std::string& file) {
+std::vector<LintFinding> lint_single_file(const InputFile& input) {
+  if (!input.is_named()) return lint_scenario_file(input);
+  const std::string& file = input.path();
   const PathContents contents = contents_of(file);
   const CommandFeatures& features = command_features();
   if (features.manifests && contents.kind == PathKind::kProjectFile) {
@@ -68,10 +70,11 @@ std::vector<LintFinding> lint_single_file(const std::string& file) {
              .suggestion = right_command(contents)}};
   }
   auto own = features.labs ? features.labs->lint_file_without_kind(file) : std::nullopt;
-  return own ? std::move(*own) : lint_scenario_file(file);
+  return own ? std::move(*own) : lint_scenario_file(input);
 }
 
-Result<LintTargets> find_lint_targets(const std::vector<std::string>& named, Terminal& terminal) {
+Result<LintTargets> find_lint_targets(const std::vector<std::string>& named, bool allows_host_access,
+                                      Terminal& terminal) {
   LintTargets targets;
   const auto& lab_support = command_features().labs;
   for (const auto& path : named) {
@@ -83,11 +86,11 @@ Result<LintTargets> find_lint_targets(const std::vector<std::string>& named, Ter
     }
     const auto files = find_scenario_files({path}, [&](const std::string& note) { terminal.line("note: " + note); });
     if (!files && labs.empty()) return failure(files.error());
-    for (const auto& file : files.value_or(std::vector<ScenarioFile>())) {
-      const std::string folder = lab_support ? lab_support->directory_of_file(file.path) : "";
-      const bool is_template = !file.is_named && std::filesystem::path(folder).filename().string().starts_with('_');
+    for (const auto& file : files.value_or(std::vector<InputFile>())) {
+      const std::string folder = lab_support ? lab_support->directory_of_file(file.path()) : "";
+      const bool is_template = !file.is_named() && std::filesystem::path(folder).filename().string().starts_with('_');
       if (folder.empty()) {
-        targets.files.push_back(file.path);
+        targets.files.push_back(file.with_host_access(allows_host_access));
       } else if (!is_template) {
         targets.add_lab(folder);
       }
@@ -138,7 +141,7 @@ int run_lint(const LintCommand& command) {
   }
   const auto named = with_built_in_scenarios(command.files);
   if (!named) return terminal.fail(named.error());
-  const auto targets = find_lint_targets(*named, terminal);
+  const auto targets = find_lint_targets(*named, command.allows_host_access, terminal);
   if (!targets) {
     terminal.error(targets.error().message());
     return kLintUsage;
@@ -154,7 +157,7 @@ int run_lint(const LintCommand& command) {
   return has_errors(*found) ? 1 : 0;
 }
 
-bool lint_before_run(const std::vector<std::string>& files, const Definitions* installed) {
+bool lint_before_run(const std::vector<InputFile>& files, const Definitions* installed) {
   auto found = lint_files(files, installed);
   if (found.empty()) return true;
   fmt::print(stderr, "{}", printable(to_text(found)));

@@ -20,6 +20,7 @@
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/language/host_access.hpp"
 #include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/steps/engine.hpp"
 
@@ -117,18 +118,18 @@ std::string undeclared(const Scenario& scenario, bool needs_virtual) {
   return scenario.name + " cannot run in " + (needs_virtual ? "virtual" : "real") + " time (see its spec.times)";
 }
 
-std::expected<std::vector<SelectedRun>, int> read_all(const std::vector<ScenarioFile>& files, const Settings& settings,
+std::expected<std::vector<SelectedRun>, int> read_all(const std::vector<InputFile>& files, const Settings& settings,
                                                       const Definitions* installed, Terminal& terminal) {
   std::vector<SelectedRun> runs;
   for (const auto& file : files) {
-    auto scenarios = load_scenarios(file.path, settings, installed);
+    auto scenarios = load_scenarios(file, settings, installed);
     if (!scenarios) {
       terminal.error(scenarios.error().message());
       return std::unexpected(kError);
     }
     for (auto& scenario : *scenarios) {
       SelectedRun run;
-      run.file = file.path;
+      run.file = file.path();
       run.scenario = std::move(scenario);
       runs.push_back(std::move(run));
     }
@@ -153,14 +154,8 @@ awaitable<int> read_installed_kinds(std::string cluster, Definitions* installed,
   co_return 0;
 }
 
-std::vector<std::string> paths_of(const std::vector<ScenarioFile>& files) {
-  std::vector<std::string> paths;
-  for (const auto& file : files) paths.push_back(file.path);
-  return paths;
-}
-
-bool was_named(const std::vector<ScenarioFile>& files, const std::string& path) {
-  return std::ranges::any_of(files, [&](const ScenarioFile& file) { return file.path == path && file.is_named; });
+bool was_named(const std::vector<InputFile>& files, const std::string& path) {
+  return std::ranges::any_of(files, [&](const InputFile& file) { return file.path() == path && file.is_named(); });
 }
 
 // Returns 0, or the exit code of an error that it has printed.
@@ -221,18 +216,47 @@ void note_unrendered_parts(const PathContents& contents, Terminal& terminal) {
     terminal.line("note: " + other + " is left out, because Chart.yaml is beside it; to check it, name it");
 }
 
-// The user may have meant the manifests of a mixed directory, so its scenarios are guarded.
-Result<void> check_mixed_directories(const RunCommand& command, const std::vector<PathContents>& given,
-                                     const Settings& settings, Terminal& terminal) {
+// The user may have meant these manifests, so the scenarios beside them must not make the command pass.
+bool accept_other_manifests(const RunCommand& command, const std::vector<PathContents>& given, Terminal& terminal) {
   for (const auto& contents : given) {
-    if (!contents.unused_manifests.empty()) {
-      terminal.line(fmt::format("warning: {} has scenarios, and they do not use these manifests, which are checked "
-                                "only if you name them: {}",
-                                contents.path, first_paths(contents.unused_manifests)));
+    if (contents.other_manifests.empty()) continue;
+    const std::string text = fmt::format("{} has scenarios, and manifests that they do not check: {}", contents.path,
+                                         first_paths(contents.other_manifests));
+    if (!command.means_scenarios && command.selector.empty()) {
+      terminal.error(fmt::format("{}\nTo check the manifests, name them, or --exclude the scenarios. To run the "
+                                 "scenarios, name them: {}",
+                                 text, first_paths(contents.scenarios)));
+      return false;
     }
-    if (!contents.is_mixed || command.allows_host_access) continue;
-    for (const auto& file : contents.scenarios) {
-      if (auto allowed = check_found_scenario(file, contents.path, settings); !allowed) return allowed;
+    terminal.line("warning: " + text);
+  }
+  return true;
+}
+
+// Unlike the cluster of a run, one that is running calls the URLs of webhooks. A scenario has many ways to add one.
+Result<void> check_for_running_cluster(const std::vector<InputFile>& files) {
+  const auto found = std::ranges::find(files, false, &InputFile::may_reach_host);
+  if (found == files.end()) return {};
+  return failure(host_access_refusal(found->path() + ": with --name, it could make the cluster call webhooks"));
+}
+
+bool has_webhook_url(const nlohmann::json& object) {
+  const auto has_url = [](const nlohmann::json& hook) { return api::member_of(hook, "clientConfig").contains("url"); };
+  const auto& conversion = api::member_of(api::member_of(object, "spec"), "conversion");
+  const auto& webhooks = api::member_of(object, "webhooks");
+  return has_url(api::member_of(conversion, "webhook")) || std::any_of(webhooks.begin(), webhooks.end(), has_url);
+}
+
+// The same for manifests in directories.
+Result<void> check_for_running_cluster(const Scenario& scenario, const std::vector<PathContents>& given) {
+  for (const Step& step : scenario.steps) {
+    const auto* apply = std::get_if<ApplyStep>(&step.action);
+    if (apply == nullptr) continue;
+    for (const auto& manifest : apply->origins) {
+      const bool is_found = manifest && !manifest->trace && manifest->path != "stdin" &&
+                            std::ranges::count(given, manifest->path, &PathContents::path) == 0;
+      if (is_found && has_webhook_url(manifest->document.value))
+        return failure(host_access_refusal(manifest->path + ": with --name, the cluster would call its URL"));
     }
   }
   return {};
@@ -269,6 +293,10 @@ std::expected<std::vector<SelectedRun>, int> select_manifests(const RunCommand& 
   auto scenario = manifests ? manifests->scenario_of(command, terminal, findings ? *findings : unwanted)
                             : missing_feature("running manifests without a scenario", "manifests");
   if (!scenario) return std::unexpected(terminal.fail(scenario.error()));
+  if (!command.on.empty() && !command.allows_host_access) {
+    if (auto allowed = check_for_running_cluster(*scenario, given); !allowed)
+      return std::unexpected(terminal.fail(allowed.error()));
+  }
   std::vector<SelectedRun> runs = {{"", std::move(*scenario), !needs_real_time(command)}};
   if (const int code = adapt_clusters(command, runs, terminal); code != 0) return std::unexpected(code);
   return runs;
@@ -280,17 +308,19 @@ std::expected<std::vector<SelectedRun>, int> select_scenarios(const RunCommand& 
                                                               const api::LabelSelector& selector, Terminal& terminal) {
   auto settings = read_settings(command.settings, terminal);
   if (!settings) return std::unexpected(kUsage);
-  if (auto allowed = check_mixed_directories(command, given, *settings, terminal); !allowed)
-    return std::unexpected(terminal.fail(allowed.error()));
+  if (!accept_other_manifests(command, given, terminal)) return std::unexpected(kUsage);
   auto files = find_scenario_files(paths, [&](const std::string& note) { terminal.line("note: " + note); });
   if (!files) {
     terminal.error(files.error().message());
     return std::unexpected(kUsage);
   }
+  for (auto& file : *files) file = file.with_host_access(command.allows_host_access);
+  if (auto allowed = command.on.empty() ? Result<void>() : check_for_running_cluster(*files); !allowed)
+    return std::unexpected(terminal.fail(allowed.error()));
   const auto installed = command.on.empty() ? nullptr : std::make_unique<Definitions>();
   const int read = installed ? run_real(std::bind_front(read_installed_kinds, command.on, installed.get())) : 0;
   if (read != 0) return std::unexpected(read);
-  if (!lint_before_run(paths_of(*files), installed.get())) return std::unexpected(kError);
+  if (!lint_before_run(*files, installed.get())) return std::unexpected(kError);
   auto runs = read_all(*files, *settings, installed.get(), terminal);
   if (!runs) return runs;
   if (!are_known(*settings, *runs, terminal)) return std::unexpected(kUsage);

@@ -5,20 +5,24 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "libs/api/codec/json_member.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/document_parts.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/kubectl_step.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
-#include "scenario-runner/language/matrix.hpp"
+#include "scenario-runner/language/workload.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
 namespace fs = std::filesystem;
 using nlohmann::json;
+
+constexpr const char* kHostAccessRemedy = "you have not named this file; if you trust it, add --allow-host-access";
 
 class HostAccessSearch {
  public:
@@ -34,6 +38,16 @@ class HostAccessSearch {
         found.push_back({HostAccess::Kind::kOutsidePath, pointer, name.get<std::string>()});
     }
     return found.size() == before;
+  }
+
+  // `value` is that of a step, or a part of it that may stand for manifests.
+  void add_files(const std::string& pointer, const json& value) {
+    add_paths(pointer + "/file", api::member_of(value, "file"));
+    for (std::size_t i = 0; value.is_array() && i < value.size(); ++i)
+      add_files(fmt::format("{}/{}", pointer, i), value[i]);
+    for (const char* key : {"inline", "items"}) {
+      if (value.contains(key)) add_files(pointer + "/" + key, value[key]);
+    }
   }
 
   void add_kubectl(const ListedStep& step) {
@@ -77,25 +91,37 @@ fs::path repository_root(const std::string& directory) {
 }
 
 bool lies_in_repository(const fs::path& path, const fs::path& root) {
+  if (path.native().contains('\0')) return false;
   const fs::path relative = real_path(path).lexically_relative(root);
   const auto leaves = [](const fs::path& part) { return part == ".." || part == ".git"; };
   return !relative.empty() && std::none_of(relative.begin(), relative.end(), leaves);
 }
 
-// A directory stands for the manifests below it, and each of them may be a link.
-bool has_outward_link(const fs::path& directory, const fs::path& root) {
+// Hidden files and links to directories are left out, as by the reader of manifests.
+std::optional<std::string> outward_manifest_link_below(const fs::path& directory, const fs::path& root) {
   std::error_code error;
   std::error_code ignored;
   std::size_t entries = 0;
   for (fs::recursive_directory_iterator entry(directory, error), end; !error && entry != end; entry.increment(error)) {
     if (++entries > kMaxManifestEntries) break;  // the reader of manifests refuses such a directory
-    if (entry->path().filename().string().starts_with('.')) {
+    const std::string name = to_lower(entry->path().filename().string());
+    const bool is_manifest = name.ends_with(".yaml") || name.ends_with(".yml") || name.ends_with(".json");
+    if (name.starts_with('.')) {
       entry.disable_recursion_pending();
-    } else if (entry->is_symlink(ignored) && !lies_in_repository(entry->path(), root)) {
-      return true;
+    } else if (is_manifest && entry->is_symlink(ignored) && !lies_in_repository(entry->path(), root)) {
+      return entry->path();
     }
   }
-  return false;
+  return std::nullopt;
+}
+
+// A directory stands for the manifests below it, and each of them may be a link.
+PathRule inside_repository(const InputFile& file) {
+  return [from = file.path(), root = repository_root(file.directory())](const std::string& name) {
+    const std::string path = path_beside(from, name);
+    const bool is_standard_input = path == "-";
+    return !is_standard_input && lies_in_repository(path, root) && !outward_manifest_link_below(path, root);
+  };
 }
 
 std::string deed_of(const HostAccess& access) {
@@ -111,24 +137,30 @@ std::vector<HostAccess> host_access_of_scenario(const Source& source, const Path
   const json& spec = api::member_of(source.document.value, "spec");
   search.add_cluster("/spec/cluster", api::member_of(spec, "cluster"));
   if (!api::member_of(spec, "programs").empty()) search.add_program("/spec/programs");
-  visit(source.document.value, "", [&search](const std::string& pointer, const json& value) {
-    if (!value.is_object()) return true;
-    if (!pointer.empty() && value.contains("apiVersion") && value.contains("kind")) return false;  // a manifest
-    search.add_paths(pointer + "/file", api::member_of(value, "file"));
-    return true;
-  });
   for (const auto& step : list_steps(source)) {
+    search.add_files(step.pointer, *step.value);
     if (step.name == "exec" || step.name == "program") search.add_program(step.pointer);
     if (step.name == "kubectl") search.add_kubectl(step);
   }
   return std::move(search.found);
 }
 
-std::vector<HostAccess> host_access_of_project(const Source& source, const PathRule& is_inside) {
+bool admit_document(const InputFile& file, Source& source) {
+  if (file.may_reach_host()) return true;
+  const json& document = source.document.value;
+  if (is_workload_file(document)) {
+    source.fail("KL404", "", "workloads may name any file on this machine", kHostAccessRemedy);
+    return false;
+  }
+  const PathRule is_inside = inside_repository(file);
   HostAccessSearch search(source, is_inside);
-  search.add_cluster("/cluster", api::member_of(source.document.value, "cluster"));
-  search.add_paths("/manifests", api::member_of(source.document.value, "manifests"));
-  return std::move(search.found);
+  search.found = host_access_of_scenario(source, is_inside);
+  search.add_cluster("", document);
+  search.add_cluster("/cluster", api::member_of(document, "cluster"));
+  search.add_paths("/manifests", api::member_of(document, "manifests"));
+  for (const auto& access : search.found)
+    source.fail("KL404", access.pointer, field_of_pointer(access.pointer) + " " + deed_of(access), kHostAccessRemedy);
+  return search.found.empty();
 }
 
 std::optional<std::string> git_root_of(const std::string& path) {
@@ -139,40 +171,31 @@ std::optional<std::string> git_root_of(const std::string& path) {
   return std::nullopt;
 }
 
-PathRule inside_repository(const std::string& file, const std::string& directory) {
-  return [file, root = repository_root(directory)](const std::string& name) {
-    const std::string path = path_beside(file, name);
-    const bool is_standard_input = path == "-";
-    return !is_standard_input && !path.contains('\0') && lies_in_repository(path, root) &&
-           !has_outward_link(path, root);
-  };
+bool stays_in_repository(const std::string& path, const std::string& directory) {
+  return lies_in_repository(path, repository_root(directory));
 }
 
-Result<void> refuse_host_access(const Source& source, const std::vector<HostAccess>& found) {
-  if (found.empty()) return {};
-  std::string message;
-  for (const auto& access : found) {
-    message += fmt::format("{}:{}: {} {}\n", source.path, source.line(access.pointer),
-                           access.pointer.empty() ? "a link" : field_of_pointer(access.pointer), deed_of(access));
-  }
-  message += "You have not named this file, so nothing was run. If you trust it, add --allow-host-access";
-  return failure(403, "Forbidden", message);
+std::optional<std::string> outward_manifest_link(const std::string& directory) {
+  return outward_manifest_link_below(directory, repository_root(directory));
 }
 
-Result<void> check_found_scenario(const std::string& file, const std::string& directory, const Settings& settings) {
-  const auto document = read_scenario_document(file, read_referenced_file(file).value_or(""));
-  if (!document) return {};
-  const PathRule is_inside = inside_repository(file, directory);
-  // The linter reads the combinations without the settings, and the run those with them.
-  for (const Settings& fixed : {Settings(), settings}) {
-    Source as_written(file, *document);
-    for (const auto& combination : expand_matrix(as_written, fixed)) {
-      const Source source(file, combination.document);
-      if (auto allowed = refuse_host_access(source, host_access_of_scenario(source, is_inside)); !allowed)
-        return allowed;
-    }
+std::optional<std::string> outward_chart_link(const std::string& directory) {
+  const fs::path root = repository_root(directory);
+  std::set<fs::path> followed = {real_path(directory)};
+  std::error_code error;
+  std::error_code ignored;
+  const auto options = fs::directory_options::follow_directory_symlink | fs::directory_options::skip_permission_denied;
+  for (fs::recursive_directory_iterator entry(directory, options, error), end; !error && entry != end;
+       entry.increment(error)) {
+    if (!entry->is_symlink(ignored)) continue;
+    if (!lies_in_repository(entry->path(), root)) return entry->path();
+    if (!followed.insert(real_path(entry->path())).second) entry.disable_recursion_pending();
   }
-  return {};
+  return std::nullopt;
+}
+
+Status host_access_refusal(const std::string& deed) {
+  return failure(403, "Forbidden", deed + ": " + kHostAccessRemedy).error();
 }
 
 }  // namespace kubeloop::simulator

@@ -7,6 +7,7 @@
 #include "clusters/flow/input_observer.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
 #include "libs/base/user_file.hpp"
+#include "scenario-runner/language/host_access.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -57,6 +58,13 @@ Result<std::string> read_referenced_file(const std::string& path) {
   return read_user_file(path, {.pipes = Pipes::kRefuse});
 }
 
+Result<std::string> read_input(const InputFile& file) {
+  if (file.is_named()) return read_input_file(file.path());
+  if (!file.may_reach_host() && !stays_in_repository(file.path(), file.directory()))
+    return failure(host_access_refusal(file.path() + ": a link leads out of the repository"));
+  return read_referenced_file(file.path());
+}
+
 LintFinding unreadable_finding(const std::string& path, const Status& error) {
   std::string_view rest = error.message();
   if (rest.starts_with(path + ":")) rest.remove_prefix(path.size() + 1);
@@ -64,6 +72,7 @@ LintFinding unreadable_finding(const std::string& path, const Status& error) {
   if (rest.starts_with(' ')) rest.remove_prefix(1);
   const char* code = error.code() == 413 ? "KL004" : "KL401";
   if (error.reason() == kNotText) code = "KL005";
+  if (error.code() == 403) code = "KL404";
   return make_finding(path, code, line, line > 0 ? 1 : 0, std::string(rest), "");
 }
 

@@ -9,6 +9,7 @@
 
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/result.hpp"
+#include "scenario-runner/language/input_file.hpp"
 #include "scenario-runner/language/lint.hpp"
 
 namespace kubeloop::simulator {
@@ -17,7 +18,10 @@ namespace kubeloop::simulator {
 Result<std::string> read_input_file(const std::string& path);
 // The same for a file that another file names. That must be a regular file, since a pipe might never end.
 Result<std::string> read_referenced_file(const std::string& path);
-// The finding for an error of these two.
+// The first of these for a named file, and the second for a found one. 403 if that is a link that leads out of its
+// repository.
+Result<std::string> read_input(const InputFile& file);
+// The finding for an error of these three.
 LintFinding unreadable_finding(const std::string& path, const Status& error);
 
 // Parses the text of a scenario file, which must be a single YAML document. Otherwise returns a finding for the error
@@ -26,16 +30,11 @@ std::expected<api::YamlDocument, LintFinding> read_scenario_document(const std::
 
 inline constexpr std::size_t kMaxScenarioFiles = 1000;
 
-struct ScenarioFile {
-  std::string path;
-  bool is_named = true;  // false: found in a folder
-};
-
 // Replaces each folder in `named` by its scenarios: the *.yaml and *.yml files that are meant to be one, sorted by
 // path, also those in folders at most three levels below. Files with mistakes are included, so that the caller reports
 // them. `note` gets a line for everything else that may be a scenario. 400 when a folder has no scenario, 413 when
 // there are more than kMaxScenarioFiles.
-Result<std::vector<ScenarioFile>> find_scenario_files(const std::vector<std::string>& named,
-                                                      const std::function<void(const std::string&)>& note = nullptr);
+Result<std::vector<InputFile>> find_scenario_files(const std::vector<std::string>& named,
+                                                   const std::function<void(const std::string&)>& note = nullptr);
 
 }  // namespace kubeloop::simulator

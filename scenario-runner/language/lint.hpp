@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "scenario-runner/language/input_file.hpp"
+
 namespace kubeloop::simulator {
 
 class Definitions;
@@ -27,12 +29,12 @@ struct LintFinding {
 };
 
 // Checks the text of a scenario file or of a file of kind Checks. Returns all findings in order of position, those in
-// manifest files last. Manifest files are read relative to `path`. Time and memory are bounded for any input.
+// manifest files last. Manifest files are read relative to `file`. Time and memory are bounded for any input.
 // `installed` is as for load_scenarios().
-std::vector<LintFinding> lint_scenario(const std::string& path, std::string_view text,
+std::vector<LintFinding> lint_scenario(const InputFile& file, std::string_view text,
                                        const Definitions* installed = nullptr);
 // The same for a file; if it cannot be read, that is the finding.
-std::vector<LintFinding> lint_scenario_file(const std::string& path, const Definitions* installed = nullptr);
+std::vector<LintFinding> lint_scenario_file(const InputFile& file, const Definitions* installed = nullptr);
 
 bool has_errors(const std::vector<LintFinding>& findings);
 

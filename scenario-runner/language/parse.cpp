@@ -10,7 +10,9 @@
 #include "libs/base/time.hpp"
 #include "scenario-runner/language/cluster_file.hpp"
 #include "scenario-runner/language/document_parts.hpp"
+#include "scenario-runner/language/host_access.hpp"
 #include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/language/matrix.hpp"
 #include "scenario-runner/language/parse_check.hpp"
 #include "scenario-runner/language/run_size.hpp"
@@ -124,12 +126,14 @@ Scenario read_scenario(Source& source) {
   return scenario;
 }
 
-Result<std::vector<Scenario>> parse_scenarios(const std::string& path, std::string_view text, const Settings& settings,
+Result<std::vector<Scenario>> parse_scenarios(const InputFile& file, std::string_view text, const Settings& settings,
                                               const Definitions* installed) {
+  const std::string& path = file.path();
   auto document = read_scenario_document(path, text);
   if (!document) return failure(400, "BadRequest", to_line(document.error()));
   Source as_written(path, *document);
   if (is_workload_file(document->value)) {
+    if (!admit_document(file, as_written)) return failure(as_written.first_error().value());
     auto workloads = parse_workloads(as_written, settings);
     if (auto error = as_written.first_error()) return failure(*error);
     for (const auto& workload : workloads) {
@@ -147,7 +151,7 @@ Result<std::vector<Scenario>> parse_scenarios(const std::string& path, std::stri
   for (const auto& combination : combinations) {
     Source source(path, combination.document);
     source.installed = installed;
-    Scenario scenario = read_scenario(source);
+    Scenario scenario = admit_document(file, source) ? read_scenario(source) : Scenario();
     if (auto error = source.first_error()) return failure(*error);
     scenario.parameters = combination.parameters;
     scenario.name = name_with_parameters(scenario.name, scenario.parameters);
@@ -156,39 +160,40 @@ Result<std::vector<Scenario>> parse_scenarios(const std::string& path, std::stri
   return scenarios;
 }
 
-Result<Scenario> parse_scenario(const std::string& path, std::string_view text) {
-  auto scenarios = parse_scenarios(path, text, {});
+Result<Scenario> parse_scenario(const InputFile& file, std::string_view text) {
+  auto scenarios = parse_scenarios(file, text, {});
   if (!scenarios) return std::unexpected(scenarios.error());
   if (scenarios->size() != 1) {
-    return failure(
-        400, "BadRequest",
-        fmt::format("{}: its matrix has {} combinations, but only one is allowed here", path, scenarios->size()));
+    return failure(400, "BadRequest",
+                   fmt::format("{}: its matrix has {} combinations, but only one is allowed here", file.path(),
+                               scenarios->size()));
   }
   return std::move(scenarios->front());
 }
 
-Result<Scenario> load_scenario(const std::string& path) {
-  auto text = read_input_file(path);
+Result<Scenario> load_scenario(const InputFile& file) {
+  auto text = read_input(file);
   if (!text) return std::unexpected(text.error());
-  return parse_scenario(path, *text);
+  return parse_scenario(file, *text);
 }
 
-Result<std::vector<Scenario>> load_scenarios(const std::string& path, const Settings& settings,
+Result<std::vector<Scenario>> load_scenarios(const InputFile& file, const Settings& settings,
                                              const Definitions* installed) {
-  auto text = read_input_file(path);
+  auto text = read_input(file);
   if (!text) return std::unexpected(text.error());
-  return parse_scenarios(path, *text, settings, installed);
+  return parse_scenarios(file, *text, settings, installed);
 }
 
-Result<Scenario> load_cluster_file(const std::string& path) {
-  const auto text = read_input_file(path);
+Result<Scenario> load_cluster_file(const InputFile& file) {
+  const std::string& path = file.path();
+  const auto text = read_input(file);
   if (!text) return failure(text.error());
   if (const std::string other = foreign_file_problem(path, *text); !other.empty())
     return failure(400, "BadRequest", path + ": " + other);
   const auto document = read_scenario_document(path, *text);
   if (!document) return failure(400, "BadRequest", to_line(document.error()));
   Source source(path, *document);
-  Scenario scenario = read_cluster_file(source);
+  Scenario scenario = admit_document(file, source) ? read_cluster_file(source) : Scenario();
   if (auto error = source.first_error()) return failure(*error);
   return scenario;
 }

@@ -1,5 +1,5 @@
 // The parsers of the scenario language, for use in this directory, by lint and by tools that rewrite scenario
-// files; to load a scenario call load_scenario() in scenario.hpp. Each parser reports errors to the Source and
+// files; to load a scenario call load_scenario() in loading.hpp. Each parser reports errors to the Source and
 // continues with an empty or default value, so that one pass finds all errors. `pointer` is the JSON pointer of `value`
 // in the document.
 #pragma once

@@ -14,6 +14,7 @@
 #include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/language/expression.hpp"
 #include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/language/match.hpp"
 #include "scenario-runner/language/object_state.hpp"
 #include "scenario-runner/language/object_template.hpp"
@@ -133,8 +134,9 @@ std::string find_check_key(Source& source, Fields& fields, const std::string& po
   return key.empty() ? "object" : key;
 }
 
+// A file of checks is never searched for.
 Result<CheckFile> checks_of_scenario(const std::string& path, std::string_view text) {
-  auto scenario = parse_scenario(path, text);
+  auto scenario = parse_scenario(InputFile::named(path), text);
   if (!scenario) return std::unexpected(scenario.error());
   if (scenario->checks.empty()) return failure(400, "BadRequest", path + ": the scenario has no spec.checks");
   return CheckFile{scenario->name, scenario->description, std::move(scenario->checks)};

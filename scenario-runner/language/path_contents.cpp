@@ -10,6 +10,7 @@
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/matrix.hpp"
 #include "scenario-runner/language/scenario_folders.hpp"
@@ -81,7 +82,7 @@ PathKind kind_of_file(const std::string& path) {
   if (!text) return PathKind::kUnknown;
   if (fs::path(path).filename() == kProjectFileName) return PathKind::kProjectFile;
   const PathKind kind = kind_of_text(*text, path);
-  return kind == PathKind::kOtherYaml && load_cluster_file(path) ? PathKind::kClusterFile : kind;
+  return kind == PathKind::kOtherYaml && load_cluster_file(InputFile::named(path)) ? PathKind::kClusterFile : kind;
 }
 
 // For a directory with scenarios and without a marker file.
@@ -96,19 +97,28 @@ void weigh_manifests(const DirectorySearch& found, PathContents& contents) {
     return comparable_path(path).parent_path() == top;
   };
   const bool has_top_scenario = std::ranges::any_of(found.scenarios, is_at_top);
+  // A test that applies the applications of a repository does not check them.
+  std::error_code ignored;
+  const bool is_repository = fs::exists(fs::path(contents.path) / ".git", ignored);
+  const auto is_application = [&](const std::string& path) {
+    return is_repository && std::ranges::none_of(found.scenarios, [&path](const std::string& scenario) {
+             return lies_below(path, comparable_path(scenario).parent_path());
+           });
+  };
   for (const auto& path : manifests) {
     const bool is_above_scenarios = !has_top_scenario && is_at_top(path);
     contents.is_mixed = contents.is_mixed || is_above_scenarios;
-    if (named.has(path)) continue;
-    contents.unused_manifests.push_back(path);
-    if (is_above_scenarios) contents.kind = PathKind::kManifests;
+    const bool is_used = named.has(path);
+    if (!is_used || is_application(path)) contents.other_manifests.push_back(path);
+    if (!is_used && is_above_scenarios) contents.kind = PathKind::kManifests;
   }
   for (const auto& path : found.packages) {
     const auto is_inside = [&path](const std::string& scenario) { return lies_below(scenario, path); };
-    if (!named.has(path) || std::ranges::any_of(found.scenarios, is_inside)) contents.unused_manifests.push_back(path);
+    if (!named.has(path) || is_application(path) || std::ranges::any_of(found.scenarios, is_inside))
+      contents.other_manifests.push_back(path);
   }
-  std::ranges::sort(contents.unused_manifests);
-  contents.is_mixed = contents.is_mixed || !contents.unused_manifests.empty();
+  std::ranges::sort(contents.other_manifests);
+  contents.is_mixed = contents.is_mixed || !contents.other_manifests.empty();
 }
 
 }  // namespace

@@ -15,9 +15,10 @@ struct PathContents {
   PathKind kind = PathKind::kUnknown;
   // The rest is only for directories. The lists are sorted.
   std::vector<std::string> scenarios;
-  // If there are scenarios: the manifests, charts and kustomizations that none of them names.
-  std::vector<std::string> unused_manifests;
-  // The directory has scenarios, but the user may have meant its manifests. They must not get access to the host.
+  // If there are scenarios: the manifests, charts and kustomizations that are not theirs. None of them names these, or
+  // the directory is the top of a Git repository, and these lie outside the directory of each scenario.
+  std::vector<std::string> other_manifests;
+  // The directory has scenarios, but the user may have meant its manifests.
   bool is_mixed = false;
 
   // Whether `kubeloop run` checks it as manifests, after rendering if need be.

@@ -1,4 +1,4 @@
-// A scenario file as plain data: the cluster, the steps, the checks and the faults. load_scenarios() reads a file and
+// A scenario file as plain data: the cluster, the steps, the checks and the faults. loading.hpp reads a file and
 // validates all of it before anything runs. engine.hpp runs the steps; docs/reference/scenarios.md describes the
 // language.
 #pragma once
@@ -229,20 +229,6 @@ struct Scenario : ClusterSpec {
 
 // The values that --set gives to parameters of the matrix: name -> value as typed.
 using Settings = std::map<std::string, std::string>;
-
-// Parse a scenario file and return one scenario for each combination of its matrix. Manifest files that it names are
-// read relative to `path`. Errors are 400 with path:line:column; the load functions also return those of
-// read_input_file. `installed` has the custom kinds of the running cluster on which they will run, if they do.
-Result<std::vector<Scenario>> parse_scenarios(const std::string& path, std::string_view text, const Settings& settings,
-                                              const Definitions* installed = nullptr);
-Result<std::vector<Scenario>> load_scenarios(const std::string& path, const Settings& settings,
-                                             const Definitions* installed = nullptr);
-// The same for a file with only one combination; 400 when there are several.
-Result<Scenario> parse_scenario(const std::string& path, std::string_view text);
-Result<Scenario> load_scenario(const std::string& path);
-
-// Reads a cluster file, which contains what spec.cluster of a scenario contains. The result has no steps.
-Result<Scenario> load_cluster_file(const std::string& path);
 
 // Durations in Go's notation: "10s", "1m30s", "500ms". nullopt when malformed or negative.
 std::optional<Duration> parse_duration(std::string_view text);

@@ -131,12 +131,12 @@ DirectorySearch search_directory(const std::string& path) {
   return std::move(found);
 }
 
-Result<std::vector<ScenarioFile>> find_scenario_files(const std::vector<std::string>& named,
-                                                      const std::function<void(const std::string&)>& note) {
-  std::vector<ScenarioFile> files;
+Result<std::vector<InputFile>> find_scenario_files(const std::vector<std::string>& named,
+                                                   const std::function<void(const std::string&)>& note) {
+  std::vector<InputFile> files;
   for (const auto& path : named) {
     if (std::error_code ignored; !fs::is_directory(path, ignored)) {
-      files.push_back({path, true});
+      files.push_back(InputFile::named(path));
       continue;
     }
     DirectorySearch search = search_directory(path);
@@ -145,7 +145,7 @@ Result<std::vector<ScenarioFile>> find_scenario_files(const std::vector<std::str
     }
     if (note) std::ranges::for_each(search.notes, note);
     if (search.scenarios.empty()) return failure(400, "BadRequest", path + ": no scenarios in this directory");
-    for (auto& scenario : search.scenarios) files.push_back({std::move(scenario), false});
+    for (auto& scenario : search.scenarios) files.push_back(InputFile::found(std::move(scenario), path));
   }
   if (files.size() > kMaxScenarioFiles) {
     return failure(413, "RequestEntityTooLarge", fmt::format("more than {} files", kMaxScenarioFiles));

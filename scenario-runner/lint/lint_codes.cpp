@@ -108,7 +108,9 @@ constexpr LintCode kCodes[] = {
     {"KL401", "a file that cannot be read", "paths are relative to the scenario file; only regular files",
      "apply: {file: nosuch.yaml}", "apply: {file: web.yaml}"},
     {"KL402", "a manifest file that is not valid YAML", "correct the syntax at the position in the message", "", ""},
-    {"KL403", "a manifest file without an object", "put a manifest into it", "", ""}};
+    {"KL403", "a manifest file without an object", "put a manifest into it", "", ""},
+    {"KL404", "a file that was found in a directory needs the host",
+     "if you trust it, name it or add --allow-host-access", "", ""}};
 
 }  // namespace
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scenario-runner/language/did_you_mean.hpp"
+#include "scenario-runner/language/host_access.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/matrix.hpp"
 #include "scenario-runner/language/parse.hpp"
@@ -48,12 +49,13 @@ void lint_document(Source& source) {
 
 }  // namespace
 
-std::vector<LintFinding> lint_scenario(const std::string& path, std::string_view text, const Definitions* installed) {
+std::vector<LintFinding> lint_scenario(const InputFile& file, std::string_view text, const Definitions* installed) {
+  const std::string& path = file.path();
   auto document = read_scenario_document(path, text);
   if (!document) return {document.error()};
   Source as_written(path, *document);
   if (is_workload_file(document->value)) {
-    parse_workloads(as_written, {});
+    if (admit_document(file, as_written)) parse_workloads(as_written, {});
     return as_written.findings();
   }
   if (is_served_manifest(document->value)) {
@@ -71,7 +73,7 @@ std::vector<LintFinding> lint_scenario(const std::string& path, std::string_view
   for (const auto& combination : combinations) {
     Source source(path, combination.document);
     source.installed = installed;
-    lint_document(source);
+    if (admit_document(file, source)) lint_document(source);
     for (auto& finding : source.findings()) {
       if (std::ranges::find(found, finding) == found.end()) found.push_back(std::move(finding));
     }
@@ -82,10 +84,10 @@ std::vector<LintFinding> lint_scenario(const std::string& path, std::string_view
   return as_written.findings();
 }
 
-std::vector<LintFinding> lint_scenario_file(const std::string& path, const Definitions* installed) {
-  auto text = read_input_file(path);
-  if (!text) return {unreadable_finding(path, text.error())};
-  return lint_scenario(path, *text, installed);
+std::vector<LintFinding> lint_scenario_file(const InputFile& file, const Definitions* installed) {
+  auto text = read_input(file);
+  if (!text) return {unreadable_finding(file.path(), text.error())};
+  return lint_scenario(file, *text, installed);
 }
 
 bool has_errors(const std::vector<LintFinding>& findings) {

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "scenario-runner/language/kubectl_step.hpp"
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/language/parse.hpp"
 
 namespace kubeloop::simulator {
@@ -55,7 +56,8 @@ class Shrinker {
 
   bool fails(json& candidate, std::uint64_t seed) {
     candidate["spec"]["seed"] = seed;
-    auto scenario = parse_scenario("shrunk", candidate.dump());
+    // It has only parts of a scenario that has passed the guard.
+    auto scenario = parse_scenario(InputFile::named("shrunk"), candidate.dump());
     if (!scenario) return false;
     ++runs_;
     auto run = run_;

@@ -9,6 +9,7 @@
 
 #include "clusters/cluster/virtual_cluster.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace {
 

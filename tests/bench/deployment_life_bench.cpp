@@ -6,6 +6,7 @@
 #include <ctime>
 
 #include "scenario-runner/run/run_scenario.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace {
 

@@ -118,7 +118,7 @@ def busy_lab_for_an_hour(server):
 def main():
     size = sum(len(gzip.compress(file.read_bytes())) for file in SITE.rglob("*") if file.is_file())
     print(f"the whole site with gzip: {size / 1e6:.1f} MB")
-    native, ours = cpu_of(KUBELOOP, "run", "scenarios", "--time", "virtual"), cpu_of(
+    native, ours = cpu_of(KUBELOOP, "run", "scenarios", "--allow-host-access", "--time", "virtual"), cpu_of(
         NODE, "--input-type=module", "--eval", ALL_SCENARIOS)
     print(f"CPU of all scenarios: {ours:.1f} s in Node.js, {native:.1f} s natively, {ours / native:.1f} times")
     server = Server()

@@ -74,7 +74,7 @@ def scheduler(programs, _):
 
 
 def scenarios(programs, _):
-    run(programs / "kubeloop", "run", ROOT / "scenarios", "--time=virtual")
+    run(programs / "kubeloop", "run", ROOT / "scenarios", "--allow-host-access", "--time=virtual")
 
 
 def growth(programs, _):

@@ -50,7 +50,7 @@ TEST_CASE("every built-in scenario is found by its name, and its copy has all th
   CHECK(listed.size() > 50);
   std::string copy_all = "true";
   for (const auto& scenario : listed) copy_all += " && kubeloop copy " + scenario["name"].get<std::string>() + " all";
-  const auto linted = shell_at_home(home, copy_all + " && kubeloop lint all lessons");
+  const auto linted = shell_at_home(home, copy_all + " && kubeloop lint --allow-host-access all lessons");
   CHECK_MESSAGE(linted.code == 0, linted.all());
 }
 

@@ -73,7 +73,8 @@ TEST_CASE("an exam shows the titles, the ids and the debriefs of its labs only i
       "Task 1: On nodes .on-nodes.\n\n    Paint the node[^]*10 of 10 points\nTime taken: .*\n\nA solution:\n"
       "[^]*\n\n    It was red[^]*: passed .pass mark: 67");
   learner.expect("kubeloop lab start needy --labs few", "needs no-such-program, which is not in your PATH");
-  learner.expect("kubeloop lab lint few/needy; echo code $?", "^few/needy: skipped: needs no-such-program\ncode 0");
+  learner.expect("kubeloop lab lint few/needy --allow-host-access; echo code $?",
+                 "^few/needy: skipped: needs no-such-program\ncode 0");
 }
 
 TEST_CASE("a prediction is not called wrong before the play") {
@@ -127,17 +128,18 @@ TEST_CASE("a lab whose API server is down is graded as far as it can be, and onl
 TEST_CASE("lint names each other solution that is not graded as its name says") {
   const Learner learner;
   if (!learner.has_kubectl()) return;
-  learner.expect("kubeloop lab lint $MORE/on-nodes", "ok, .*graded fairly: 1 right, 1 wrong");
+  learner.expect("kubeloop lab lint $MORE/on-nodes --allow-host-access", "ok, .*graded fairly: 1 right, 1 wrong");
   // The scheduler and the kubelet do the rest of the work after the script has ended.
   learner.expect(
       R"(kubeloop lab new late > /dev/null; cd late/solutions; rm *
     cat > ../checks.yaml <<< 'checks: [{name: a, say: b, object: pod/job, matches: {status: {phase: Succeeded}}}]'
     echo 'kubectl run job --image=busybox --restart=Never -- sleep 3' > ../solution.sh
     (echo '# The same.'; cat ../solution.sh) > wrong-same.sh; printf '# Fails.\nfalse\n' > wrong-fails.sh
-    cp wrong-fails.sh right-fails.sh; cd; kubeloop lab lint late)",
+    cp wrong-fails.sh right-fails.sh; cd; kubeloop lab lint late --allow-host-access)",
       "\nlate/solutions/right-fails.sh:2: the command exits with code 1.*\nlate/solutions/wrong-fails.sh:2: .*\n"
       "late/solutions/wrong-same.sh:1: this wrong solution earns all points");
-  learner.expect("kubeloop lab lint late --only right-fails", "^note: .*\nlate/solutions/right-fails.sh:2: .*\n$");
+  learner.expect("kubeloop lab lint late --only right-fails --allow-host-access",
+                 "^note: .*\nlate/solutions/right-fails.sh:2: .*\n$");
   learner.expect("kubeloop lab lint late --only x", "choose one of: solution, right-fails, wrong-fails, wrong-same");
   learner.expect("echo true > late/solutions/right-fails.sh; kubeloop lab lint late --static", "must be a comment");
   learner.expect("mv late/solutions/right{-,_}fails.sh; kubeloop lab lint late --static", "only under a name like");
@@ -147,11 +149,12 @@ TEST_CASE("a new lab works, and lint says in which line a solution fails") {
   const Learner learner;
   if (!learner.has_kubectl()) return;
   learner.expect("kubeloop lab new mine/first && kubeloop lab lint mine", "mine/first: ok");
-  learner.expect("printf '# Wrong.\\nkubectl get pod nobody\\n' > mine/first/solution.sh; kubeloop lab lint mine/first",
+  learner.expect("printf '# Wrong.\\nkubectl get pod nobody\\n' > mine/first/solution.sh; "
+                 "kubeloop lab lint mine/first --allow-host-access",
                  "^note: .*\nmine/first/solution.sh:2: the command exits with code 1: .*\"nobody\" not found\n$");
   learner.expect(
       "cp -r $MORE/handover mine; echo kubectl delete cm done >> mine/handover/solution.sh; kubeloop lab lint "
-      "mine/handover",
+      "mine/handover --allow-host-access",
       "^note: .*\nmine/handover/solution.sh:2: this command loses points: There is no ConfigMap done");
 }
 

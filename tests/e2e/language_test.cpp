@@ -143,6 +143,7 @@ TEST_CASE("several files in one command, selected by labels, with parameters") {
   CHECK_MESSAGE(flow.code == 0, flow.all());
   CHECK(contains(flow.err, "\\[1/2\\] a\n\\[2/2\\] b\n2 passed\n"));
   CHECK(contains(flow.out, "^a \\(virtual time, seed 1\\): passed, 1 step\nb "));
+  std::filesystem::remove(home.file("all/pod.yaml"));
   auto all = home.kubeloop({"run", home.file("all"), "--time", "virtual"});
   CHECK(all.code == 4);
   CHECK_MESSAGE(contains(all.err, "4 passed, 1 failed: c\n"), all.err);

@@ -99,14 +99,22 @@ class PathKinds(unittest.TestCase):
                              "small.yaml": pod(), "objects/web.yaml": pod(), "cluster.yaml": "nodes: 2"})
         self.assertNotIn("warning", self.told("kubeloop run suite"))
         self.write("suite", {"web.json": BROKEN, "shop/Chart.yaml": CHART})
-        self.assertRegex(self.told("kubeloop run suite"), r"warning: .* name them: suite/shop, suite/web.json .*2 passed")
+        self.assertRegex(self.told("kubeloop run suite", code=2), r"do not check: suite/shop, suite/web.json .*--exclude")
+        self.assertIn("2 passed", self.told("kubeloop run suite/a.yaml suite/b/b.yaml"))
         self.assertIn("suite/shop, suite/web.json", self.told("kubeloop lint suite"))
+
+    def test_a_scenario_does_not_take_over_the_check_of_a_repository(self):
+        self.write("shop", {".git/HEAD": "", "deploy/web.yaml": BROKEN, "tests/own.yaml": pod().replace("web", "own"),
+                            "tests/s.yaml": scenario({"apply": {"file": ["../deploy", "own.yaml"]}})})
+        self.assertIn("do not check: shop/deploy/web.yaml ", self.told("kubeloop run shop", code=2))
+        self.assertIn("passed", self.told("kubeloop run shop/tests"))
+        self.assertIn("nginx:1.277", self.told("kubeloop run shop --exclude shop/tests", code=4))
 
     def test_a_scenario_below_manifests_or_in_a_chart_starts_no_program(self):
         self.write("app", {"web.yaml": pod(), "tests/s.yaml": scenario({"apply": {"file": "../web.yaml"}}, TOUCH)})
         self.write("charts", {"shop/Chart.yaml": CHART, "shop/s.yaml": scenario({"apply": {"file": "."}}, TOUCH)})
-        for name in ("app", "charts"):
-            self.assertIn("exec starts a program on this machine", self.told(f"kubeloop run {name}", code=1))
+        self.assertIn("exec starts a program on this machine", self.told("kubeloop run app", code=1))
+        self.assertIn("do not check: charts/shop", self.told("kubeloop run charts", code=2))
         self.assertIn("Pod web is Running", self.told("kubeloop run app -n default"))
 
     def test_the_wrong_command_names_the_right_one(self):

@@ -54,7 +54,8 @@ TEST_CASE("a line comes before a program of the host runs") {
   const Home home;
   expect_in_shell(home, R"sh(
     scenario 'times: [real], steps: [{exec: {command: [touch, made], within: 9s}}]' > s.yaml; kubeloop run s.yaml
-    kubeloop lab new small > out; echo 'exit 3' > small/solution.sh; kubeloop lab lint small)sh",
+    kubeloop lab new small > out; echo 'exit 3' > small/solution.sh
+    kubeloop lab lint small --allow-host-access)sh",
                   "runs a program on this machine: touch made[^]*solution.sh.* on this machine[^]*exits with code 3");
 }
 

@@ -444,7 +444,8 @@ class Labs(Case):
         (lab / "nodes/node-1.sh").write_text("touch /root/task; (sleep 9999; true) >/dev/null 2>&1 &\n")
         (lab / "checks.yaml").write_text(json.dumps({"checks": [
             {"name": "Nothing sleeps", "say": "It sleeps.", "onNode": {"node": "node-1", "run": "! pgrep sleep"}}]}))
-        self.assert_fails(f"lab lint {lab}", 'a reboot before the solution changes the grade: "Nothing sleeps"')
+        self.assert_fails(f"lab lint {lab} --allow-host-access",
+                          'a reboot before the solution changes the grade: "Nothing sleeps"')
 
     def test_events_and_csrs_do_not_expire_overnight(self):
         self.use_test_lab()

@@ -1,6 +1,7 @@
 // Tests the parser of checks: how each check is described in words, and the text and position of each error.
 #include "scenario-runner/language/scenario.hpp"
 #include "tests/scenario-runner/check_world.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

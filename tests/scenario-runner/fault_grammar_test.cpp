@@ -6,6 +6,7 @@
 #include "libs/base/rng.hpp"
 #include "tests/scenario-runner/samples.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -10,6 +10,7 @@
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scenario-runner/run/size_guard.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -56,7 +57,7 @@ TEST_CASE("in a folder, whatever looks like a scenario is read or named") {
     const std::string rest = note.substr(folder.path().size());
     named += rest.substr(0, rest.find_first_of(" :"));
   });
-  for (const auto& file : found.value()) read += file.path.substr(folder.path().size());
+  for (const auto& file : found.value()) read += file.path().substr(folder.path().size());
   CHECK(read == "/a.YAML/b.yaml/c.yml/d.yaml/e.yaml");
   CHECK(named == "/.hidden/g.yaml/1/2/3/4/h.yaml/f.yaml.txt/i.yaml/j.yaml");
   CHECK(load_scenario(folder.path() + "/c.yml").has_value());

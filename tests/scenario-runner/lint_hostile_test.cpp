@@ -5,6 +5,7 @@
 #include "scenario-runner/language/lint.hpp"
 #include "tests/scenario-runner/samples.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -12,6 +12,7 @@
 #include "scenario-runner/language/lint.hpp"
 #include "tests/scenario-runner/samples.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

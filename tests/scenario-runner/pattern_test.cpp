@@ -9,6 +9,7 @@
 #include "scenario-runner/language/text_check.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -15,6 +15,7 @@
 #include "scenario-runner/language/match.hpp"
 #include "scenario-runner/language/scenario.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 

@@ -8,6 +8,7 @@
 #include "tests/scenario-runner/samples.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -16,6 +16,7 @@
 #include "scenario-runner/language/parse.hpp"
 #include "tests/scenario-runner/samples.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -3,6 +3,7 @@
 
 #include "scenario-runner/language/match.hpp"
 #include "scenario-runner/language/scenario.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

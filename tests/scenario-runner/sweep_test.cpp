@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "scenario-runner/sweep/worker.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 // Not null when the program is built with the address sanitizer, which ends a crashing process in its own way.
 extern "C" __attribute__((weak)) void __asan_init();

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "scenario-runner/run/run_scenario.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -4,6 +4,7 @@
 
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

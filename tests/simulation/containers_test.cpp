@@ -13,6 +13,7 @@
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -66,8 +67,8 @@ TEST_CASE("manifests act as their authors meant, and the same seed gives the sam
   int runs = 0;
   for (const auto& file : *files) {
     for (std::uint64_t seed = 1; seed <= seed_count(); ++seed) {
-      std::string first = logs_after(file.path, seed);
-      if (runs++ % effort(6, 1) == 0) CHECK_MESSAGE(logs_after(file.path, seed) == first, file.path);
+      std::string first = logs_after(file.path(), seed);
+      if (runs++ % effort(6, 1) == 0) CHECK_MESSAGE(logs_after(file.path(), seed) == first, file.path());
     }
   }
 }

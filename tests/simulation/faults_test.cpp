@@ -12,6 +12,7 @@
 #include "tests/simulation/mistakes.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 #include "tests/support/planted.hpp"
 
 namespace kubeloop::simulator {

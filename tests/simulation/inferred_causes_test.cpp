@@ -7,6 +7,7 @@
 #include "libs/base/text.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/simulation/tested_scenarios.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

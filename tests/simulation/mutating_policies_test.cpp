@@ -3,6 +3,7 @@
 
 #include "scenario-runner/language/lint.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

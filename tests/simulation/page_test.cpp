@@ -7,6 +7,7 @@
 #include "features/web/report/page_data.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

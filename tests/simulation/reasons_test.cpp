@@ -7,6 +7,7 @@
 #include "tests/simulation/reason_checker.hpp"
 #include "tests/simulation/tested_scenarios.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -12,6 +12,7 @@
 #include "tests/simulation/tested_scenarios.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -107,8 +108,8 @@ TEST_CASE("every scenario passes with tasks in shuffled order") {
 TEST_CASE("workloads follow the rules that no recording shows") {
   auto files = find_scenario_files({source_folder() + "/tests/simulation/workloads"});
   for (const auto& file : files.value()) {
-    RunReport report = run_in_virtual_time(load_scenario(file.path).value(), VirtualRunOptions());
-    CHECK_MESSAGE(report.verdict == Verdict::kPassed, "kubeloop run ", file.path, ": ", report.message);
+    RunReport report = run_in_virtual_time(load_scenario(file.path()).value(), VirtualRunOptions());
+    CHECK_MESSAGE(report.verdict == Verdict::kPassed, "kubeloop run ", file.path(), ": ", report.message);
   }
 }
 

@@ -11,6 +11,7 @@
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scheduler/scheduler.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 #include "tests/support/planted.hpp"
 
 namespace kubeloop::simulator {

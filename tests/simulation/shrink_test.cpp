@@ -6,6 +6,7 @@
 
 #include "libs/api/codec/yaml.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 #include "tests/support/planted.hpp"
 
 namespace kubeloop::simulator {

@@ -8,6 +8,7 @@
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/simulation/tested_scenarios.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -8,6 +8,7 @@
 #include "features/web/report/html.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -11,6 +11,7 @@
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/simulation/tested_scenarios.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -133,7 +134,7 @@ TEST_CASE("every built-in scenario asks and answers a question, and most stories
   std::vector<std::ptrdiff_t> sizes;
   const auto files = find_scenario_files({source_folder() + "/scenarios"});
   for (const auto& file : files.value()) {
-    const Scenario scenario = load_scenario(file.path).value();
+    const Scenario scenario = load_scenario(file.path()).value();
     INFO(scenario.name);
     CHECK(scenario.question.ends_with('?'));
     CHECK_FALSE(scenario.answer.empty());

@@ -14,6 +14,7 @@
 #include "tests/simulation/tested_scenarios.hpp"
 #include "tests/support/command.hpp"
 #include "tests/support/effort.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -26,8 +26,8 @@ inline std::vector<std::string> tested_scenario_files(ScenarioForms forms = Scen
   const auto built_in = find_scenario_files({directory});
   std::vector<std::string> paths;
   for (const auto& file : built_in.value()) {
-    paths.push_back(longest_form_of(file.path.substr(directory.size() + 1)));
-    if (forms == ScenarioForms::kBoth && paths.back() != file.path) paths.push_back(file.path);
+    paths.push_back(longest_form_of(file.path().substr(directory.size() + 1)));
+    if (forms == ScenarioForms::kBoth && paths.back() != file.path()) paths.push_back(file.path());
   }
   return paths;
 }

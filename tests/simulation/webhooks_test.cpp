@@ -6,6 +6,7 @@
 #include "libs/base/crypto/encoding.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -156,8 +156,15 @@ awaitable<Result<Linted>> lint_one_lab(LabCall& call, std::string folder) {
   plan.note = [&call](const std::string& line) {
     if (call.command.is_verbose && call.command.output != "json") print_text("   " + line + "\n");
   };
-  const bool prefers_virtual = call.command.tries_mutants && lab::virtual_obstacle(*read).empty();
-  if (call.command.is_virtual || prefers_virtual) co_return lint_in_virtual_time(*read, plan, call.command);
+  const LabCommand& command = call.command;
+  const std::string obstacle = lab::virtual_obstacle(*read);
+  const bool prefers_virtual = obstacle.empty() && (command.tries_mutants || !command.allows_host_access);
+  if (command.is_virtual || prefers_virtual) co_return lint_in_virtual_time(*read, plan, command);
+  if (!command.allows_host_access) {
+    co_return failure(403, "Forbidden",
+                      fmt::format("{}: {}; if you trust its scripts to run on this machine, add --allow-host-access",
+                                  read->folder, obstacle));
+  }
   co_return co_await lint_on_daemons(call, *read, std::move(plan));
 }
 

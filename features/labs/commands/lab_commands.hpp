@@ -15,6 +15,7 @@ inline constexpr const char* kLabShellVariable = "KUBELOOP_LAB_SHELL";  // set i
 // The options of all verbs of `lab`, `exam` and `quiz`.
 struct LabCommand {
   bool is_virtual = false, tries_mutants = false;
+  bool allows_host_access = false;
   std::string id, folder, choice, track, domain, learner, only, output = "text";
   std::string archive;           // to write
   std::vector<std::string> ids;  // the labs of an exam

@@ -66,7 +66,7 @@ constexpr VerbRow kLabVerbs[] = {
     {"lab", "stop", "[ID] --all", "end the lab, and delete its cluster and working directory", lab_stop},
     {"lab", "new", "DIR", "create a lab from a template", lab_new, "my-lab", kForAuthors},
     {"lab", "lint", "DIR --seed --static --only --labs --kubernetes-version --output",
-     "validate labs, and run their solutions on this machine", lab_lint, "my-lab", kForAuthors},
+     "validate labs, and run their solutions", lab_lint, "my-lab", kForAuthors},
     {"lab", "pack", "DIR ARCHIVE", "package a lab or a directory of labs as an archive for --labs", lab_pack,
      "my-labs week-1.zip", kForAuthors},
     {"lab", "results", "DIR --table --labs", "summarize the JSON results in a directory", lab_results,
@@ -142,7 +142,8 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
   }
   if (name == "--static") {
     verb.add("--static", to.is_static, "only read the files; do not run the solutions");
-    verb.add("--virtual", to.is_virtual, "run the solutions in a simulated shell, in virtual time");
+    verb.add("--virtual", to.is_virtual, "use only virtual time, and skip the labs that cannot run there");
+    verb.add("--allow-host-access", to.allows_host_access, "run the solutions on this machine, in real time");
     verb.add("--mutate", to.tries_mutants, "also run mutation tests, in virtual time where possible");
     verb.add("-v,--verbose", to.is_verbose, "print what each check says when it fails");
   }

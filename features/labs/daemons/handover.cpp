@@ -9,6 +9,7 @@
 #include "clusters/spec/component_options.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/schema/custom_groups.hpp"
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/language/object_state.hpp"
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
@@ -118,7 +119,7 @@ Situation take_situation(const simulator::Scenario& scenario, simulator::Virtual
 
 // A scenario repeats the lab's version if it has kinds or fields that need it.
 Result<simulator::Scenario> parse_lab_scenario(const Lab& lab, const std::string& path, const std::string& text) {
-  auto scenario = simulator::parse_scenario(path, text);
+  auto scenario = simulator::parse_scenario(simulator::InputFile::found(path, lab.folder), text);
   if (!scenario) return scenario;
   if (scenario->release && scenario->release != lab.release)
     return failure(400, "BadRequest", path + ":1: lab.yaml must have the same kubernetesVersion");
@@ -181,10 +182,11 @@ Result<Situation> run_setup(const Lab& lab, std::uint64_t seed, WallTime now) {
   const std::string path = lab.folder + "/setup.yaml";
   auto scenario = parse_setup(lab);
   if (!scenario) return failure(scenario.error());
-  const auto first = simulator::parse_scenario(path, kFirstSteps).value().steps;
+  const auto file = simulator::InputFile::found(path, lab.folder);
+  const auto first = simulator::parse_scenario(file, kFirstSteps).value().steps;
   scenario->steps.insert(scenario->steps.begin(), first.begin(), first.end());
   if (std::ranges::any_of(lab.checks, needs_roles_of_start))
-    scenario->steps.insert(scenario->steps.begin(), simulator::parse_scenario(path, kRoleSteps).value().steps.at(0));
+    scenario->steps.insert(scenario->steps.begin(), simulator::parse_scenario(file, kRoleSteps).value().steps.at(0));
   simulator::VirtualRunOptions options;
   options.seed = seed;
   options.has_checkers = false;

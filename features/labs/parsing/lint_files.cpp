@@ -45,7 +45,8 @@ std::vector<LintFinding> lint_lab_folder(const std::string& folder, const Tracks
   }
   if (!lab) return findings;
   for (const auto& [file, text] : {std::pair("/setup.yaml", lab->setup), std::pair("/play.yaml", lab->play)}) {
-    if (!text.empty()) std::ranges::move(simulator::lint_scenario(folder + file, text), std::back_inserter(findings));
+    const auto input = simulator::InputFile::found(folder + file, folder);
+    if (!text.empty()) std::ranges::move(simulator::lint_scenario(input, text), std::back_inserter(findings));
   }
   // A setup breaks things on purpose, which is what the warnings about scenarios point out.
   std::erase_if(findings, [](const LintFinding& finding) { return finding.is_warning; });

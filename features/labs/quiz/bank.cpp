@@ -13,6 +13,7 @@
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/loading.hpp"
 
 namespace kubeloop::quiz {
 namespace {
@@ -168,7 +169,7 @@ Result<std::string> play_scenario(const Question& question) {
     return bank_errors(lines);
   };
   if (const auto breaches = lab::find_breaches(lab, ""); !breaches.empty()) return with_real_path(breaches);
-  const auto scenario = simulator::parse_scenario(question.scenario, *text);
+  const auto scenario = simulator::parse_scenario(simulator::InputFile::found(question.scenario, lab.folder), *text);
   if (!scenario) return failure(scenario.error());
   lab.release = scenario->release;
   const auto play = lab::run_play(lab, scenario->seed);

@@ -264,7 +264,8 @@ Result<std::vector<Solution>> solutions_to_try(const Lab& lab, const std::string
 Result<void> lint_scenarios(const Lab& lab) {
   for (const auto& [file, text] : {std::pair("/setup.yaml", lab.setup), std::pair("/play.yaml", lab.play)}) {
     if (text.empty()) continue;
-    for (const auto& finding : simulator::lint_scenario(lab.folder + file, text)) {
+    const auto input = simulator::InputFile::found(lab.folder + file, lab.folder);
+    for (const auto& finding : simulator::lint_scenario(input, text)) {
       if (!finding.is_warning) return failure(400, "BadRequest", simulator::to_line(finding));
     }
   }

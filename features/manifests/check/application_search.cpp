@@ -122,6 +122,7 @@ class ApplicationSearch {
                     const WorkerSettings& workers)
       : repository_(repository), request_(request), target_(target), workers_(workers) {
     permissions_.allows_host_access = request.allows_host_access;
+    permissions_.follows_outward_links = request.allows_host_access;
     permissions_.enables_helm = std::ranges::count(request.manifests.kustomize_options, "--enable-helm") > 0;
   }
 
@@ -231,7 +232,7 @@ class ApplicationSearch {
     for (const Package& package : repository_.packages) {
       Application& application = packages.emplace_back(Application{.sources = {{package.kind, package.path}}});
       const bool is_named = std::ranges::count(repository_.named, package.path) > 0;
-      inspect_inputs(repository_, is_named ? RenderingPermissions{true, true} : permissions_, application);
+      inspect_inputs(repository_, is_named ? permissions_.of_named_package() : permissions_, application);
       for (const auto& input : application.inputs) {
         if (input != package.path) used_.insert(input);
       }

@@ -23,8 +23,10 @@
 #include "libs/base/printable.hpp"
 #include "libs/base/utf8.hpp"
 #include "libs/base/whole_files.hpp"
+#include "scenario-runner/language/host_access.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/kubectl_step.hpp"
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/parse.hpp"
 #include "scenario-runner/language/run_size.hpp"
@@ -66,7 +68,7 @@ class ManifestRun {
     if (!options_.nodes && !project_.cluster.is_null()) cluster = project_.cluster;
     const std::string& written_in = options_.cluster_file.empty() ? project_.path : options_.cluster_file;
     if (const std::string& file = options_.cluster_file; !file.empty()) {
-      if (const auto checked = load_cluster_file(file); !checked) return failure(checked.error());
+      if (const auto checked = load_cluster_file(InputFile::named(file)); !checked) return failure(checked.error());
       const json written = read_scenario_document(file, read_input_file(file).value()).value().value;
       cluster = written.value("spec", written).value("cluster", written);
       cluster.erase("podPorts");
@@ -259,10 +261,20 @@ class ManifestRun {
     return applied && applied->size() == manifests.size();
   }
 
+  // The user has named the directory, but not what its links lead to. Kustomize rejects such links itself.
+  [[nodiscard]] std::optional<std::string> forbidden_link(const std::string& path,
+                                                          const std::optional<Package>& package) const {
+    if (request_.allows_host_access) return std::nullopt;
+    if (!package) return outward_manifest_link(path);
+    return package->kind == PathKind::kChart ? outward_chart_link(package->path) : std::nullopt;
+  }
+
   Result<Manifests> read(const std::string& path, const std::optional<Package>& package) {
     const auto warn = [this](FileFinding found) { findings_.push_back(std::move(found)); };
     const auto note = [this](const std::string& line) { request_.print_line("note: " + line); };
     if (is_piped(path)) return read_piped_manifests(path, options_.stdin_filename, warn);
+    if (const auto link = forbidden_link(path, package))
+      return failure(host_access_refusal(*link + ": a link leads out of the repository"));
     if (package && package->kind == PathKind::kChart) {
       const ChartTarget target{release(), project_.objects,
                                keeps_revisions(named_deployer_) ? installed_revision_ + 1 : 1};

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <tuple>
 #include <utility>
 
 #include "libs/api/codec/json_member.hpp"
@@ -13,6 +14,7 @@
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/os/archive/gzip.hpp"
+#include "libs/os/archive/tar_format.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -47,13 +49,71 @@ bool looks_remote(const std::string& name) {
   return first.contains(':') || first.contains('@') || first == "github.com";
 }
 
-// Helm's validator follows such a reference. `text` is a schema, or an archive with schemas.
-bool has_outward_reference(std::string_view text) {
-  if (text.contains("\\u0024") || text.contains("$\\u00")) return true;
-  for (auto at = text.find("\"$ref\""); at != std::string_view::npos; at = text.find("\"$ref\"", at + 1)) {
-    if (!trim(text.substr(at + 6, 80), " \t\r\n:\"").starts_with('#')) return true;
+// Helm has these built in, and fetches any other.
+bool is_known_metaschema(std::string_view url) {
+  constexpr auto kDrafts =
+      std::to_array<std::string_view>({"", "draft-04/", "draft-06/", "draft-07/", "draft/2019-09/", "draft/2020-12/"});
+  if (url.ends_with('#')) url.remove_suffix(1);
+  return std::ranges::any_of(kDrafts, [url](std::string_view draft) {
+    return url == fmt::format("http://json-schema.org/{}schema", draft) ||
+           url == fmt::format("https://json-schema.org/{}schema", draft);
+  });
+}
+
+// Whether Helm's validator would open a URL or a file for this member of a schema.
+bool is_outward_keyword(const std::string& key, const std::string& text) {
+  if (key == "$schema") return !is_known_metaschema(text);
+  // Below an identifier with a fragment, Helm 3 does not find even a reference that begins with "#".
+  if (key == "$id" || key == "id") return !text.starts_with('#') && !text.ends_with('#') && text.contains('#');
+  return key.starts_with('$') && to_lower(key).ends_with("ref") && !text.starts_with('#');
+}
+
+// A reference can lead to any place in a schema, so all members count. So does a text that only Helm can parse.
+bool is_outward_schema(const std::string& text) {
+  bool is_outward = false;
+  std::string key;
+  const json::parser_callback_t look = [&](int /*depth*/, json::parse_event_t event, const json& value) {
+    if (event == json::parse_event_t::value && value.is_string())
+      is_outward = is_outward || is_outward_keyword(key, value.get_ref<const std::string&>());
+    key = event == json::parse_event_t::key ? value.get<std::string>() : "";
+    return true;
+  };
+  try {
+    std::ignore = json::parse(text, look);
+  } catch (const json::parse_error&) {
+    return is_outward || !check_utf8(text, "") || text.contains("\\u");  // Helm reports any other syntax error
+  } catch (const json::out_of_range&) {
+    return true;
   }
-  return false;
+  return is_outward;
+}
+
+bool may_hold_schema(const std::string& path) {
+  return !path.ends_with(".prov") && (path.contains("values.schema.json") || path.contains(".tgz"));
+}
+
+// `bytes` is a schema, or a packed chart, which may have others in it. An archive that cannot be read counts too.
+bool has_outward_schema(const std::string& bytes, std::size_t& unpacked_budget) {
+  if (!bytes.starts_with("\x1f\x8b")) return is_outward_schema(bytes);
+  constexpr std::size_t kCostOfArchive = 64 << 10;  // bounds their depth
+  if (unpacked_budget < kCostOfArchive) return true;
+  const auto tar = archive::inflate_bytes(bytes, archive::Framing::kGzip, unpacked_budget - kCostOfArchive);
+  if (!tar) return true;
+  unpacked_budget -= tar->size() + kCostOfArchive;
+  const auto entries = archive::read_tar_entries(*tar, kMaxRepositoryEntries);
+  return !entries || std::ranges::any_of(*entries, [&unpacked_budget](const archive::ArchiveEntry& entry) {
+    if (!may_hold_schema(entry.path)) return false;
+    return entry.kind == archive::ArchiveEntry::Kind::kSpecial || has_outward_schema(entry.bytes, unpacked_budget);
+  });
+}
+
+bool is_file_with_outward_schema(const std::string& path) {
+  if (std::error_code ignored; !may_hold_schema(fs::path(path).filename()) || !fs::is_regular_file(path, ignored))
+    return false;
+  constexpr std::size_t kHelmsSizeLimit = 100 << 20;
+  std::size_t unpacked_budget = kHelmsSizeLimit;
+  const auto bytes = read_user_bytes(path, {kHelmsSizeLimit, Pipes::kRefuse});
+  return !bytes || has_outward_schema(*bytes, unpacked_budget);
 }
 
 class InputSearch {
@@ -165,7 +225,7 @@ class InputSearch {
   }
 
   void add_chart(ApplicationSource& source) {
-    bool has_outward_schema = false;
+    bool refers_outward = is_file_with_outward_schema(source.path);
     std::error_code error;
     std::error_code ignored;
     const auto options = fs::directory_options::follow_directory_symlink;
@@ -175,16 +235,14 @@ class InputSearch {
       const std::string path = entry->path();
       if (--budget == 0) return block({shown_path(source.path) + " has too many files, or a cycle of links"});
       if (entry->is_symlink(ignored) && !repository_.contains(path)) {
-        distrust("has a link that leads out of the repository: " + shown_path(path));
+        const std::string deed = " has a link that leads out of the repository: " + shown_path(path);
+        if (!permissions_.follows_outward_links) block({shown_path(file_) + deed, kTrustRemedy});
         entry.disable_recursion_pending();
-      } else if (path.ends_with(".tgz") || path.ends_with("/values.schema.json")) {
-        std::string text = read_user_bytes(path, {.pipes = Pipes::kRefuse}).value_or("");
-        if (path.ends_with(".tgz"))
-          text = archive::inflate_bytes(text, archive::Framing::kGzip, api::kMaxManifestBytes).value_or("");
-        has_outward_schema = has_outward_schema || has_outward_reference(text);
+      } else {
+        refers_outward = refers_outward || is_file_with_outward_schema(path);
       }
     }
-    if (has_outward_schema && !permissions_.allows_host_access)
+    if (refers_outward && !permissions_.allows_host_access)
       source.helm_options.emplace_back("--skip-schema-validation");
     if (!application_.obstacle) need_dependencies(source.path);
   }

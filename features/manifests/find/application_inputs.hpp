@@ -7,7 +7,11 @@ namespace kubeloop::simulator {
 
 struct RenderingPermissions {
   bool allows_host_access = false;
-  bool enables_helm = false;  // the user has given Kustomize --enable-helm
+  bool enables_helm = false;           // the user has given Kustomize --enable-helm
+  bool follows_outward_links = false;  // in a chart
+
+  // The user has named the package, but not what its links lead to.
+  [[nodiscard]] RenderingPermissions of_named_package() const { return {true, true, allows_host_access}; }
 };
 
 // Fills `inputs`, and sets `obstacle` if it must not or cannot be rendered.

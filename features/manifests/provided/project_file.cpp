@@ -55,14 +55,9 @@ Result<ProjectFile> load_project_file(const std::string& path, bool allows_host_
   ProjectFile project;
   if (std::error_code ignored; path.empty() && !std::filesystem::exists(kProjectFileName, ignored)) return project;
   project.path = path.empty() ? kProjectFileName : path;
-  const bool is_guarded = path.empty() && !allows_host_access;
-  const PathRule is_inside = inside_repository(project.path, ".");
-  if (is_guarded && !is_inside(project.path)) {
-    const api::YamlDocument unread;
-    const std::vector<HostAccess> link = {{HostAccess::Kind::kOutsidePath, "", project.path}};
-    return failure(refuse_host_access(Source(project.path, unread), link).error());
-  }
-  const auto text = path.empty() ? read_referenced_file(project.path) : read_input_file(path);
+  const InputFile file =
+      path.empty() ? InputFile::found(project.path, ".").with_host_access(allows_host_access) : InputFile::named(path);
+  const auto text = read_input(file);
   if (!text) return failure(text.error());
   const auto documents = api::parse_yaml(*text, project.path);
   if (!documents) return failure(documents.error());
@@ -74,10 +69,7 @@ Result<ProjectFile> load_project_file(const std::string& path, bool allows_host_
   Fields fields(source, value, "", "a project file");
   if (fields.integer("format").value_or(1) != 1)
     return failure(400, "BadRequest", project.path + ": this version of kubeloop reads only format 1");
-  if (is_guarded) {
-    const auto allowed = refuse_host_access(source, host_access_of_project(source, is_inside));
-    if (!allowed) return failure(allowed.error());
-  }
+  if (!admit_document(file, source)) return failure(source.first_error().value());
   if (const json* cluster = fields.get("cluster")) {
     Scenario checked;
     parse_cluster(source, *cluster, "/cluster", checked);

@@ -1,5 +1,5 @@
-// A deployer's patches become a kustomization on top of the application, in a temporary directory, and its values
-// become files there. The repository is never written to.
+// A deployer's patches become a kustomization on top of the application, and its values become files. All of these
+// stay in memory: a temporary directory has only a link. The repository is never written to.
 #include "features/manifests/render/application_rendering.hpp"
 
 #include <fmt/format.h>
@@ -12,10 +12,10 @@
 
 #include "clusters/flow/input_observer.hpp"
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/render/memory_files.hpp"
 #include "features/manifests/render/unknown_values.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
-#include "libs/base/whole_files.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -57,12 +57,14 @@ class RenderingDirectory {
     return path_ = pattern;
   }
 
-  Result<std::string> write(const std::string& name, const json& content) {
+  // Returns the path of the link.
+  Result<std::string> link(const std::string& name, const std::string& target) {
     const auto directory = path();
     if (!directory) return directory;
     std::string file = *directory + "/" + name;
-    const auto written = write_file(file, api::to_yaml(content), 0600, Durability::kNone);
-    if (!written) return failure(written.error());
+    std::error_code error;
+    fs::create_symlink(target, file, error);
+    if (error) return failure(500, "InternalError", file + ": " + error.message());
     return file;
   }
 
@@ -110,7 +112,7 @@ class SourceRendering {
     for (const json& values : source_.values) {
       // Values are masked in the output, like those of a Secret.
       if (input_observer != nullptr) input_observer->take_document({{"kind", "Secret"}, {"stringData", values}});
-      const auto file = directory_.write(fmt::format("values-{}.yaml", files.size()), values);
+      const auto file = files_.add(api::to_yaml(values));
       if (!file) return failure(file.error());
       files.push_back(*file);
     }
@@ -142,7 +144,8 @@ class SourceRendering {
         if (key == "patches" && entry.contains("path")) rebase(entry["path"]);
       }
     }
-    const auto marker = directory_.write("kustomization.yaml", kustomization);
+    const auto file = files_.add(api::to_yaml(kustomization));
+    const auto marker = file ? directory_.link("kustomization.yaml", *file) : file;
     if (!marker) return failure(marker.error());
     const Package package{PathKind::kKustomization, shown_path(source_.path), *marker};
     return render_manifests(package, request_, {}, warn_);
@@ -152,6 +155,7 @@ class SourceRendering {
   const ApplicationSource& source_;
   CheckRequest request_;
   const ManifestWarning& warn_;
+  MemoryFiles files_;
   RenderingDirectory directory_;
 };
 

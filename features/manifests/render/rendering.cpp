@@ -2,15 +2,13 @@
 #include "features/manifests/render/rendering.hpp"
 
 #include <fmt/format.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
-#include <list>
 
 #include "clusters/launcher/process.hpp"
 #include "features/manifests/render/helm_release.hpp"
+#include "features/manifests/render/memory_files.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/text.hpp"
@@ -44,23 +42,6 @@ std::vector<std::string> values_files(const CheckRequest& request) {
   }
   return names;
 }
-
-// A file without a name, which child processes inherit. Values often have passwords, so they stay off the disk.
-class MemoryFile {
- public:
-  MemoryFile() : descriptor_(memfd_create("values", 0)) {}
-  MemoryFile(const MemoryFile&) = delete;
-  MemoryFile& operator=(const MemoryFile&) = delete;
-  ~MemoryFile() { ::close(descriptor_); }
-
-  [[nodiscard]] bool write(const std::string& text) const {
-    return ::write(descriptor_, text.data(), text.size()) == std::ssize(text);
-  }
-  [[nodiscard]] std::string path() const { return fmt::format("/dev/fd/{}", descriptor_); }
-
- private:
-  int descriptor_;
-};
 
 std::vector<std::string> helm_command(const std::string& path, const CheckRequest& request, const ChartTarget& target,
                                       const std::vector<std::string>& values) {
@@ -124,19 +105,19 @@ std::string with_valid_kustomize_version(std::string text) {
 // Helm does not get our standard input, and a pipe would be empty for a second chart. So it gets copies.
 Result<std::string> rendered_chart(const std::string& path, const CheckRequest& request, const ChartTarget& target) {
   std::vector<std::string> values = values_files(request);
-  std::list<MemoryFile> copies;
+  MemoryFiles copies;
   for (auto& name : values) {
     if (!is_piped(name)) continue;
     const auto text = piped_text(name);
     if (!text) return text;
-    if (!copies.emplace_back().write(*text))
-      return failure(500, "InternalError", name + ": there is no memory for these values");
-    name = copies.back().path();
+    const auto copy = copies.add(*text);
+    if (!copy) return copy;
+    name = *copy;
   }
   std::string chart = path;
   if (target.revision > 1) {
     const auto archive = chart_at_revision(path, target.revision, request);
-    if (archive && copies.emplace_back().write(*archive)) chart = copies.back().path();
+    if (archive) chart = copies.add(*archive).value_or(path);
     if (chart == path) request.print_line("note: " + path + " cannot be packaged, so .Release.Revision stays 1");
   }
   return rendered_text(path, request, helm_command(chart, request, target, values));

@@ -9,6 +9,7 @@
 #include "features/playground/engine/work.hpp"
 #include "features/web/report/html.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::playground {
@@ -34,7 +35,8 @@ Result<json> call_add_archive(Engine& engine, const json& call) {
 
 Result<json> call_run_scenarios(Engine& /*engine*/, const json& call) {
   std::vector<Result<simulator::Scenario>> scenarios;
-  if (call.contains("text")) scenarios.push_back(simulator::parse_scenario("scenario.yaml", call.value("text", "")));
+  const auto typed = simulator::InputFile::named("scenario.yaml");
+  if (call.contains("text")) scenarios.push_back(simulator::parse_scenario(typed, call.value("text", "")));
   for (const json& name : call.value("names", json::array())) scenarios.push_back(built_in_scenario(name));
   if (call.contains("question")) scenarios.push_back(scenario_of_question(call.at("question")));
   const bool is_json = call.value("format", "html") == "json";

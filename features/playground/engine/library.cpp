@@ -12,6 +12,7 @@
 #include "features/labs/virtual-time/virtual_trials.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "libs/base/whole_files.hpp"
+#include "scenario-runner/language/loading.hpp"
 
 namespace kubeloop::playground {
 namespace {
@@ -89,7 +90,7 @@ json describe_scenarios() {
   for (const auto& file : cli::built_in_files()) {
     if (!file.path.starts_with("scenarios/")) continue;
     const fs::path path = fs::path(kLibraryRoot) / file.path;
-    const auto scenario = simulator::load_scenario(path);
+    const auto scenario = simulator::load_scenario(simulator::InputFile::named(path));
     if (!scenario || !scenario->runs_in_virtual_time) continue;  // some files are manifests that scenarios read
     all.push_back({{"name", path.stem().string()},
                    {"question", scenario->question.empty() ? scenario->description : scenario->question},
@@ -103,7 +104,7 @@ Result<simulator::Scenario> built_in_scenario(const std::string& name) {
   unpack_folder("scenarios");
   for (const auto& file : cli::built_in_files()) {
     if (file.path.starts_with("scenarios/") && fs::path(file.path).stem() == name)
-      return simulator::load_scenario(fs::path(kLibraryRoot) / file.path);
+      return simulator::load_scenario(simulator::InputFile::named(fs::path(kLibraryRoot) / file.path));
   }
   return failure(404, "NotFound", fmt::format("there is no scenario \"{}\"", name));
 }
@@ -127,7 +128,7 @@ Result<simulator::Scenario> scenario_of_question(const std::string& key) {
   const auto question = bank->questions.find(key);
   if (question == bank->questions.end() || question->second.scenario.empty())
     return failure(404, "NotFound", fmt::format("there is no question \"{}\" with a scenario", key));
-  return simulator::load_scenario(question->second.scenario);
+  return simulator::load_scenario(simulator::InputFile::named(question->second.scenario));
 }
 
 }  // namespace kubeloop::playground

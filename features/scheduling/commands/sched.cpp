@@ -34,6 +34,7 @@ std::expected<std::vector<SelectedRun>, int> select_recorded(RunCommand selectio
                                                              bool may_share_name = false) {
   if (selection.files.empty()) return {};
   selection.time = "virtual";
+  selection.means_scenarios = true;
   auto runs = select_runs(selection, terminal);
   if (!runs) return runs;
   std::set<std::string> names;

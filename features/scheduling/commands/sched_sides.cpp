@@ -55,6 +55,7 @@ simulator::ProgramCall recording_call(const RunCommand& selection, const Side& s
   if (!side.config.empty()) call.command.push_back("--config=" + side.config);
   if (side.release) call.command.push_back("--kubernetes-version=" + side.release->text());
   if (!selection.selector.empty()) call.command.push_back("--selector=" + selection.selector);
+  if (selection.allows_host_access) call.command.emplace_back("--allow-host-access");
   if (selection.seed) call.command.push_back(fmt::format("--seed={}", *selection.seed));
   for (const auto& setting : selection.settings) call.command.push_back("--set=" + setting);
   call.command.insert(call.command.end(), selection.files.begin(), selection.files.end());

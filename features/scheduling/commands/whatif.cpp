@@ -22,7 +22,9 @@
 #include "kubeloop/run/path_advice.hpp"
 #include "kubeloop/run/run.hpp"
 #include "libs/base/real_clock.hpp"
+#include "scenario-runner/language/host_access.hpp"
 #include "scenario-runner/language/input_files.hpp"
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 
 namespace kubeloop::cli {
@@ -45,6 +47,8 @@ Result<void> check_plain_manifests(const simulator::PathContents& contents) {
 
 Result<void> read_manifests(const std::string& path, std::vector<nlohmann::json>& manifests) {
   if (auto plain = check_plain_manifests(simulator::contents_of(path)); !plain) return plain;
+  if (const auto link = simulator::outward_manifest_link(path))
+    return failure(403, "Forbidden", *link + ": a link leads out of the repository; to apply it, name it");
   const auto warn = [](const simulator::FileFinding& found) {
     if (found.is_warning) Terminal().line(fmt::format("warning: {}:{}: {}", found.path, found.line, found.text));
   };
@@ -64,7 +68,7 @@ Result<void> read_manifests(const std::string& path, std::vector<nlohmann::json>
 
 Result<std::vector<simulator::NodePool>> read_node_pools(const std::string& path) {
   if (path.empty()) return {};
-  auto cluster = simulator::load_cluster_file(path);
+  auto cluster = simulator::load_cluster_file(simulator::InputFile::named(path));
   if (!cluster) return failure(cluster.error());
   std::erase_if(cluster->node_pools, [](const simulator::NodePool& pool) { return !pool.scaling; });
   if (cluster->node_pools.empty())
