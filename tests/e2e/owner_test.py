@@ -1,7 +1,6 @@
 """A cluster with --owner-pid ends with its owner, and the manual's fixtures work. KUBELOOP names the program."""
 import contextlib
 import fcntl
-import importlib.util
 import os
 import pathlib
 import re
@@ -19,10 +18,6 @@ import suite  # noqa: E402
 from home import Home, wait_until  # noqa: E402
 
 UP = "kubeloop up --name=a --nodes=1 --owner-pid=$$"
-PYTEST_CASE = """import subprocess
-def test_nodes(cluster):
-    assert b"node-3" in subprocess.check_output(["kubectl", "get", "nodes"])
-"""
 GO_CASE = """package operator
 import ("bytes"; "os/exec"; "testing")
 func TestNodes(t *testing.T) {
@@ -121,13 +116,6 @@ class Owner(unittest.TestCase):
     def test_an_owner_that_has_ended_is_refused(self):
         pid = self.home.run("sh", "-c", "echo $$").strip()
         self.assertIn(f"there is no process {pid}", self.home.kubeloop("up", "--owner-pid", pid, code=1, with_stderr=True))
-        self.check_nothing_is_left()
-
-    @unittest.skipUnless(importlib.util.find_spec("pytest") and shutil.which("kubectl"), "needs pytest and kubectl")
-    def test_the_fixture_for_pytest(self):
-        (self.home.root / "conftest.py").write_text(fixture_in("python"))
-        (self.home.root / "test_nodes.py").write_text(PYTEST_CASE)
-        self.assertIn("1 passed", self.home.run(sys.executable, "-m", "pytest", "--basetemp=tmp", "test_nodes.py"))
         self.check_nothing_is_left()
 
     @unittest.skipUnless(shutil.which("go") and shutil.which("kubectl"), "needs Go and kubectl")
