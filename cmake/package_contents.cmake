@@ -33,7 +33,12 @@ function(find_owner file)
 endfunction()
 
 # Copies the package's notice, with the licences to which it only refers, and lists it as the origin of `what`.
+# Refuses a package that has an update, because the users of the bundled copy would never get it.
 function(add_notice package what)
+  run(${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../tools/installing/outdated_packages ${package})
+  if(output)
+    message(FATAL_ERROR "${package} has an update. Run `apt-get install ${package}` as root, and build again.")
+  endif()
   file(READ /usr/share/doc/${package}/copyright notice)
   file(WRITE ${notice_folder}/${package}.txt "${notice}")
   string(REGEX MATCHALL "/usr/share/common-licenses/[A-Za-z0-9.-]*[A-Za-z0-9]" licences "${notice}")

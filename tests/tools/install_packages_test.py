@@ -21,7 +21,9 @@ MOCKS = {
     "sudo": 'case $1 in -n | -v) exit 0 ;; esac; exec "$@"',
     "uname": 'case $1 in -s) echo Linux ;; -m) echo aarch64 ;; esac',
     "getconf": 'echo "glibc ${GLIBC:-2.36}"',
-    "apt-cache": '[ "$2" != "$NOT_OFFERED" ] && grep "^apt-get update" "$HOME/calls"',
+    "apt-cache": """[ "$1" = policy ] || { [ "$2" != "$NOT_OFFERED" ] && grep "^apt-get update" "$HOME/calls"; exit; }
+        version=1; [ "$2" = "$UPDATED" ] && [ "$(grep -c "^apt-get install.* $2" "$HOME/calls")" -lt 2 ] && version=2
+        printf '%s:\\n  Installed: 1\\n  Candidate: %s\\n' "$2" $version""",
     "dpkg": "echo amd64",
     "dpkg-query": 'grep -q "^apt-get install.* $3" "$HOME/calls" && echo installed',
     "apt-get": """[ "$1" != "$FAILING" ] || { echo "E: $1 failed"; exit 100; }
@@ -156,6 +158,32 @@ class InstallPackagesTest(unittest.TestCase):
         for _ in range(2):
             self.assertNotIn("glibc", self.install("--packaging"))
         self.assertEqual(["conda-forge libstdcxx=" in call for call in self.calls("micromamba")], [True])
+
+    def test_only_packaging_installs_the_update_of_a_library(self):
+        self.install("--ci")
+        self.install("--tests", UPDATED="libssl-dev")
+        self.assertEqual(len(self.calls("apt-get install")), 1)
+        for _ in range(2):
+            self.install("--packaging", UPDATED="libssl-dev")
+        self.install("--ci", UPDATED="zlib1g-dev")
+        self.assertEqual([call.split("recommends ")[1] for call in self.calls("apt-get install")[1:]],
+                         ["libssl-dev", "zlib1g-dev"])
+
+    @unittest.skipUnless(shutil.which("dpkg-query") and shutil.which("objdump"), "needs Debian with binutils")
+    def test_a_library_with_an_update_is_not_bundled(self):
+        (self.home / "package/bin").mkdir(parents=True)
+        shutil.copy(shutil.which("openssl"), self.home / "package/bin")
+        (self.home / "bin/dpkg-query").unlink()
+        (self.home / "bin/uname").unlink()
+        self.mock("patchelf", "")
+        for candidate, code in (("$(case $2 in libssl*) echo 2 ;; *) echo 1 ;; esac)", 1), ("1", 0)):
+            self.mock("apt-cache", f'echo "  Installed: 1"; echo "  Candidate: {candidate}"')
+            run = subprocess.run(["cmake", f"-DCPACK_TEMPORARY_DIRECTORY={self.home}/package", "-DCPACK_KUBELOOP_STRIP=strip",
+                                  "-P", suite.ROOT / "cmake/package_contents.cmake"], capture_output=True, text=True,
+                                 env={"HOME": self.home, "PATH": f"{self.home}/bin:{os.environ['PATH']}"})
+            self.assertEqual(run.returncode, code, run.stderr)
+            self.assertEqual("has an update" in run.stderr, code == 1, run.stderr)
+            self.assertEqual(any(self.home.glob("package/lib/kubeloop/libssl*")), code == 0)
 
     def test_failed_downloads_say_what_is_skipped(self):
         printed = self.install("--tests", FAILING="download")

@@ -146,8 +146,10 @@ provide_helm() {
 
 # Unpacks the libraries for arm64 in the cache. apt's lists are temporary, so those of the system do not change.
 provide_arm64_sysroot() {
-  local state=$work/arm64 archive link
-  [[ -d $cache/arm64 ]] && return
+  local state=$work/arm64 archive link versions
+  # The sysroot is renewed together with this machine's libraries, so that it gets their fixes.
+  versions=$(dpkg-query -W "${libraries[@]}")
+  [[ -f $cache/arm64/versions && $(<"$cache/arm64/versions") == "$versions" ]] && return
   echo "unpacking: the libraries for arm64, in $cache/arm64" >&2
   mkdir -p "$state"/{lists,archives}/partial "$state/root" "$cache"
   cat >"$state/apt.conf" <<END
@@ -168,6 +170,8 @@ END
   while IFS= read -r -d '' link; do
     ln -sfnr "$state/root$(readlink "$link")" "$link"
   done < <(find "$state/root" -type l -lname '/*' -print0)
+  echo "$versions" >"$state/root/versions"
+  rm -rf "$cache/arm64"
   mv "$state/root" "$cache/arm64"
 }
 

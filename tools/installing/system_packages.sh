@@ -79,6 +79,10 @@ list_missing_packages() {
   for package in $(list_packages); do
     is_installed "$package" || echo "$package"
   done
+  # tools/package bundles no library that has an update. A -dev package brings its library along.
+  if needs_packaging; then
+    installing/outdated_packages "${libraries[@]}" libboost1.81-dev libboost-dev libstdc++6 libgcc-s1
+  fi
 }
 
 # Fails if this user cannot get the packages from apt. Exits if apt itself fails.
