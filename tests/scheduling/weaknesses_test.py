@@ -172,6 +172,9 @@ class Accepted(Weak):
         self.file.write_text(self.file.read_text().replace("default/board", "default/baord"))
         self.assertIn("default/baord, node outage, downtime; did you mean Deployment default/board?",
                       self.text("--each-node", *self.check, code=4))
+        self.file.write_text(self.file.read_text().replace("one replica", "until March", 1))
+        self.assertRegex(self.text("--each-node", *self.check, "--update-accepted"), "default/baord.*its reason: until March")
+        self.assertIn("until March", self.file.read_text())
 
     def test_an_update_keeps_reasons_and_other_questions_and_drops_what_is_fixed(self):
         for question in ("--each-node", "--each-zone"):
@@ -193,6 +196,7 @@ class Accepted(Weak):
 
     def test_a_stuck_rollout_cannot_be_accepted(self):
         self.text(*self.check, "--update-accepted", release=[deployment("web", 2, "9")], code=4)
+        self.assertFalse(self.file.exists())
 
     def test_mistakes_are_named(self):
         self.assertIn("add --update-accepted", self.text("--each-node", *self.check, code=1))

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "features/scheduling/whatif/answer.hpp"
+#include "features/scheduling/whatif/weakness.hpp"
 #include "libs/base/result.hpp"
 
 namespace kubeloop::simulator {
@@ -14,8 +14,23 @@ inline constexpr std::size_t kMaxAcceptedWeaknesses = 20'000;
 
 // 400 with the line of the first mistake. `path` is for that message.
 Result<std::vector<AcceptedWeakness>> parse_accepted_file(std::string_view text, const std::string& path);
-std::string accepted_file_text(const std::vector<AcceptedWeakness>& entries);
-// `entries` with those that the answer has needed, and without its obsolete ones. Reasons and the order stay.
-std::vector<AcceptedWeakness> updated_entries(std::vector<AcceptedWeakness> entries, const WhatIfAnswer& answer);
+
+struct AcceptedUpdate {
+  struct Removal {
+    AcceptedWeakness entry;
+    bool is_comment_now = false;
+  };
+  std::string bytes;  // of the file
+  std::size_t added = 0;
+  std::size_t all = 0;
+  std::vector<Removal> removed{};
+};
+
+// Adds the `needed` entries to a file, or sets their worst value, and removes the `obsolete` ones. All other text
+// stays. An obsolete entry becomes a comment if it has one, or if its reason may belong to an entry that is added.
+// `bytes` is empty for a new file. 400 if the file has a mistake, or cannot be changed without losing text.
+Result<AcceptedUpdate> update_accepted_file(const std::string& bytes, const std::string& path,
+                                            const std::vector<AcceptedWeakness>& needed,
+                                            const std::vector<AcceptedWeakness>& obsolete);
 
 }  // namespace kubeloop::simulator
