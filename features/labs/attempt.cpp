@@ -12,6 +12,7 @@
 #include "features/labs/daemons/daemon_lab.hpp"
 #include "features/labs/daemons/handover.hpp"
 #include "features/labs/node_console.hpp"
+#include "features/labs/own_files.hpp"
 #include "features/labs/steps.hpp"
 #include "features/scheduling/import/import.hpp"
 #include "libs/api/codec/format_mark.hpp"
@@ -31,7 +32,6 @@ constexpr int kAttemptFormat = 1;
 constexpr Duration kProcessTimeout = 10s, kKubeletTimeout = 1min;
 const simulator::Progress kQuiet = [](const std::string&) {};
 
-// The folder itself stays, since a shell may be in it.
 void make_empty(const std::string& folder) {
   std::error_code ignored;
   fs::create_directories(folder, ignored);
@@ -40,10 +40,13 @@ void make_empty(const std::string& folder) {
 
 // A folder comes before the files in it.
 Result<void> write_work_files(const Attempt& attempt) {
+  if (auto kept = set_own_files_aside(attempt); !kept) return kept;
+  std::error_code ignored;  // writing will fail
+  fs::create_directory(attempt.work_folder(), ignored);
   for (const auto& [name, file] : attempt.lab.files) {
     const std::string path = attempt.work_folder() + "/" + name;
     if (name.ends_with('/')) {
-      make_empty(path);
+      fs::create_directories(path, ignored);
     } else if (auto written = simulator::write_file(path, file.bytes, file.is_executable ? 0700 : 0600); !written) {
       return written;
     }
@@ -61,7 +64,7 @@ Result<void> write_situation(const Attempt& attempt, const Situation& situation)
   std::error_code ignored;
   directory.remove_leftovers();
   for (const char* file : {"cluster.json", simulator::kLossFile}) fs::remove(directory.file(file), ignored);
-  for (const char* folder : {"data", "logs", "work"}) make_empty(directory.file(folder));
+  for (const char* folder : {"data", "logs"}) make_empty(directory.file(folder));
   std::map<std::string, std::string> files = {{"start.json", start_text(situation)}};
   if (!situation.containers.empty()) files["data/containers"] = situation.containers;
   for (const auto& [name, setup] : situation.cluster.components) {
@@ -273,12 +276,20 @@ awaitable<Result<void>> end_attempt(Host host, std::string cluster) {
   if (auto marked = mark_not_begun(directory); !marked) co_return marked;
   if (record) co_await kill_daemons(host.env, *record);
   if (auto removed = directory.remove(simulator::ClusterRecord()); !removed) co_return removed;
+  const bool is_of_learner = cluster.starts_with(kLabPrefix) || cluster.starts_with(kExamPrefix);
+  if (is_of_learner) {
+    // Without its lab, all files of an attempt count as the learner's.
+    if (const auto attempt = load_attempt(cluster)) remove_lab_files(attempt->work_folder(), attempt->lab);
+  }
   std::error_code error;
   // While attempt.json is there, a repeated command finds what is left.
   for (const auto& entry : fs::directory_iterator(directory.path(), error)) {
-    if (entry.path().filename() != "attempt.json") fs::remove_all(entry.path(), error);
+    const fs::path name = entry.path().filename();
+    const bool stays = is_of_learner && (name == kWorkDirectory || name == kKeptDirectory);
+    if (name != "attempt.json" && !stays) fs::remove_all(entry.path(), error);
   }
-  fs::remove_all(directory.path(), error);
+  fs::remove(directory.file("attempt.json"), error);
+  if (!error && fs::is_empty(directory.path(), error)) fs::remove(directory.path(), error);
   if (error) co_return failure(500, "InternalError", directory.path() + ": " + error.message());
   co_return Result<void>();
 }

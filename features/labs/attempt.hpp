@@ -82,7 +82,8 @@ bool is_attempt(const std::string& cluster);
 std::string state_folder();
 
 // Runs the setup, starts the cluster and prepares its nodes. If that exists, it begins anew with the same port and
-// credentials; the work folder and the answers are cleared, the hints stay taken. `attempt` must outlive the call.
+// credentials; the answers are cleared, the hints stay taken, and the learner's own files are set aside
+// (own_files.hpp). `attempt` must outlive the call.
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt);
 // The same with the result of a setup that has just run. `situation` must outlive the call.
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situation& situation);
@@ -90,7 +91,7 @@ awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt, const Situati
 awaitable<void> kill_daemons(const Env& env, simulator::ClusterRecord record);
 // A line for each daemon of the attempt's cluster that does not run, with the command that starts it.
 std::string describe_down_components(const Attempt& attempt);
-// Ends the cluster and removes its directory, with the work folder.
+// Ends the cluster and removes its directory, except for the learner's own files (own_files.hpp).
 awaitable<Result<void>> end_attempt(Host host, std::string cluster);
 
 // ---- resume.cpp

@@ -223,13 +223,13 @@ class Exams(Classroom):
                          [(2, 0)])
         self.assertEqual(standing["next"]["lab"], self.json_of("lab next --labs labs")["id"])
 
-    def test_past_exams_that_cannot_be_read_stay_as_they_are(self):
-        for text, problem in (("{", "is damaged"), ('{"format": 2}', "format")):
-            self.write("state/past-exams.json", text)
-            self.kubeloop("exam start --track cka --labs labs second")
-            self.assertRegex(self.kubeloop("exam finish", code=4).err, "warning: this exam was not added.*" + problem)
-            self.assertRegex(self.kubeloop("exam standing").err, "warning: .*" + problem)
-            self.assertEqual((self.root / "state/past-exams.json").read_text(), text)
+    def test_past_exams_of_a_newer_format_stay_as_they_are_and_so_does_the_exam(self):
+        self.write("state/past-exams.json", '{"format": 2}')
+        self.kubeloop("exam start --track cka --labs labs second")
+        self.assertRegex(self.kubeloop("exam finish", code=1).err, "(?s)has format 2.*The exam has not ended")
+        self.assertRegex(self.kubeloop("exam standing").err, "warning: .*format")
+        self.assertEqual((self.root / "state/past-exams.json").read_text(), '{"format": 2}')
+        self.kubeloop("exam stop")
 
     def test_the_files_of_an_exam_with_a_review_are_read(self):
         samples = HERE.parent / "released/exam-review"

@@ -124,6 +124,7 @@ awaitable<Result<void>> end_exam_clusters(LabCall& call) {
     if (!cluster.starts_with(lab::kExamPrefix)) continue;
     const auto ended = co_await lab::end_attempt(call.host, cluster);
     if (!ended) co_return ended;
+    point_to_own_files(call, cluster);
   }
   co_return Result<void>();
 }
@@ -131,7 +132,7 @@ awaitable<Result<void>> end_exam_clusters(LabCall& call) {
 awaitable<Result<void>> end_exam(LabCall& call) {
   if (lab::attempt_in_environment().starts_with(lab::kExamPrefix)) {
     const std::string way_back = std::getenv(kLabShellVariable) ? "exit" : "unset KUBECONFIG";
-    call.terminal.line("Run `" + way_back + "` to use your own clusters again. The task's directory is deleted.");
+    call.terminal.line("Run `" + way_back + "` to use your own clusters again.");
   }
   // The exam ends before its clusters do. Otherwise an interruption would leave one whose solved tasks are gone.
   std::fflush(stdout);
@@ -279,6 +280,7 @@ awaitable<Result<int>> exam_task(LabCall& call) {
   const auto runs = co_await lab::revive_attempt(call.host, *attempt);
   if (!runs) co_return failure(runs.error());
   start_clock_of_task(call, number);
+  point_to_own_files(call, attempt->directory.name());
   call.offers_shell = !call.command.declines_shell;
   attempt->lab.title += fmt::format(" of {}", exam->tasks.size());
   print_task(*attempt);
@@ -329,7 +331,7 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
     outcome.tasks.push_back(std::move(*result));
   }
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
-  remember_exam(call, outcome);
+  if (auto kept = remember_exam(call, outcome); !kept) co_return failure(kept.error());
   call.terminal.line("Practice a task with `kubeloop lab start ID`. `kubeloop exam standing` shows your progress.");
   const auto ended = co_await end_exam(call);
   if (!ended) co_return failure(ended.error());

@@ -334,6 +334,7 @@ awaitable<Result<int>> lab_task(LabCall& call, Attempt& attempt) {
     const auto entered = co_await enter_next_step(call, attempt, false);
     if (!entered) call.terminal.error(entered.error().message());
   }
+  point_to_own_files(call, attempt.directory.name());
   print_task(attempt);
   co_return enter(call, attempt, next_steps(attempt));
 }
@@ -425,6 +426,7 @@ awaitable<Result<int>> lab_reset(LabCall& call, Attempt& attempt) {
   const auto begun = co_await lab::begin_attempt(call.host, attempt);
   if (!begun) co_return failure(begun.error());
   call.terminal.done();
+  point_to_own_files(call, attempt.directory.name());
   co_return 0;
 }
 
@@ -458,10 +460,10 @@ awaitable<Result<int>> lab_stop(LabCall& call) {
     const auto ended = co_await lab::end_attempt(call.host, cluster);
     if (!ended) co_return failure(ended.error());
     call.terminal.done();
+    point_to_own_files(call, cluster);
   }
   const std::string way_back = std::getenv(kLabShellVariable) ? "exit" : "unset KUBECONFIG";
-  if (was_in_use)
-    call.terminal.line("Run `" + way_back + "` to use your own clusters again. The lab's directory is deleted.");
+  if (was_in_use) call.terminal.line("Run `" + way_back + "` to use your own clusters again.");
   co_return 0;
 }
 

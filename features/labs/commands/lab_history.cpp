@@ -7,6 +7,7 @@
 
 #include "features/labs/learner/next_lab.hpp"
 #include "features/labs/learner/standing.hpp"
+#include "features/labs/own_files.hpp"
 #include "kubeloop/run/run.hpp"
 #include "libs/api/time.hpp"
 
@@ -82,9 +83,22 @@ void remember_grades(LabCall& call, const lab::Outcome& outcome) {
   }
 }
 
-void remember_exam(LabCall& call, const lab::Outcome& outcome) {
-  if (const auto added = lab::add_past_exam(lab::state_folder(), lab::past_exam_of(outcome)); !added)
-    call.terminal.line("warning: this exam was not added to your past exams: " + added.error().message());
+Result<void> remember_exam(LabCall& call, const lab::Outcome& outcome) {
+  const auto damaged = lab::set_damaged_past_exams_aside(lab::state_folder());
+  if (!damaged) return failure(damaged.error());
+  if (!damaged->empty()) call.terminal.line("warning: your past exams were damaged, and are kept as " + *damaged);
+  auto added = lab::add_past_exam(lab::state_folder(), lab::past_exam_of(outcome));
+  if (!added) added.error().message() += "\nThe exam has not ended, so that its grade is not lost.";
+  return added;
+}
+
+void point_to_own_files(LabCall& call, const std::string& cluster) {
+  const auto directory = simulator::ClusterDirectory::of(cluster);
+  if (!directory) return;
+  const std::string work = directory->file(lab::kWorkDirectory);
+  const std::string kept = directory->file(lab::kKeptDirectory);
+  if (!lab::is_attempt(cluster) && lab::has_files_below(work)) call.terminal.line("Your own files stay in " + work);
+  if (lab::has_files_below(kept)) call.terminal.line("Your files of earlier attempts are in " + kept);
 }
 
 awaitable<Result<int>> exam_standing(LabCall& call) {

@@ -14,8 +14,10 @@ void recall_help(LabCall& call, lab::Attempt& attempt);
 // The reverse, for the attempt with this cluster. Does nothing for the task of an exam.
 void remember_help(LabCall& call, const std::string& cluster);
 void remember_grades(LabCall& call, const lab::Outcome& outcome);
-// Adds a finished exam, of labs or of questions, to the learner's past exams.
-void remember_exam(LabCall& call, const lab::Outcome& outcome);
+// Adds a finished exam, of labs or of questions, to the learner's past exams. If that fails, the exam must not end.
+Result<void> remember_exam(LabCall& call, const lab::Outcome& outcome);
+// Says where the learner's own files from the attempts with this cluster are, if there are any.
+void point_to_own_files(LabCall& call, const std::string& cluster);
 // The learner's answers to the built-in questions (quiz.cpp).
 Result<std::vector<quiz::ObjectiveProgress>> question_progress(const LabCommand& command);
 

@@ -20,7 +20,7 @@ const ReportTable<lab::Outcome>& lab_report_table() {
   return table;
 }
 
-// Most learners stand in a work directory, which is removed with its lab. A report for there goes into their home
+// Most learners stand in a work directory, which the next attempt empties. A report for there goes into their home
 // instead, under a name that is free.
 std::string lasting_report_path(const std::filesystem::path& given) {
   namespace fs = std::filesystem;

@@ -129,6 +129,7 @@ Result<int> finish_mock_exam(LabCall& call, const quiz::MockExam& exam) {
   if (const auto written = write_outcome_reports(call, outcome); !written) return failure(written.error());
   print_text(quiz::exam_review_text(exam, bank_options(call.command)));
   if (const auto printed = check_stdout(); !printed) return failure(printed.error());
+  if (const auto remembered = remember_exam(call, outcome); !remembered) return failure(remembered.error());
   const auto saved = update_quiz_state([&exam](quiz::QuizState& state) {
     for (const auto& asked : exam.questions) {
       if (!asked.answer.empty()) quiz::record_answer(state.answers, asked.question.key, asked.is_right());
@@ -136,7 +137,6 @@ Result<int> finish_mock_exam(LabCall& call, const quiz::MockExam& exam) {
     state.exam.reset();
   });
   if (!saved) return failure(saved.error());
-  remember_exam(call, outcome);
   return outcome.is_passed() ? 0 : kNotPassed;
 }
 

@@ -1,6 +1,8 @@
 // Sums up the result of an exam, and reads and writes past-exams.json.
 #include "features/labs/learner/past_exams.hpp"
 
+#include <fmt/format.h>
+
 #include <map>
 
 #include "libs/api/codec/format_mark.hpp"
@@ -12,9 +14,14 @@ namespace kubeloop::lab {
 namespace {
 
 constexpr int kPastExamsFormat = 1;
+constexpr const char* kDamagedPastExams = "DamagedPastExams";  // the reason of an error
 
 std::string past_exams_file(const std::string& state_folder) {
   return state_folder + "/past-exams.json";
+}
+
+std::unexpected<Status> damaged_past_exams(const std::string& path) {
+  return failure(500, kDamagedPastExams, path + " is damaged; your next exam sets it aside, and begins a new list");
 }
 
 // In seconds since 1970.
@@ -50,14 +57,26 @@ Result<std::vector<PastExam>> load_past_exams(const std::string& state_folder) {
   const std::string path = past_exams_file(state_folder);
   if (!path_exists(path)) return std::vector<PastExam>();
   const auto text = read_user_file(path, {.pipes = Pipes::kRefuse});
-  if (!text) return failure(text.error());
+  if (!text && text.error().reason() != kNotText) return failure(text.error());
   try {
-    const auto file = nlohmann::json::parse(*text);
-    if (auto known = api::check_format_mark(file, path, kPastExamsFormat); !known) return failure(known.error());
-    return file.at("exams").get<std::vector<PastExam>>();
+    const auto file = nlohmann::json::parse(text.value_or(""));
+    const auto known = api::check_format_mark(file, path, kPastExamsFormat);
+    if (known) return file.at("exams").get<std::vector<PastExam>>();
+    if (file.value("format", 0) > kPastExamsFormat) return failure(known.error());
   } catch (const nlohmann::json::exception&) {
-    return failure(500, "InternalError", path + " is damaged; delete it to begin a new list of exams");
+    return damaged_past_exams(path);
   }
+  return damaged_past_exams(path);
+}
+
+Result<std::string> set_damaged_past_exams_aside(const std::string& state_folder) {
+  const auto exams = load_past_exams(state_folder);
+  if (exams || exams.error().reason() != kDamagedPastExams) return "";
+  const std::string path = past_exams_file(state_folder);
+  std::string aside = path + ".damaged";
+  for (int number = 2; path_exists(aside); ++number) aside = fmt::format("{}.damaged-{}", path, number);
+  if (auto renamed = rename_durably(path, aside); !renamed) return failure(renamed.error());
+  return aside;
 }
 
 Result<void> add_past_exam(const std::string& state_folder, const PastExam& exam) {

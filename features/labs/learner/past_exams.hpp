@@ -1,5 +1,5 @@
 // The exams that a learner has finished, each in a few figures. The command line keeps them in one file, and the
-// playground in its storage. Like the history of labs, they only inform: a problem with them never stops a command.
+// playground in its storage.
 #pragma once
 #include <cstdint>
 #include <nlohmann/json.hpp>
@@ -30,6 +30,8 @@ PastExam past_exam_of(const Outcome& outcome);
 
 // The oldest first; none if there is no file. An error if the file is damaged or has a newer format.
 Result<std::vector<PastExam>> load_past_exams(const std::string& state_folder);
+// Renames a damaged file, so that a new list can begin. Returns its new path, or "" if it is not damaged.
+Result<std::string> set_damaged_past_exams_aside(const std::string& state_folder);
 // Replaces the entry of the same exam, so that an interrupted hand-in can be repeated. A file that cannot be read stays
 // as it is, and its error is returned.
 Result<void> add_past_exam(const std::string& state_folder, const PastExam& exam);
