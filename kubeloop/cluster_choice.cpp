@@ -53,6 +53,16 @@ std::string default_cluster() {
   return is_lab_cluster(attempt) ? attempt : kDefaultCluster;
 }
 
+std::string doubt_about_deleting(const std::string& cluster, const std::string& kubeconfig) {
+  const auto files = simulator::kubeconfig_files(kubeconfig).value_or(std::vector<std::string>());
+  const std::string in_use = simulator::cluster_of_context(simulator::current_context_in(files));
+  const auto clusters = simulator::cluster_names();
+  if (in_use == cluster || std::ranges::count(clusters, in_use) == 0 || std::ranges::count(clusters, cluster) == 0)
+    return "";
+  return fmt::format("kubectl uses the cluster \"{0}\", so say which one to delete: --name {0} or --name {1}", in_use,
+                     cluster);
+}
+
 std::string cluster_to_ask() {
   if (std::string lab = default_cluster(); lab != kDefaultCluster) return lab;
   const ClusterChoice choice = choose_cluster(simulator::cluster_names(), current_kubectl_context());

@@ -22,6 +22,9 @@ ClusterChoice choose_cluster(const std::vector<std::string>& clusters, const std
 // The cluster of the lab that $KUBECONFIG names, else "kubeloop". For commands that change or end a cluster, which
 // never follow the context.
 std::string default_cluster();
+// Why `cluster` must be named before it is deleted: kubectl uses another of our clusters. "" if it does not. An empty
+// `kubeconfig` means kubectl's default.
+std::string doubt_about_deleting(const std::string& cluster, const std::string& kubeconfig);
 // The cluster of the lab that $KUBECONFIG names, else the choice of choose_cluster(), whose note it prints.
 std::string cluster_to_ask();
 // Adds --name to a command that uses cluster_to_ask() without it.

@@ -65,12 +65,14 @@ void adapt_to_directory(ClusterRecord& record, const ClusterDirectory& directory
   const DirectoryMove move{recorded_directory(record), directory.path()};
   if (move.from == move.to || !is_elsewhere(move.from, directory)) return;
   const bool is_copy = path_exists(move.from + "/cluster.json");
+  const std::string original_data = record.data_dir;
   record.name = directory.name();
   for (std::string* path :
        {&record.data_dir, &record.etcd.ca_file, &record.etcd.certificate_file, &record.etcd.key_file})
     move.apply_to_path(*path);
   for (auto& flags : record.flags | std::views::values) move.apply_to_flags(flags);
   if (!is_copy) return;  // its daemons may still run with the old paths; each gets new ones when it starts again
+  if (record.data_dir == original_data) record.data_dir = directory.file("data");  // where the user may copy it
   for (Daemon& daemon : record.daemons | std::views::values) {
     daemon.process = {};
     move.apply_to_flags(daemon.argv);
@@ -89,6 +91,12 @@ Result<void> check_data_is_reachable(const ClusterRecord& record, const ClusterD
   }
   const bool has_run = !path_exists(directory.file(kUnfinishedMark));
   if (record.is_data_ours || !has_run || path_exists(record.data_dir)) return {};
+  if (record.data_dir == directory.file("data")) {
+    return failure(409, "Conflict",
+                   fmt::format("cluster \"{}\" is a copy without the --data-dir of its original; stop the original, and "
+                               "copy that directory to {}",
+                               record.name, record.data_dir));
+  }
   return failure(409, "Conflict",
                  fmt::format("the data of cluster \"{0}\" is missing: {1} does not exist. If you have moved it, run "
                              "`kubeloop down --name {0}`, and then `kubeloop up --name {0} --data NEW-PATH`",

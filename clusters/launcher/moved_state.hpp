@@ -7,8 +7,8 @@
 
 namespace kubeloop::simulator {
 
-// Adapts a record that was written in another directory than `directory`. A copy also forgets the processes and the
-// kubeconfig files of its original, so that it can neither stop nor redirect that.
+// Adapts a record that was written in another directory than `directory`. A copy also forgets the processes, the
+// kubeconfig files and the --data-dir of its original, so that it can neither stop, redirect nor change that.
 void adapt_to_directory(ClusterRecord& record, const ClusterDirectory& directory);
 
 // 409 if the cluster would not start with its data: it was moved while it ran, or its directory of --data is gone.

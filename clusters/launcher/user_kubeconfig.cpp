@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
@@ -89,7 +90,15 @@ Result<json> read_config(const std::string& path) {
   if (!fs::is_regular_file(path)) return failure(400, "BadRequest", path + ": is not a regular file");
   auto text = read_user_file(path);
   if (!text) return std::unexpected(text.error());
-  return parse(*text, path);
+  auto config = parse(*text, path);
+  if (!config || config->empty()) return config;
+  // Any other file would lose its comments and its meaning.
+  const auto is_there = [&config](const char* key) { return config->contains(key); };
+  const bool has_entries =
+      std::ranges::any_of(std::array{"apiVersion", "clusters", "contexts", "users", "current-context", "preferences"},
+                          is_there);
+  if (is_there("kind") ? config->at("kind") == "Config" : has_entries) return config;
+  return failure(400, "BadRequest", path + ": is not a kubeconfig");
 }
 
 // The entry of the list that has this name; null if there is none. `Json` is const or not.

@@ -39,7 +39,8 @@ Result<LockedCluster> lock_cluster(const std::string& name) {
 awaitable<Result<void>> remove_context(const Env& env, DownCommand command, ClusterRecord record) {
   constexpr int kAttempts = 40;
   auto files = record.kubeconfig_files;
-  if (!command.kubeconfig.empty()) files.assign(1, command.kubeconfig);
+  // A copy of a cluster has added no context. One of its name belongs to the original.
+  if (!command.kubeconfig.empty() && !files.empty()) files.assign(1, command.kubeconfig);
   // With several files in $KUBECONFIG, the previous context may be defined in one that `up` did not change.
   auto searched = kubeconfig_files(command.kubeconfig).value_or(files);
   searched.insert(searched.end(), files.begin(), files.end());
@@ -92,7 +93,8 @@ awaitable<int> down(const Env& env, DownCommand command, Terminal& terminal) {
   if (is_lab_cluster(command.name))
     terminal.line("This cluster belonged to a lab or an exam task, which starts from the beginning when you open it");
   if (record.plane.has_etcd && record.plane.etcd_members == 0) terminal.line("the keys in etcd are kept");
-  if (!record.is_data_ours) terminal.line("the data in " + record.data_dir + " is kept");
+  if (!record.is_data_ours && path_exists(record.data_dir))
+    terminal.line("the data in " + record.data_dir + " is kept");
   co_return 0;
 }
 
@@ -128,8 +130,7 @@ awaitable<int> stop_cluster(const Env& env, boost::asio::io_context& context, St
   const ClusterRecord& record = cluster->record;
   const bool has_kubelets = is_daemon_alive(record, "kubelet-sim");
   auto saved = co_await save_disks_before_stop(env, context, cluster->directory, record);
-  const bool is_older = !saved && saved.error().code() == 404;
-  if (!saved && !is_older && !command.is_forced) {
+  if (!saved && !command.is_forced) {
     saved.error().message() += "\nThe cluster keeps running, so nothing is lost. Remove the cause, or add --force.";
     co_return terminal.fail(saved.error());
   }
@@ -137,17 +138,13 @@ awaitable<int> stop_cluster(const Env& env, boost::asio::io_context& context, St
   // After `kubeadm upgrade`, the file gets the format that an older kubeloop refuses.
   if (record.is_kubeadm && release_of(record) != KubernetesRelease()) std::ignore = cluster->directory.write(record);
   std::string problem = RestoreJournal(record.data_dir).is_open() ? "" : find_disk_problem(record);
-  if (problem.empty() && has_kubelets && !is_older && !are_disks_closed(record))
+  if (problem.empty() && has_kubelets && !are_disks_closed(record))
     problem =
         "kubelet-sim exited before it had saved its files; see " + cluster->directory.file("logs/kubelet-sim.log");
   if (!problem.empty()) co_return terminal.fail(Status(500, "InternalError", "the cluster is stopped, but " + problem));
   if (!has_kubelets && !are_disks_closed(record))
     terminal.line("warning: kubelet-sim had crashed, so its last second of changes to files may be lost");
-  const bool loses_files = is_older && !record.is_kubeadm;
-  if (loses_files)
-    terminal.line("warning: its kubelets ran an older release, which does not keep the files of nodes and volumes");
-  terminal.line(fmt::format("Its {} kept. To resume it: kubeloop up --name {}", loses_files ? "objects are" : "data is",
-                            command.name));
+  terminal.line("Its data is kept. To resume it: kubeloop up --name " + command.name);
   co_return 0;
 }
 

@@ -9,6 +9,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
+#include <filesystem>
 #include <functional>
 #include <sstream>
 #include <string>
@@ -36,11 +37,17 @@ struct OwnerWatch {
   ProcessId starter;  // the `up` that creates the cluster
 };
 
+// The file ends with the directory that it was written in, so that a copy of the cluster has no owner.
 std::optional<Ownership> read_owner(const simulator::ClusterDirectory& directory) {
   std::istringstream words(read_file(directory.file(kOwnerFile)).value_or(""));
   Ownership read;
   words >> read.owner.pid >> read.owner.start_time >> read.watcher.pid >> read.watcher.start_time;
-  return words ? std::optional(read) : std::nullopt;
+  if (!words) return std::nullopt;
+  std::string written_in;
+  std::getline(words >> std::ws, written_in, '\0');
+  std::error_code missing;
+  const bool is_copy = !written_in.empty() && !std::filesystem::equivalent(written_in, directory.path(), missing);
+  return is_copy ? std::nullopt : std::optional(read);
 }
 
 bool has_process_ended(const ProcessId& process) {
@@ -130,8 +137,9 @@ Result<void> record_owner(const simulator::ClusterDirectory& directory, const st
   if (!ownership) return {};
   const auto& [owner, watcher] = *ownership;
   send_signal(other_owner_watcher(directory), SIGKILL);  // of an earlier `up` with the same owner
-  return write_file(path, fmt::format("{} {} {} {}\n", owner.pid, owner.start_time, watcher.pid, watcher.start_time),
-                    0600, Durability::kNone);
+  const std::string text = fmt::format("{} {} {} {}\n{}", owner.pid, owner.start_time, watcher.pid, watcher.start_time,
+                                       std::filesystem::absolute(directory.path()).string());
+  return write_file(path, text, 0600, Durability::kNone);
 }
 
 ProcessId other_owner_watcher(const simulator::ClusterDirectory& directory) {

@@ -76,6 +76,35 @@ class MovedState(unittest.TestCase):
                 self.assertEqual((self.old.root / "config").read_text(), kubeconfig)
                 self.old.kubeloop("down", "--name=a")
 
+    def test_a_copy_shares_neither_the_data_nor_the_context_nor_the_owner(self):
+        for options in ([], ["--insecure"], ["--kubeadm"]):
+            with self.subTest(options):
+                self.old.create_cluster("a", "--nodes=1", "--data-dir=mine", f"--owner-pid={os.getpid()}", *options)
+                watcher = int((self.old.root / "state/a/owner").read_text().split()[2])
+                kubeconfig = (self.old.root / "config").read_text()
+                shutil.copytree(self.old.root / "state/a", self.new.root / "state/a")
+                self.new.environment["KUBECONFIG"] = str(self.old.root / "config")
+                self.assertIn("is a copy without", self.new.kubeloop("up", "--name=a", code=1, with_stderr=True))
+                self.new.kubeloop("down", "--name=a", "--kubeconfig", self.old.root / "config")
+                self.assertEqual((self.old.root / "config").read_text(), kubeconfig)
+                self.assertNotRegex(pathlib.Path(f"/proc/{watcher}/status").read_text(), r"State:\s+Z")
+                self.old.kubeloop("status", "--name=a")
+                self.old.kubeloop("down", "--name=a")
+                shutil.rmtree(self.old.root / "mine")
+                shutil.rmtree(self.new.root / "state")
+
+    def test_a_copy_starts_with_a_copy_of_the_data(self):
+        self.prepare("--data-dir=mine")
+        self.old.kubeloop("stop", "--name=a")
+        shutil.copytree(self.old.root / "state", self.new.root / "state")
+        shutil.copytree(self.old.root / "mine", self.new.root / "state/a/data")
+        self.new.kubeloop("up", "--name=a")
+        self.new.request("a", MAPS, {"metadata": {"name": "later"}})
+        self.assertEqual(self.names(self.new), {"prepared", "later"})
+        self.new.kubeloop("down", "--name=a")
+        self.old.kubeloop("up", "--name=a")
+        self.assertEqual(self.names(self.old), {"prepared"})
+
     def test_a_cluster_does_not_start_without_its_data(self):
         self.prepare("--data-dir=mine")
         self.move()
