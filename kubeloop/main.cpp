@@ -9,7 +9,7 @@
 #include "kubeloop/options.hpp"
 #include "kubeloop/output_rules.hpp"
 #include "kubeloop/results/confidential_values.hpp"
-#include "kubeloop/results/reports.hpp"
+#include "kubeloop/results/named_paths.hpp"
 #include "kubeloop/results/standard_streams.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/views/questions/workload.hpp"
@@ -117,6 +117,10 @@ int run_chosen_command(const CommandLine& line, Commands& commands) {
   };
   if (line.has_command("up")) return run_up(changing(commands.up));
   if (line.has_command("stop")) return run_stop(changing(commands.stop));
+  if (line.has_command("down") && !line.has_option("--name") && !commands.down.is_for_all) {
+    const auto problem = doubt_about_deleting(default_cluster(), commands.down.kubeconfig);
+    if (!problem.empty()) return line.refuse(problem);
+  }
   if (line.has_command("down")) return run_down(changing(commands.down));
   if (line.has_command("snapshot save")) return run_snapshot_save(changing(commands.snapshot));
   if (line.has_command("snapshot restore")) return run_snapshot_restore(changing(commands.snapshot));
@@ -169,10 +173,8 @@ int parse_and_run(int argc, char** argv) {
   for (auto word = arguments.begin(); word != dashes; ++word) words.push_back(word->data());
   const int count = static_cast<int>(words.size());
   words.push_back(nullptr);
-  if (const auto code = line.parse(count, words.data())) {
-    if (*code != 0) report_wrong_usage(arguments);
-    return *code;
-  }
+  if (const auto code = line.parse(count, words.data())) return *code;
+  note_named_paths(program, arguments);
   choose_output_rules(line, commands, arguments);
   if (line.has_command("run")) hide_literals_of_secret({argv, argv + argc});
   for (const CommandRunner& run : commands.of_features) {

@@ -93,8 +93,8 @@ Result<void> check_data_is_reachable(const ClusterRecord& record, const ClusterD
   if (record.is_data_ours || !has_run || path_exists(record.data_dir)) return {};
   if (record.data_dir == directory.file("data")) {
     return failure(409, "Conflict",
-                   fmt::format("cluster \"{}\" is a copy without the --data-dir of its original; stop the original, and "
-                               "copy that directory to {}",
+                   fmt::format("cluster \"{}\" is a copy without the --data-dir of its original; stop the original, "
+                               "and copy that directory to {}",
                                record.name, record.data_dir));
   }
   return failure(409, "Conflict",

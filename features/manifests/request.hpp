@@ -1,4 +1,4 @@
-// What a check of manifests is asked to do, and the two effects that its caller provides.
+// What a check of manifests is asked to do, and the effects that its caller provides.
 #pragma once
 #include <functional>
 
@@ -26,6 +26,7 @@ struct CheckRequest {
   DeployedFrom deployed_from{};
   std::function<void(const std::string&)> print_line;
   std::function<Result<ProgramEnd>(const ProgramCall&)> run_program;  // helm or kubectl; returns when it has ended
+  std::function<Result<void>(std::string text)> save_scenario{};     // for --save
 };
 
 }  // namespace kubeloop::simulator

@@ -10,6 +10,7 @@
 #include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/options.hpp"
+#include "kubeloop/results/named_paths.hpp"
 #include "kubeloop/results/result_file.hpp"
 
 namespace kubeloop::cli {
@@ -21,11 +22,22 @@ bool may_have_unsaved_files(ClusterRecord record) {
   return state_of(record.daemons["kubelet-sim"].process) != ProcessState::kRunning && !are_disks_closed(record);
 }
 
+// The files of the cluster are the inputs of its snapshot.
+Result<void> check_snapshot_path(const SnapshotCommand& command, const ClusterRecord& record) {
+  for (const std::string& path : {ClusterDirectory::of(command.name)->path(), record.data_dir, record.etcd.ca_file,
+                                  record.etcd.certificate_file, record.etcd.key_file})
+    note_named_path(path);
+  for (const auto& [daemon, flags] : record.flags) {
+    for (const std::string& flag : flags) note_named_path(flag.substr(flag.find('=') + 1));
+  }
+  return check_result_file(command.file, ResultKind::kSnapshot);
+}
+
 awaitable<int> snapshot(const Env& env, boost::asio::io_context& context, SnapshotCommand command, bool is_restore,
                         Terminal& terminal) {
   const auto record = read_cluster(command.name);
   if (!record) co_return terminal.fail(record.error());
-  if (const auto checked = is_restore ? Result<void>() : check_result_file(command.file); !checked)
+  if (const auto checked = is_restore ? Result<void>() : check_snapshot_path(command, *record); !checked)
     co_return terminal.fail(checked.error());
   const ClusterDirectory directory = *ClusterDirectory::of(command.name);
   const auto lock = DirectoryLock::acquire(directory);

@@ -150,18 +150,10 @@ awaitable<std::string> collect_from_api(const Env& env, asio::io_context& contex
 }
 
 Result<void> write_exported(const std::filesystem::path& directory, const ExportedFiles& files) {
-  std::error_code error;
-  std::filesystem::create_directories(directory / "logs", error);
-  if (error) return failure(500, "InternalError", directory.string() + ": " + error.message());
-  for (const auto& [name, text] : files) {
-    auto written = write_file(directory / name, without_credentials(text), 0600, Durability::kNone);
-    if (written) continue;
-    // The command can be repeated only into an empty directory.
-    for (const auto& file : files) std::filesystem::remove(directory / file.first, error);
-    std::filesystem::remove(directory / "logs", error);
-    return written;
-  }
-  return {};
+  std::vector<DirectoryFile> shown;
+  shown.reserve(files.size());
+  for (const auto& [name, text] : files) shown.push_back({name, without_credentials(text)});
+  return write_result_directory(directory, shown, 0600);
 }
 
 awaitable<int> export_logs(const Env& env, asio::io_context& context, ExportLogsCommand command, Terminal& terminal) {

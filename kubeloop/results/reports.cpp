@@ -61,6 +61,11 @@ Result<void> naming_the_option(const WantedReport& report, Result<void> result) 
   return result;
 }
 
+// A command that fails may not have come to read the file, which could be an input that another input names.
+bool may_report_failure(const WantedReport& report) {
+  return report.path.empty() || holds_at_most_earlier_result(report.path, ResultKind::kReport);
+}
+
 Result<void> write_wanted_report(const WantedReport& report, const std::string& text) {
   if (report.format.target == ReportFormat::Target::kWorkflowCommands) {
     print_workflow_commands(text);
@@ -69,7 +74,7 @@ Result<void> write_wanted_report(const WantedReport& report, const std::string& 
   } else {
     std::string shown = without_confidential_values(text, report.format.syntax);
     if (report.format.syntax == Syntax::kText) shown = printable(shown);
-    return naming_the_option(report, write_result_file(report.path, shown));
+    return naming_the_option(report, write_result_file(report.path, ResultKind::kReport, shown));
   }
   return {};  // main() tells of a stdout that has failed
 }
@@ -99,23 +104,30 @@ std::expected<Reports, int> Reports::open(const ReportFormats& table, const std:
   Reports reports;
   reports.table_ = &table;
   reports.subject_ = subject;
-  int code = 0;
-  std::vector<std::pair<std::string, std::string>> at_signal;
+  std::vector<WantedReport> named;
   for (const std::string& value : values) {
     const auto report = parse_wanted_report(table, value);
     if (!report) continue;  // the parser has said so
     const auto is_same = [&report](const WantedReport& other) { return is_same_report_file(other.path, report->path); };
-    if (std::ranges::any_of(reports.wanted_, is_same)) {
+    if (std::ranges::any_of(named, is_same)) {
       Terminal().error("--report names the file " + report->path + " twice");
-      code = kUsageCode;
-    } else if (const auto checked = report->path.empty() ? Result<void>() : check_result_file(report->path); !checked) {
-      code = std::max(code, Terminal().fail(naming_the_option(*report, checked).error()));
-    } else {
-      reports.wanted_.push_back(*report);
-      if (table.of_failure == nullptr || report->path.empty() || is_device_or_pipe(report->path)) continue;
-      const std::string text = table.of_failure(*report, {subject, kInterrupted, "interrupted"});
-      at_signal.emplace_back(report->path, without_confidential_values(text, report->format.syntax));
+      return std::unexpected(kUsageCode);
     }
+    named.push_back(*report);
+  }
+  int code = 0;
+  std::vector<std::pair<std::string, std::string>> at_signal;
+  for (const WantedReport& report : named) {
+    const auto checked = report.path.empty() ? Result<void>() : check_result_file(report.path, ResultKind::kReport);
+    if (!checked) {
+      code = Terminal().fail(naming_the_option(report, checked).error());
+      continue;
+    }
+    reports.wanted_.push_back(report);
+    if (table.of_failure == nullptr || report.path.empty() || is_device_or_pipe(report.path)) continue;
+    if (!may_report_failure(report)) continue;
+    const std::string text = table.of_failure(report, {subject, kInterrupted, "interrupted"});
+    at_signal.emplace_back(report.path, without_confidential_values(text, report.format.syntax));
   }
   reports.unwritten_ = std::make_shared<ReportsAtSignal>(at_signal);
   if (code != 0) return std::unexpected(reports.finish(code));
@@ -139,37 +151,22 @@ Result<void> Reports::write(const std::function<std::string(const WantedReport&)
 }
 
 int Reports::finish(int exit_code, std::vector<simulator::FileFinding> findings) const {
-  if (!unwritten_ || table_->of_failure == nullptr) return exit_code;
+  if (!unwritten_ || table_->of_failure == nullptr || exit_code == kUsageCode) return exit_code;
   const std::string details(trim(end_of_stderr()));
   std::string message = exit_code == kInterrupted ? "interrupted" : Terminal::last_error();
-  if (message.empty()) message = details.empty() ? "the command line is wrong" : details;
+  if (message.empty()) message = details.empty() ? "nothing was run" : details;
   const CommandFailure failure{subject_, exit_code, message, details, std::move(findings)};
-  // The error itself is the output for a person, or for a program that reads stdout.
-  const auto written = write([&](const WantedReport& report) {
-    const bool is_printed = report.path.empty() && report.format.target != ReportFormat::Target::kWorkflowCommands;
-    return is_printed ? "" : table_->of_failure(report, failure);
-  });
-  if (!written) Terminal().error(written.error().message());
-  return exit_code;
-}
-
-void report_wrong_usage(const std::vector<std::string>& arguments) {
-  constexpr std::string_view kOption = "--report";
-  std::string command = "kubeloop";
-  const ReportFormats* table = nullptr;
-  std::vector<std::string> values;
-  for (std::size_t i = 0; i < arguments.size() && arguments[i] != "--"; ++i) {
-    if (table == nullptr) {
-      command += " " + arguments[i];
-      table = report_formats_of(command);
-    } else if (arguments[i - 1] == kOption) {
-      values.push_back(arguments[i]);
-    } else if (arguments[i].starts_with("--report=")) {
-      values.push_back(arguments[i].substr(kOption.size() + 1));
+  for (const WantedReport& report : wanted_) {
+    // The error itself is the output for a person, or for a program that reads stdout.
+    if (report.path.empty() && report.format.target != ReportFormat::Target::kWorkflowCommands) continue;
+    if (!may_report_failure(report)) {
+      Terminal().line("note: " + report.path + " is unchanged, because it is not an earlier report");
+    } else if (const auto written = write_wanted_report(report, table_->of_failure(report, failure)); !written) {
+      Terminal().error(written.error().message());
     }
   }
-  if (table == nullptr || table->of_failure == nullptr) return;
-  if (const auto reports = Reports::open(*table, values, command)) reports->finish(kUsageCode);
+  unwritten_.reset();
+  return exit_code;
 }
 
 }  // namespace kubeloop::cli

@@ -80,8 +80,8 @@ const ReportFormats* report_formats_of(std::string_view command);
 
 class ReportsAtSignal;
 
-// The reports that the user wants of one command. Until they are written, a signal that ends the process replaces the
-// files by reports of an interruption. There may be only one at a time.
+// The reports that the user wants of one command. Until they are written, a signal that ends the process replaces
+// earlier reports by those of an interruption. There may be only one at a time.
 class Reports {
  public:
   // Parses the values of --report, and checks that their files can be written. `subject` is that of a CommandFailure.
@@ -95,7 +95,8 @@ class Reports {
 
   // Writes all, even if one of them fails, and returns the first failure.
   [[nodiscard]] Result<void> write(const std::function<std::string(const WantedReport&)>& text_of) const;
-  // Ends a command with that exit code. Unless write() was called, writes reports of the last error. Returns the code.
+  // Ends a command with that exit code. Unless write() was called or the usage was wrong, writes reports of the last
+  // error, but over nothing else than an earlier report. Returns the code.
   int finish(int exit_code, std::vector<simulator::FileFinding> findings = {}) const;
 
  private:
@@ -106,8 +107,5 @@ class Reports {
   std::vector<WantedReport> wanted_;
   mutable std::shared_ptr<ReportsAtSignal> unwritten_;  // null once they are written
 };
-
-// After the parser has rejected `arguments` (those after the program's name): replaces the reports that they name.
-void report_wrong_usage(const std::vector<std::string>& arguments);
 
 }  // namespace kubeloop::cli

@@ -12,6 +12,7 @@
 
 #include "clusters/launcher/cluster_directory.hpp"
 #include "kubeloop/built_in_files.hpp"
+#include "kubeloop/results/result_file.hpp"
 #include "kubeloop/run/run.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
@@ -120,12 +121,10 @@ Result<void> write_copies(const std::filesystem::path& folder, std::map<std::str
         409, "Conflict",
         (folder / name).string() + " exists with other contents; nothing was copied. Name another directory");
   }
-  std::filesystem::create_directories(folder, error);
-  if (error) return failure(500, "InternalError", folder.string() + ": " + error.message());
-  for (const auto& [name, text] : files) {
-    if (auto written = simulator::write_file(folder / name, text, 0644); !written) return written;
-  }
-  return {};
+  std::vector<DirectoryFile> copies;
+  copies.reserve(files.size());
+  for (auto& [name, text] : files) copies.push_back({name, std::move(text), DirectoryFile::IfItExists::kKeep});
+  return write_result_directory(folder, copies);
 }
 
 }  // namespace

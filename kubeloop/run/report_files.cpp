@@ -62,7 +62,7 @@ Detail detail_for_format(std::string_view name) {
 }
 
 std::string report_of_failed_run(const WantedReport& wanted, const CommandFailure& failure) {
-  const Verdict verdict = failure.exit_code == static_cast<int>(Verdict::kUsage) ? Verdict::kUsage : Verdict::kError;
+  const Verdict verdict = Verdict::kError;
   RunReports reports = {{.scenario = failure.subject, .verdict = verdict, .message = failure.message}};
   StepOutcome& step = reports.front().steps.emplace_back();
   step.text = "check " + failure.subject;
@@ -107,7 +107,8 @@ std::expected<ReportFiles, int> ReportFiles::open(const RunCommand& command) {
     return std::unexpected(files.finish(static_cast<int>(Verdict::kUsage)));
   }
   if (prints_json && command.seeds == 0) files.reports_.print_too("json");
-  if (const auto checked = command.shrink_to.empty() ? Result<void>() : check_result_file(command.shrink_to); !checked)
+  if (command.shrink_to.empty()) return files;
+  if (const auto checked = check_result_file(command.shrink_to, ResultKind::kShrunkScenario); !checked)
     return std::unexpected(files.finish(Terminal().fail(checked.error())));
   return files;
 }

@@ -10,6 +10,7 @@
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
 #include "kubeloop/long_work.hpp"
+#include "kubeloop/results/result_file.hpp"
 #include "kubeloop/run/play.hpp"
 #include "kubeloop/run/run.hpp"
 #include "kubeloop/story_output.hpp"
@@ -235,6 +236,7 @@ int select_and_run(const RunCommand& command, const ReportFiles& wanted, std::ve
     terminal.line(kInstantStartNote);
   if (features.each_write && (!command.faulted_program.empty() || !command.fault_points.empty()))
     return features.each_write->run(command, *runs, wanted, terminal);
+  if (const auto saved = write_postponed_files(); !saved) return terminal.fail(saved.error());
   if (command.seeds > 0) return run_sweep(command, *runs, wanted, terminal);
   std::vector<RunReport> reports;
   const bool is_complete = run_each(command, *runs, wanted, reports, terminal);
@@ -276,7 +278,9 @@ int run_run(const RunCommand& command) {
   const auto wanted = ReportFiles::open(command);
   if (!wanted) return wanted.error();
   std::vector<FileFinding> findings;
-  const int code = select_and_run(command, *wanted, findings);
+  int code = select_and_run(command, *wanted, findings);
+  const auto saved = code == static_cast<int>(Verdict::kUsage) ? Result<void>() : write_postponed_files();
+  if (!saved) code = Terminal().fail(saved.error());
   return wanted->finish(code, std::move(findings));
 }
 

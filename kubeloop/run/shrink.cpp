@@ -51,7 +51,8 @@ Result<void> shrink_failure(const RunCommand& command, const SelectedRun& run, c
   if (shrunk.report.verdict == Verdict::kDiverged) again += " --twice";
   std::string comment =
       fmt::format("Fails: {}: {}\nAgain: {}\n", verdict_name(shrunk.report.verdict), shrunk.report.message, again);
-  auto written = write_result_file(command.shrink_to, scenario_text(shrunk.document, comment));
+  auto written =
+      write_result_file(command.shrink_to, ResultKind::kShrunkScenario, scenario_text(shrunk.document, comment));
   if (!written) return written;
   fmt::print("shrunk to {} steps and {} faults in {} runs: {}\n     again: {}\n", shrunk.steps, shrunk.faults,
              shrunk.runs, command.shrink_to, again);

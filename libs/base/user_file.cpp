@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <poll.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,7 +13,10 @@
 #include <filesystem>
 #include <map>
 #include <mutex>
+#include <set>
+#include <utility>
 
+#include "libs/base/files_read.hpp"
 #include "libs/base/node_mode.hpp"
 #include "libs/base/text.hpp"
 
@@ -43,7 +47,25 @@ bool wait_until_readable(int descriptor, int timeout_ms) {
   return ::poll(&wanted, 1, timeout_ms) != 0;
 }
 
+struct FilesRead {
+  std::mutex mutex;
+  std::set<std::pair<dev_t, ino_t>> identities;
+};
+
+FilesRead& files_read() {
+  static FilesRead files;
+  return files;
+}
+
+void note_as_read(int descriptor) {
+  struct stat file{};
+  if (fstat(descriptor, &file) != 0 || !S_ISREG(file.st_mode)) return;
+  const std::scoped_lock lock(files_read().mutex);
+  files_read().identities.emplace(file.st_dev, file.st_ino);
+}
+
 Result<std::string> read_descriptor(int descriptor, const std::string& path, std::size_t max_bytes) {
+  note_as_read(descriptor);
   std::string bytes;
   std::string piece(std::size_t{1} << 16, '\0');
   for (;;) {
@@ -125,6 +147,12 @@ Result<std::string> read_user_file(const std::string& path, const UserFileOption
   auto bytes = read_user_bytes(path, options);
   if (!bytes) return bytes;
   return decode_user_text(std::move(*bytes), path);
+}
+
+bool has_read_file(const std::string& path) {
+  struct stat file{};
+  const std::scoped_lock lock(files_read().mutex);
+  return stat(path.c_str(), &file) == 0 && files_read().identities.contains({file.st_dev, file.st_ino});
 }
 
 std::string path_beside(const std::string& from, const std::string& name) {

@@ -42,7 +42,8 @@ FILES = {
     "two/steps/2.md": "Make /b.\n",
     "two/checks.yaml": "checks:\n- {name: A, say: No /a., step: 1, onNode: {node: node-1, run: test -f /a}}\n"
                        "- {name: B, say: No /b., step: 2, onNode: {node: node-1, run: test -f /b}}\n",
-    **{f"old.{extension}": "an earlier result\n" for extension in "json xml html mmd sarif txt yaml zip snapshot".split()},
+    **{f"old.{extension}": "an earlier result\n" for extension in "json xml html mmd sarif txt zip snapshot".split()},
+    "old.yaml": "# Fails: in an earlier run\n",
 }
 OWN = "--questions own --no-built-in"
 REPORTS = "--report json=old.json --report html=old.html"

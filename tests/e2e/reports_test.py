@@ -61,13 +61,19 @@ class Case(unittest.TestCase):
 
 
 class Outcomes(Case):
+    passed = {}  # the reports of an earlier run, by format
+
     def setUp(self):
         super().setUp()
         self.write_old_reports()
 
     def write_old_reports(self):
-        for name in (*FORMATS, "text"):
-            self.write(f"out.{name}", "passed")
+        if not Outcomes.passed:
+            self.write("web.yaml", pod("sleep", "1d"))
+            self.told("run", "web.yaml", *FILE_REPORTS)
+            Outcomes.passed = {name: self.report(name) for name in FORMATS} | {"text": "PASS: no pod has to move.\n"}
+        for name, text in Outcomes.passed.items():
+            self.write(f"out.{name}", text)
 
     def assert_run_has_failed(self, cause):
         for name in FORMATS:
@@ -81,8 +87,7 @@ class Outcomes(Case):
         self.write("broken.yaml", SECRET + "data: [")
         self.write("s.yaml", scenario({"slep": "1s"}))
         for words, code, cause in ((["broken.yaml"], 1, "broken.yaml"), (["s.yaml"], 1, "s.yaml"),
-                                   (["none.yaml"], 1, "none.yaml"), (["web.yaml", "--shard=1/2"], 2, "--shard"),
-                                   (["web.yaml", "--nodez=1"], 2, "command line"),
+                                   (["none.yaml"], 1, "none.yaml"),
                                    (["web.yaml", "--report=json=no/where"], 1, "cannot be written")):
             with self.subTest(words):
                 self.write_old_reports()

@@ -127,7 +127,8 @@ awaitable<Result<int>> lab_pack(LabCall& call) {
   const std::string name = to_lower(command.archive);
   if (!name.ends_with(".zip") && !name.ends_with(".tar.gz") && !name.ends_with(".tgz"))
     co_return failure(400, "BadRequest", "the name of the archive must end in .zip, .tar.gz or .tgz");
-  if (const auto checked = check_result_file(command.archive); !checked) co_return failure(checked.error());
+  if (const auto checked = check_result_file(command.archive, ResultKind::kLabArchive); !checked)
+    co_return failure(checked.error());
   const lab::Course course = lab::find_course({lab::directory_of_lab(command.folder)});
   for (const auto& warning : course.warnings) call.terminal.line("warning: " + warning);
   const auto& labs = course.entries;
@@ -138,7 +139,8 @@ awaitable<Result<int>> lab_pack(LabCall& call) {
   const std::string bytes = name.ends_with(".zip") ? lab::write_zip(*files) : lab::write_tar_gz(*files);
   // What learners could not open is not written.
   if (const auto read = lab::read_archive(bytes); !read) co_return error_in_archive(command.archive, read.error());
-  if (auto written = write_result_file(command.archive, bytes); !written) co_return failure(written.error());
+  if (auto written = write_result_file(command.archive, ResultKind::kLabArchive, bytes); !written)
+    co_return failure(written.error());
   print_text(fmt::format("{0} has {1} lab{2}, with solutions. Learners use it with: kubeloop lab list --labs {0}\n",
                          shell_word(command.archive), labs.size(), labs.size() == 1 ? "" : "s"));
   co_return 0;

@@ -2,8 +2,11 @@
 #include "features/manifests/provided/declare.hpp"
 
 #include "features/manifests/commands/manifest_commands.hpp"
+#include "features/manifests/provided/project_file.hpp"
 #include "kubeloop/command_runtime.hpp"
+#include "kubeloop/results/result_file.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/whole_files.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -20,12 +23,24 @@ simulator::Needs needs_of_command(const RunCommand& command, const simulator::Sc
 
 }  // namespace
 
+Result<std::string> declare_needs(const std::string& path, const simulator::Needs& needs) {
+  const std::string file = path.empty() ? simulator::kProjectFileName : path;
+  if (std::ranges::any_of(needs, [](const simulator::Need& need) { return need.doubt.empty(); })) {
+    const Result<std::string> before = path_exists(file) ? read_file(file) : Result<std::string>("");
+    if (!before) return failure(before.error());
+    const auto text = simulator::with_declared_needs(*before, needs);
+    if (!text) return failure(400, "BadRequest", file + " is unchanged: " + text.error().message());
+    if (const auto written = write_edited_file(file, *text); !written) return failure(written.error());
+  }
+  return simulator::declaration_summary(file, needs);
+}
+
 int declare_what_is_missing(const RunCommand& command, const simulator::Scenario& scenario, Terminal& terminal) {
   if (!command.on.empty()) {
     terminal.error("--declare describes a new cluster, and cannot be used with --name");
     return static_cast<int>(simulator::Verdict::kUsage);
   }
-  const auto summary = simulator::declare_needs(command.manifests.project_file, needs_of_command(command, scenario));
+  const auto summary = declare_needs(command.manifests.project_file, needs_of_command(command, scenario));
   if (!summary) return terminal.fail(summary.error());
   print_text(*summary);
   return 0;

@@ -1,6 +1,7 @@
 // Hands the manifests of `kubeloop run` to features/manifests/.
 #include "features/manifests/check/manifest_scenario.hpp"
 #include "features/manifests/commands/manifest_commands.hpp"
+#include "kubeloop/results/result_file.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -26,7 +27,10 @@ simulator::CheckRequest check_request_of(const RunCommand& command, Terminal& te
           .allows_host_access = command.allows_host_access,
           .is_cluster_new = command.on.empty(),
           .print_line = [&terminal](const std::string& line) { terminal.line(line); },
-          .run_program = run_renderer_to_its_end};
+          .run_program = run_renderer_to_its_end,
+          .save_scenario = [path = command.manifests.save_to](std::string text) {
+            return postpone_new_file(path, std::move(text), "the scenario is saved as " + path);
+          }};
 }
 
 Result<simulator::Scenario> scenario_of_manifests(const RunCommand& command, Terminal& terminal,

@@ -98,7 +98,7 @@ int check_applications(const RunCommand& command, simulator::Repository reposito
   if (Interruption::is_requested()) return terminal.fail(failure(500, kInterruptedReason, "interrupted").error());
   if (!report) return terminal.fail(report.error());
   if (command.manifests.declares) {
-    const auto summary = simulator::declare_needs(command.manifests.project_file, report->needs);
+    const auto summary = declare_needs(command.manifests.project_file, report->needs);
     if (!summary) return terminal.fail(summary.error());
     print_text(*summary + simulator::unrendered_text(*report));
     return 0;

@@ -15,7 +15,6 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
-#include "libs/base/whole_files.hpp"
 #include "libs/base/word_wrap.hpp"
 #include "scenario-runner/language/parse.hpp"
 
@@ -113,6 +112,8 @@ std::string declared_lines(std::string_view lead, const std::string& text) {
   return wrap_words(std::string(lead), printable_line(text), kIndent, kDeclaredLineWidth);
 }
 
+}  // namespace
+
 std::string declaration_summary(const std::string& path, const Needs& needs) {
   std::string declared;
   std::string doubted;
@@ -128,8 +129,6 @@ std::string declaration_summary(const std::string& path, const Needs& needs) {
     text += "Remove from the file what your cluster does not have, and run again without --declare.\n";
   return text;
 }
-
-}  // namespace
 
 Result<std::string> with_declared_needs(std::string text, const Needs& needs) {
   constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
@@ -151,19 +150,6 @@ Result<std::string> with_declared_needs(std::string text, const Needs& needs) {
     longer = with_declared_list(*longer, {kind.key}, entries, limit - api::member_of(before, kind.key).size());
   }
   return longer ? mark + *longer : longer;
-}
-
-Result<std::string> declare_needs(const std::string& path, const Needs& needs) {
-  constexpr int kSharedFileMode = 0666;
-  const std::string file = path.empty() ? kProjectFileName : path;
-  if (std::ranges::any_of(needs, [](const Need& need) { return need.doubt.empty(); })) {
-    const Result<std::string> before = path_exists(file) ? read_file(file) : Result<std::string>("");
-    if (!before) return failure(before.error());
-    const auto text = with_declared_needs(*before, needs);
-    if (!text) return failure(400, "BadRequest", file + " is unchanged: " + text.error().message());
-    if (const auto written = write_file(file, *text, kSharedFileMode); !written) return failure(written.error());
-  }
-  return declaration_summary(file, needs);
 }
 
 std::string declare_hint(const Needs& needs) {

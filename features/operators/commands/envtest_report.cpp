@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
-#include "clusters/launcher/cluster_directory.hpp"
 #include "features/web/report/html.hpp"
 #include "kubeloop/command_runtime.hpp"
+#include "kubeloop/results/result_file.hpp"
 #include "libs/base/cancellable.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 
@@ -39,7 +39,7 @@ awaitable<void> EnvtestReport::finish(std::string directory) {
   simulator::complete_report(report, frame, flow_, watch_->objects(), simulator::Detail::kObjects);
   report.is_truncated |= !caught_up || !*caught_up;
   const std::string path = fmt::format("{}/envtest-{}.html", directory, getpid());
-  if (const auto written = write_file(path, to_html(reports), 0644, Durability::kNone)) {
+  if (const auto written = write_result_file(path, ResultKind::kReport, to_html(reports))) {
     Terminal().line("report: " + path);
   } else {
     Terminal().error(written.error().message());

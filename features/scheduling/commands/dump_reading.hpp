@@ -7,6 +7,7 @@
 #include "features/scheduling/commands/scheduling_commands.hpp"
 #include "features/scheduling/import/import.hpp"
 #include "kubeloop/command_runtime.hpp"
+#include "kubeloop/results/result_file.hpp"
 
 namespace kubeloop::cli {
 
@@ -24,7 +25,10 @@ int refuse_missing_dump(const char* command, Terminal& terminal);
 Status interrupted_after(std::size_t objects);
 
 // import.cpp. Writes state.json, and beside it the scenario and the cluster file unless they exist.
-Result<void> write_imported(const std::filesystem::path& folder, const std::string& state);
+Result<void> write_imported(const std::filesystem::path& folder, const std::string& state,
+                            std::vector<DirectoryFile> others = {});
+// The last part of its path, also for "." and for a directory that does not exist yet.
+std::string own_name_of_directory(const std::filesystem::path& folder);
 Result<void> check_has_no_state(const std::filesystem::path& folder);
 
 }  // namespace kubeloop::cli

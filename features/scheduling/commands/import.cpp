@@ -125,29 +125,34 @@ int run_import(const ImportCommand& command) {
   const auto tried = command.redacts ? make_start_state(std::move(dump), {}) : StartState();
   if (Interruption::is_requested()) return terminal.fail(interrupted_after(objects));
   if (!tried) return terminal.fail(tried.error());
-  auto written = write_imported(command.folder, state);
-  for (std::size_t i = 0; written && i < configurations->size(); ++i) {
-    const auto copy = command.folder / std::filesystem::path(command.configs[i]).filename();
-    written = write_file(copy, api::to_yaml((*configurations)[i]), 0644);
+  std::vector<DirectoryFile> copies;
+  copies.reserve(configurations->size());
+  for (std::size_t i = 0; i < configurations->size(); ++i) {
+    copies.push_back({std::filesystem::path(command.configs[i]).filename(), api::to_yaml((*configurations)[i]),
+                      DirectoryFile::IfItExists::kReplace});
   }
+  const auto written = write_imported(command.folder, state, std::move(copies));
   if (!written) return terminal.fail(written.error());
   terminal.done();
   print_import(command, kinds, summary, terminal);
   return 0;
 }
 
-Result<void> write_imported(const std::filesystem::path& folder, const std::string& state) {
-  std::error_code error;
-  std::filesystem::create_directories(folder, error);
-  if (error) return failure(500, "InternalError", folder.string() + ": " + error.message());
-  const nlohmann::json name = std::filesystem::canonical(folder, error).filename().string() + "-replay";
-  const std::map<std::string, std::string> files = {{"cluster.yaml", kImportedCluster},
-                                                    {"replay.yaml", fmt::format(kReplayScenario, name.dump())}};
-  for (const auto& [file, text] : files) {
-    if (std::filesystem::exists(folder / file, error)) continue;  // the user may have edited it
-    if (auto written = write_file(folder / file, text, 0644); !written) return written;
-  }
-  return write_file(folder / "state.json", state, 0644);
+Result<void> write_imported(const std::filesystem::path& folder, const std::string& state,
+                            std::vector<DirectoryFile> others) {
+  using enum DirectoryFile::IfItExists;
+  const nlohmann::json name = own_name_of_directory(folder) + "-replay";
+  others.push_back({"cluster.yaml", kImportedCluster, kKeep});  // the user may have edited these two
+  others.push_back({"replay.yaml", fmt::format(kReplayScenario, name.dump()), kKeep});
+  others.push_back({"state.json", state, kReplace});
+  return write_result_directory(folder, others);
+}
+
+std::string own_name_of_directory(const std::filesystem::path& folder) {
+  std::error_code ignored;
+  return (std::filesystem::weakly_canonical(std::filesystem::absolute(folder, ignored), ignored) / "")
+      .parent_path()
+      .filename();
 }
 
 Result<void> check_has_no_state(const std::filesystem::path& folder) {

@@ -378,7 +378,8 @@ int compare_sides(SchedCommand& command, const Reports& reports) {
 int run_sched_record(SchedCommand command) {
   Terminal terminal;
   if (command.schedulers.size() > 1) return refuse_usage(terminal, "sched record takes one --scheduler");
-  if (const auto checked = check_result_file(command.file); !checked) return terminal.fail(checked.error());
+  if (const auto checked = check_result_file(command.file, ResultKind::kRecording); !checked)
+    return terminal.fail(checked.error());
   PassingImport imported;
   if (auto added = imported.add_to(command, terminal); !added) return terminal.fail(added.error());
   if (command.selection.files.empty())
@@ -395,10 +396,15 @@ int run_sched_record(SchedCommand command) {
     const auto noted = note_repeatability(recording->at(i), command.runs, again);
     if (!noted) return terminal.fail(noted.error());
   }
-  if (auto written = write_result_file(command.file, recording_text(*recording)); !written)
-    return terminal.fail(written.error());
   bool are_valid = true;
   for (const auto& run : *recording) are_valid = print_recorded(run, *recording, terminal) && are_valid;
+  std::error_code is_new;
+  if (!are_valid && !is_device_or_pipe(command.file) && !std::filesystem::is_empty(command.file, is_new) && !is_new) {
+    terminal.line(command.file + " is unchanged, because the new recording contains this failure.");
+    return static_cast<int>(Verdict::kAssertion);
+  }
+  if (auto written = write_result_file(command.file, ResultKind::kRecording, recording_text(*recording)); !written)
+    return terminal.fail(written.error());
   if (!are_valid) terminal.line("The recording was written, and contains this failure. Do not use it as a baseline.");
   return are_valid ? 0 : static_cast<int>(Verdict::kAssertion);
 }

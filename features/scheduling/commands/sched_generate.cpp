@@ -2,11 +2,9 @@
 #include <fmt/format.h>
 
 #include <filesystem>
-#include <map>
 #include <string>
-#include <system_error>
+#include <vector>
 
-#include "clusters/launcher/cluster_directory.hpp"
 #include "features/scheduling/cases/cases.hpp"
 #include "features/scheduling/commands/dump_reading.hpp"
 #include "features/scheduling/commands/scheduling_commands.hpp"
@@ -43,26 +41,16 @@ std::string missing_for_jobs(const std::string& system) {
 
 Result<void> generate_jobs(const GenerateCommand& command, Terminal& terminal) {
   constexpr int kUsualJobs = 300;
-  const std::filesystem::path directory = command.folder;
   if (auto checked = check_result_directory(command.folder); !checked) return checked;
-  std::error_code error;
-  std::filesystem::create_directories(directory, error);
-  if (error) return failure(500, "InternalError", command.folder + ": " + error.message());
-  const JobDay day{std::filesystem::canonical(directory, error).filename().string(),
+  const JobDay day{own_name_of_directory(command.folder),
                    command.job_system,
                    command.seed,
                    command.nodes,
                    command.jobs > 0 ? command.jobs : kUsualJobs,
                    command.release};
-  const auto files = generate_job_day(day);
-  for (const auto& [name, text] : files) {
-    if (!std::filesystem::exists(directory / name, error)) continue;
-    return failure(409, "AlreadyExists",
-                   (directory / name).string() + " already exists; remove it, or choose another directory");
-  }
-  for (const auto& [name, text] : files) {
-    if (auto written = write_file(directory / name, text, 0644); !written) return written;
-  }
+  std::vector<DirectoryFile> files;
+  for (const auto& [name, text] : generate_job_day(day)) files.push_back({name, text});
+  if (auto written = write_result_directory(command.folder, files); !written) return written;
   terminal.line(fmt::format("generated: a day of {} jobs for {} nodes with 8 GPUs each, with seed {}", day.jobs,
                             day.nodes, day.seed));
   if (!day.system.empty()) {

@@ -225,7 +225,8 @@ Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& 
   const std::string& folder = *made;
   std::error_code error;
   Result<simulator::ProgramEnd> end = failure(500, kInterruptedReason, "interrupted");
-  if (auto written = write_result_file(folder + "/other.json", recording_text(other)); !written) {
+  const auto written = write_result_file(folder + "/other.json", ResultKind::kRecording, recording_text(other));
+  if (!written) {
     end = failure(written.error());
   } else {
     const auto call = recording_call(selection, side, folder);

@@ -19,9 +19,13 @@
 #include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/reports.hpp"
 #include "kubeloop/results/result_file.hpp"
+#include "kubeloop/results/standard_streams.hpp"
 #include "kubeloop/run/path_advice.hpp"
 #include "kubeloop/run/run.hpp"
+#include "libs/base/printable.hpp"
 #include "libs/base/real_clock.hpp"
+#include "libs/base/user_file.hpp"
+#include "libs/base/whole_files.hpp"
 #include "scenario-runner/language/host_access.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/loading.hpp"
@@ -81,7 +85,7 @@ Result<std::vector<simulator::AcceptedWeakness>> read_accepted(const WhatIfComma
   if (path.empty()) return {};
   if (command.updates_accepted) {
     if (is_device_or_pipe(path)) return failure(400, "BadRequest", "--update-accepted needs a file, not " + path);
-    if (auto writable = check_result_file(path); !writable) return failure(writable.error());
+    if (auto writable = check_edited_file(path); !writable) return failure(writable.error());
   }
   if (std::error_code ignored; path != "-" && !std::filesystem::exists(path, ignored)) {
     if (command.updates_accepted) return {};
@@ -91,21 +95,21 @@ Result<std::vector<simulator::AcceptedWeakness>> read_accepted(const WhatIfComma
   return text ? simulator::parse_accepted_file(*text, path) : failure(text.error());
 }
 
-// An unchanged file keeps its comments.
-Result<void> update_accepted(const std::string& path, const std::vector<simulator::AcceptedWeakness>& old,
-                             simulator::WhatIfAnswer& answer, Terminal& terminal) {
-  const auto entries = simulator::updated_entries(old, answer);
-  if (entries.size() > simulator::kMaxAcceptedWeaknesses) {
-    return failure(400, "BadRequest",
-                   fmt::format("{}: more than {} weaknesses; use limits with a sign, such as 'downtime>+0'", path,
-                               simulator::kMaxAcceptedWeaknesses));
+// Reads the file again, because somebody may have edited it during the simulation.
+Result<void> update_accepted(const std::string& path, const std::vector<simulator::AcceptedWeakness>& needed,
+                             const std::vector<simulator::AcceptedWeakness>& obsolete, Terminal& terminal) {
+  const auto before = path_exists(path) ? read_user_bytes(path) : Result<std::string>("");
+  const auto update = before ? update_accepted_file(*before, path, needed, obsolete) : failure(before.error());
+  if (!update) return failure(update.error());
+  if (auto written = update->bytes == *before ? Result<void>() : write_edited_file(path, update->bytes); !written)
+    return written;
+  terminal.line(
+      fmt::format("{}: {} added, {} removed, {} in all", path, update->added, update->removed.size(), update->all));
+  for (const auto& [entry, is_comment_now] : update->removed) {
+    terminal.line(fmt::format("  {}: {}, {}, {}{}", is_comment_now ? "now a comment" : "removed", entry.object,
+                              entry.when, entry.metric,
+                              entry.reason.empty() ? "" : "; its reason: " + printable_line(entry.reason)));
   }
-  if (std::error_code ignored; entries != old || !std::filesystem::exists(path, ignored)) {
-    if (auto written = write_result_file(path, simulator::accepted_file_text(entries)); !written) return written;
-  }
-  const std::size_t removed = std::exchange(answer.obsolete_entries, {}).size();
-  terminal.line(fmt::format("{}: {} added, {} removed, {} in all", path, entries.size() + removed - old.size(), removed,
-                            entries.size()));
   return {};
 }
 
@@ -253,13 +257,17 @@ int simulate_change(WhatIfCommand& command, const Reports& reports) {
   terminal.done();
   if (Interruption::is_requested()) return terminal.fail({500, kInterruptedReason, "interrupted"});
   if (!answer) return terminal.fail(answer.error());
-  if (command.updates_accepted) {
-    const auto updated = update_accepted(command.accepted_file, question->accepted, *answer, terminal);
-    if (!updated) return terminal.fail(updated.error());
-  }
+  const bool updates = command.updates_accepted && answer->passes();
+  const auto obsolete = updates ? std::exchange(answer->obsolete_entries, {}) : answer->obsolete_entries;
   const WhatIfResult result{*answer, release, command.lists_all};
   if (const auto written = reports.write(what_if_report_table().of(result)); !written)
     return terminal.fail(written.error());
+  if (updates && check_stdout()) {  // main() tells of a stdout that has failed
+    const auto updated = update_accepted(command.accepted_file, answer->needed_entries, obsolete, terminal);
+    if (!updated) return terminal.fail(updated.error());
+  } else if (command.updates_accepted) {
+    terminal.line(command.accepted_file + " is unchanged, because the command has failed");
+  }
   if (const int code = command.shows_page ? serve_recording(answer->page, command.page) : 0; code != 0) return code;
   return answer->passes() ? 0 : static_cast<int>(simulator::Verdict::kAssertion);
 }
