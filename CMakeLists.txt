@@ -72,7 +72,8 @@ function(kubeloop_program name library malloc)
   kubeloop_link(${name} cold ${library} ${malloc})
 endfunction()
 
-kubeloop_library(kubeloop_base libs/base Threads::Threads fmt::fmt spdlog::spdlog OpenSSL::Crypto)
+kubeloop_library(kubeloop_base libs/base Threads::Threads fmt::fmt spdlog::spdlog OpenSSL::Crypto
+                 ${CMARK_EXTENSIONS_LIBRARY} ${CMARK_LIBRARY})
 # These two files are separate libraries, because tests of other libraries use them without the rest of clusters/.
 kubeloop_library(kubeloop_sim_loop clusters/sim_loop.cpp kubeloop_base)
 kubeloop_library(kubeloop_power_loss clusters/faults/sqlite_power_loss_vfs.cpp kubeloop_base SQLite::SQLite3)

@@ -1,5 +1,5 @@
 # Finds the compiler's features and all libraries. If anything is missing or too old, one message names all of it.
-# Afterwards there are the usual imported targets, YAML_LIBRARY, kubeloop_re2, and JEMALLOC where there is one.
+# Afterwards there are the usual imported targets, NAME_LIBRARY for the others, kubeloop_re2, and JEMALLOC if it exists.
 # KUBELOOP_HEADER_FOLDERS lists the libraries' header folders that the compiler would not search by itself.
 include(CheckCXXSourceCompiles)
 include(CheckLinkerFlag)
@@ -29,6 +29,17 @@ function(kubeloop_find_header prefix header pattern)
     string(REGEX MATCH "${pattern}" match "${text}")
     string(REPLACE "_" "." version "${CMAKE_MATCH_1}")
     set(${prefix}_VERSION ${version} PARENT_SCOPE)
+  endif()
+endfunction()
+
+# kubeloop_find_library(prefix name header debian_package files...): requires a library whose version does not matter.
+# Sets <prefix>_INCLUDE_DIR, and <prefix>_LIBRARY to the first of the files that exists.
+function(kubeloop_find_library prefix name header debian_package)
+  find_path(${prefix}_INCLUDE_DIR ${header})
+  find_library(${prefix}_LIBRARY NAMES ${ARGN} NAMES_PER_DIR)
+  if(NOT ${prefix}_INCLUDE_DIR OR NOT ${prefix}_LIBRARY)
+    kubeloop_require(${name} FALSE "" "" ${debian_package})
+    set(missing "${missing}" PARENT_SCOPE)
   endif()
 endfunction()
 
@@ -82,19 +93,18 @@ kubeloop_require(fmt "${fmt_FOUND}" "${fmt_VERSION}" 9.0 libfmt-dev)
 find_package(spdlog QUIET)
 kubeloop_require(spdlog "${spdlog_FOUND}" "${spdlog_VERSION}" 1.10 libspdlog-dev)
 
-find_path(YAML_INCLUDE_DIR yaml.h)
-find_library(YAML_LIBRARY yaml)
-if(YAML_INCLUDE_DIR AND YAML_LIBRARY)
-  set(YAML_FOUND TRUE)
-endif()
-kubeloop_require(libyaml "${YAML_FOUND}" "" "" libyaml-dev)
+kubeloop_find_library(YAML libyaml yaml.h libyaml-dev yaml)
+kubeloop_find_library(RE2 RE2 re2/re2.h libre2-dev re2)
+kubeloop_find_library(ZIP libzip zip.h libzip-dev zip)
+# Static where that exists, so that no program loads it at its start.
+kubeloop_find_library(CMARK cmark-gfm cmark-gfm.h libcmark-gfm-dev libcmark-gfm.a cmark-gfm)
+kubeloop_find_library(CMARK_EXTENSIONS cmark-gfm-extensions cmark-gfm-core-extensions.h libcmark-gfm-extensions-dev
+                      libcmark-gfm-extensions.a cmark-gfm-extensions)
 
-find_path(RE2_INCLUDE_DIR re2/re2.h)
-find_library(RE2_LIBRARY re2)
-if(RE2_INCLUDE_DIR AND RE2_LIBRARY)
-  set(RE2_FOUND TRUE)
-endif()
-kubeloop_require(RE2 "${RE2_FOUND}" "" "" libre2-dev)
+# Some distributions have only its headers, and then the parser is compiled with our code.
+find_path(TOML_INCLUDE_DIR toml++/toml.h)
+find_library(TOML_LIBRARY tomlplusplus)
+kubeloop_require(toml++ "${TOML_INCLUDE_DIR}" "" "" libtomlplusplus-dev)
 
 find_library(NGHTTP2_LIBRARY nghttp2)
 kubeloop_find_header(NGHTTP2 nghttp2/nghttp2ver.h "#define NGHTTP2_VERSION \"([0-9.]+)")
@@ -144,7 +154,8 @@ endif()
 
 # All sources and the precompiled headers get the same folders.
 set(KUBELOOP_HEADER_FOLDERS ${Boost_INCLUDE_DIR} ${CLI11_INCLUDE_DIR} ${RE2_INCLUDE_DIR} ${NGHTTP2_INCLUDE_DIR}
-                            ${YAML_INCLUDE_DIR})
+                            ${YAML_INCLUDE_DIR} ${ZIP_INCLUDE_DIR} ${CMARK_INCLUDE_DIR}
+                            ${CMARK_EXTENSIONS_INCLUDE_DIR} ${TOML_INCLUDE_DIR})
 foreach(library fmt::fmt nlohmann_json::nlohmann_json doctest::doctest)
   if(TARGET ${library})
     get_target_property(folders ${library} INTERFACE_INCLUDE_DIRECTORIES)

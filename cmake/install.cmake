@@ -34,7 +34,7 @@ set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_SOURCE_DIR}/cmake/package_contents.cmake)
 # A file of each library that is compiled into the programs, by which its notice is found.
 set(CPACK_KUBELOOP_COMPILED_IN ${Boost_INCLUDE_DIR}/boost/version.hpp ${CLI11_INCLUDE_DIR}/CLI/Version.hpp)
 find_file(NLOHMANN_JSON_HEADER nlohmann/json.hpp HINTS ${KUBELOOP_HEADER_FOLDERS})
-list(APPEND CPACK_KUBELOOP_COMPILED_IN ${NLOHMANN_JSON_HEADER})
+list(APPEND CPACK_KUBELOOP_COMPILED_IN ${NLOHMANN_JSON_HEADER} ${CMARK_LIBRARY} ${CMARK_EXTENSIONS_LIBRARY})
 if(JEMALLOC)
   list(APPEND CPACK_KUBELOOP_COMPILED_IN ${JEMALLOC})
 endif()

@@ -20,6 +20,8 @@ foreach(target Threads::Threads fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_
 endforeach()
 set(NGHTTP2_LIBRARY ${KUBELOOP_WASM_LIBRARIES}/lib/libnghttp2.a)
 set(YAML_LIBRARY ${KUBELOOP_WASM_LIBRARIES}/lib/libyaml.a)
+set(ZIP_LIBRARY ${KUBELOOP_WASM_LIBRARIES}/lib/libzip.a)
+set(CMARK_LIBRARY ${KUBELOOP_WASM_LIBRARIES}/lib/libcmark-gfm.a) # with its extensions
 set(targets OpenSSL::SSL OpenSSL::Crypto SQLite::SQLite3 ZLIB::ZLIB kubeloop_re2)
 set(archives ssl crypto sqlite3 z re2)
 foreach(target archive IN ZIP_LISTS targets archives)

@@ -1,11 +1,17 @@
 # The libraries of the features. The commands of all of them form one more library, which the playground does not need.
 kubeloop_library(kubeloop_static_pods features/toolbox/static-pods kubeloop_clusters kubeloop_toolbox)
 kubeloop_library(kubeloop_python features/toolbox/python kubeloop_os)
-kubeloop_library(kubeloop_toolbox features/toolbox kubeloop_kubelet_sim kubeloop_python)
+# Alone, because the macros that configure toml++ must not reach other files.
+kubeloop_library(kubeloop_toml features/toolbox/console/config_toml.cpp kubeloop_base)
+if(TOML_LIBRARY)
+  target_link_libraries(kubeloop_toml PUBLIC ${TOML_LIBRARY})
+  target_compile_definitions(kubeloop_toml PRIVATE TOML_HEADER_ONLY=0)
+endif()
+kubeloop_library(kubeloop_toolbox features/toolbox kubeloop_kubelet_sim kubeloop_python kubeloop_toml)
 kubeloop_library(kubeloop_web features/web kubeloop_scenario_runner)
 kubeloop_library(kubeloop_manifests features/manifests kubeloop_web kubeloop_static_pods)
 kubeloop_library(kubeloop_scheduling features/scheduling kubeloop_manifests)
-kubeloop_library(kubeloop_labs features/labs kubeloop_scheduling)
+kubeloop_library(kubeloop_labs features/labs kubeloop_scheduling ${ZIP_LIBRARY} ZLIB::ZLIB)
 kubeloop_library(kubeloop_features features/register.cpp kubeloop_labs)
 
 embed_tables(kubeloop_toolbox features/toolbox/console/*.files features/toolbox/console/node_files.hpp

@@ -42,6 +42,8 @@ class TidyTest(unittest.TestCase):
                               ("apiserver/a.cpp", "<sqlite3.h>"), ("scheduler/a.cpp", "<boost/beast/http.hpp>"),
                               ("scheduler/a.cpp", "<boost/asio/ip/tcp.hpp>"), ("libs/api/a.cpp", "<yaml.h>"),
                               ("apiserver/a.cpp", "<openssl/evp.h>"), ("apiserver/a.cpp", "<CLI/CLI.hpp>"),
+                              ("apiserver/a.cpp", "<zip.h>"), ("apiserver/a.cpp", "<cmark-gfm.h>"),
+                              ("apiserver/a.cpp", "<toml++/toml.h>"), ("apiserver/a.cpp", "<boost/locale/utf.hpp>"),
                               ("apiserver/a.cpp", "<boost/asio/steady_timer.hpp>")]:
             with self.subTest(path=path, include=include):
                 self.expect(path, f"int a;\n#include {include}\n", f"{path}:2: include:")

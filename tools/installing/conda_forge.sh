@@ -4,7 +4,7 @@
 # An older spdlog bundles its own fmt, and the solver would choose it whenever that allows a newer fmt.
 readonly toolchain_packages=(
   gcc gxx conda-gcc-specs binutils cmake ninja ccache pkg-config libboost-headers openssl libsqlite zlib yaml
-  'spdlog>=1.12' fmt nlohmann_json cli11 re2 libnghttp2 jemalloc doctest
+  'spdlog>=1.12' fmt nlohmann_json cli11 re2 libnghttp2 jemalloc libzip cmark-gfm tomlplusplus doctest
 )
 readonly test_program_packages=(python=3.13 nodejs git curl openssl procps-ng jq)
 readonly newest_header_packages=(libboost-headers=1.91.0 fmt=12.1.0 spdlog=1.17.0 openssl=4.0.1)

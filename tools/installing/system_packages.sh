@@ -2,7 +2,7 @@
 : "${purpose?}"
 readonly libraries=(
   libssl-dev libsqlite3-dev libyaml-dev libspdlog-dev libfmt-dev nlohmann-json3-dev libcli11-dev zlib1g-dev
-  libjemalloc-dev libre2-dev libnghttp2-dev
+  libjemalloc-dev libre2-dev libnghttp2-dev libzip-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libtomlplusplus-dev
 )
 # The minor version of glibc dates a release of Debian, of Ubuntu or of a derivative, even before apt has any lists.
 # Ubuntu 22.04 has 35, and 24.04 has 39.
@@ -16,12 +16,13 @@ fi
 # For each other package manager: the command that installs what the build needs, and the packages for the tests.
 declare -rA build_commands=(
   [dnf]="dnf install gcc-c++ cmake ninja-build ccache pkgconf-pkg-config boost-devel openssl-devel sqlite-devel \
-zlib-devel libyaml-devel spdlog-devel fmt-devel json-devel cli11-devel re2-devel libnghttp2-devel jemalloc-devel"
+zlib-devel libyaml-devel spdlog-devel fmt-devel json-devel cli11-devel re2-devel libnghttp2-devel jemalloc-devel \
+libzip-devel cmark-gfm-devel tomlplusplus-devel"
   [pacman]="pacman -S --needed gcc cmake ninja ccache pkgconf boost openssl sqlite zlib libyaml spdlog fmt \
-nlohmann-json cli11 re2 libnghttp2 jemalloc"
+nlohmann-json cli11 re2 libnghttp2 jemalloc libzip cmark-gfm tomlplusplus"
   [zypper]="zypper install gcc-c++ cmake ninja ccache pkgconf-pkg-config boost-devel libopenssl-devel sqlite3-devel \
 zlib-devel libyaml-devel spdlog-devel fmt-devel nlohmann_json-devel cli11-devel re2-devel libnghttp2-devel \
-jemalloc-devel curl"
+jemalloc-devel libzip-devel cmark-gfm-devel tomlplusplus-devel curl"
 )
 declare -rA test_packages=(
   [dnf]="doctest-devel python3 nodejs git openssl procps-ng jq diffutils xxd /usr/bin/script"
@@ -131,7 +132,8 @@ print_install_command() {
   done
   cat <<'END'
 Install these with your own package manager, the libraries with their headers: g++ 12 or clang 19 or newer, CMake 3.25,
-Ninja, Boost 1.81, OpenSSL 3, SQLite, zlib, libyaml, spdlog, fmt, nlohmann-json, CLI11, RE2 and nghttp2.
+Ninja, Boost 1.81, OpenSSL 3, SQLite, zlib, libyaml, spdlog, fmt, nlohmann-json, CLI11, RE2, nghttp2, libzip,
+cmark-gfm and toml++.
 CMake names whatever is missing; see docs/guides/installing.md.
 END
 }
