@@ -113,6 +113,18 @@ class Archives(Classroom):
         for archive in ("main.zip", "Handover(2).zip"):
             self.assertIn("handover", [lab["id"] for lab in self.json_of(f"lab list --labs {archive}")["labs"]])
 
+    def test_zip64_and_the_same_bytes(self):
+        with zipfile.ZipFile(self.root / "large.zip", "w") as archive:
+            for path in filter(pathlib.Path.is_file, LAB.rglob("*")):
+                with archive.open(f"handover/{path.relative_to(LAB)}", "w", force_zip64=True) as entry:
+                    entry.write(path.read_bytes())
+        self.assertEqual((self.unpacked("large.zip") / "task.md").read_text(), (LAB / "task.md").read_text())
+        for name in ("a.zip", "b.zip"):
+            self.kubeloop(f"lab pack labs {name}")
+        self.assertEqual((self.root / "a.zip").read_bytes(), (self.root / "b.zip").read_bytes())
+        with zipfile.ZipFile(self.root / "a.zip") as archive:
+            self.assertEqual({entry.date_time for entry in archive.infolist()}, {(1980, 1, 2, 12, 0, 0)})
+
     def test_names_in_code_page_437(self):
         name = bytes(range(128, 256, 2))
         self.write("labs/handover/files/" + "x" * len(name), "text")
@@ -145,6 +157,11 @@ class Archives(Classroom):
         with zipfile.ZipFile(self.root / "x.zip", "w", zipfile.ZIP_DEFLATED, compresslevel=1) as archive:
             archive.writestr("big", bytes(65 << 20))
         self.assert_refused("x.zip", "more than 64 MiB")
+        for method, text, cause in [(zipfile.ZIP_STORED, b"tear", "damaged"), (zipfile.ZIP_BZIP2, b"text", "deflate")]:
+            with zipfile.ZipFile(self.root / "x.zip", "w", method) as archive:
+                archive.writestr("a", "text")
+            (self.root / "x.zip").write_bytes((self.root / "x.zip").read_bytes().replace(b"text", text))
+            self.assert_refused("x.zip", cause)
         for form in ("zip", "tar", "gztar"):
             path = pathlib.Path(shutil.make_archive(self.root / "cut", form, self.root / "labs"))
             path.write_bytes(path.read_bytes()[:600])
