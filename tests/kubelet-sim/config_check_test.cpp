@@ -55,13 +55,17 @@ TEST_CASE("containerd refuses a config.toml with a mistake") {
     return doctest::String(setup ? "" : setup.error().c_str());
   };
   using doctest::Contains;
-  CHECK(error("version = 3\n[plugins.'a.b'\n") ==
-        "failed to unmarshal TOML at row 2 column 15: toml: expected character ]");
-  CHECK(error("[a]\n[b]\n[a]") == Contains("table a already exists"));
-  CHECK(error("a = 1\na = 2") == Contains("key a is already defined"));
+  CHECK(error("version = 3\n[plugins.'a.b'\n") == Contains("failed to unmarshal TOML at row 2 column 15: toml: "));
+  CHECK(error("[a]\n[b]\n[a]") == Contains("cannot redefine existing table 'a'"));
+  CHECK(error("a = 1\na = 2") == Contains("cannot redefine existing integer 'a'"));
   for (const char* wrong : {"a = True", "a = runc", "a: 1", "a = 'b", "a = [1 2]", "a = 1 b = 2", "a = {b = 1", "= 1",
-                            "a = \"\\q\"", "a = [[[[[[[[[[[[[[[[[[[[[[[["})
+                            "a = \"\\q\"", "a = [[[[[[[[[[[[[[[[[[[[[[[[", "[\n", "a = 1.2.3", "a = 2026-13-01",
+                            "version = '3'", "disabled_plugins = 'cri'"})
     CHECK_MESSAGE(error(wrong) == Contains("failed to unmarshal TOML"), std::string(wrong));
+  std::string deep_key;
+  while (deep_key.size() < 400'000) deep_key += "a.";
+  CHECK(error((deep_key + "a = 1").c_str()) == Contains("too many dots"));
+  CHECK_FALSE(read_containerd_setup("disabled_plugins = [ # none, or\n  \"\\u0063ri\"]").value().serves_cri);
   CHECK(error("version = 4") == Contains("equal to or less than `3`"));
   CHECK(error("version = 2\ndisabled_plugins = ['cri']") == Contains("invalid disabled plugin URI"));
   CHECK(error("# c\r\na = [ # d\n 'x', {b = 1}, {b = 2},\n]\n[[t]]\nb.c = \"\"\"x\n\"\"\"\n[[t]]\nb.c = -1_0 # e\n") ==

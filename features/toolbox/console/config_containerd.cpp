@@ -5,9 +5,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 
 #include "features/toolbox/console/config_toml.hpp"
-#include "libs/base/text.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -16,13 +17,22 @@ constexpr int kNewestContainerdConfig = 3;
 constexpr std::size_t kMaxContainerdNotes = 20;
 
 // Whether it has an effect, or says what a node does anyway.
-bool is_simulated_containerd_setting(const std::vector<std::string>& key, const std::string& value) {
+bool is_simulated_containerd_setting(const std::vector<std::string>& key, const TomlValue& value) {
   static const TomlSettings kDefaults = read_toml(kDefaultContainerdConfig).value();
-  if (key.back() == "SystemdCgroup") return value == "true";
+  if (key.back() == "SystemdCgroup") return value == TomlValue(true);
   if (key[0] == "grpc" && (key.back() == "uid" || key.back() == "gid")) return true;
   if (key.back() == "runtime_type" || key[0] == "version" || key[0] == "disabled_plugins") return true;
   const auto usual = kDefaults.find(key);
-  return usual != kDefaults.end() && trim(usual->second, "'") == trim(value, "'\"");
+  return usual != kDefaults.end() && usual->second == value;
+}
+
+// Nothing if the setting has another type.
+template <class Value>
+std::optional<Value> toml_setting(const TomlSettings& settings, const std::vector<std::string>& key, Value otherwise) {
+  const auto found = settings.find(key);
+  if (found == settings.end()) return otherwise;
+  const Value* value = std::get_if<Value>(&found->second);
+  return value ? std::optional(*value) : std::nullopt;
 }
 
 std::string toml_failure(const TomlError& error) {
@@ -35,24 +45,20 @@ std::string toml_failure(const TomlError& error) {
 std::expected<ContainerdSetup, std::string> read_containerd_setup(std::string_view text) {
   auto settings = read_toml(text);
   if (!settings) return std::unexpected(toml_failure(settings.error()));
-  const auto setting = [&](const std::vector<std::string>& key, const char* otherwise) {
-    const auto found = settings->find(key);
-    return found == settings->end() ? otherwise : found->second;
-  };
-  const auto version = parse_number<int>(setting({"version"}, "1"));
+  const auto version = toml_setting<std::int64_t>(*settings, {"version"}, 1);
   if (!version) return std::unexpected(toml_failure({.message = "version must be an integer"}));
   if (*version > kNewestContainerdConfig) {
     return std::unexpected(
         fmt::format("expected containerd config version equal to or less than `3`, got `{}`", *version));
   }
-  const auto user = parse_number<int>(setting({"grpc", "uid"}, "0"));
-  const auto group = parse_number<int>(setting({"grpc", "gid"}, "0"));
-  if (!user || !group) return std::unexpected(toml_failure({.message = "grpc.uid and grpc.gid must be integers"}));
-  ContainerdSetup setup{.socket_user = *user, .socket_group = *group};
-  const std::string disabled = setting({"disabled_plugins"}, "");
-  for (const auto entry : split(disabled, ',')) {
-    const std::string_view name = trim(entry, "[]'\" \t\r\n");
-    if (name.empty() || name.contains('#')) continue;
+  const auto user = toml_setting<std::int64_t>(*settings, {"grpc", "uid"}, 0);
+  const auto group = toml_setting<std::int64_t>(*settings, {"grpc", "gid"}, 0);
+  if (!user || !group || !std::in_range<int>(*user) || !std::in_range<int>(*group))
+    return std::unexpected(toml_failure({.message = "grpc.uid and grpc.gid must be integers"}));
+  ContainerdSetup setup{.socket_user = static_cast<int>(*user), .socket_group = static_cast<int>(*group)};
+  const auto disabled = toml_setting<std::vector<std::string>>(*settings, {"disabled_plugins"}, {});
+  if (!disabled) return std::unexpected(toml_failure({.message = "disabled_plugins must be an array of strings"}));
+  for (const std::string& name : *disabled) {
     if (*version > 1 && !name.starts_with("io.containerd."))
       return std::unexpected(fmt::format("invalid disabled plugin URI {:?} expect io.containerd.x.vx", name));
     if (name == "cri" || name == "io.containerd.grpc.v1.cri" || name.starts_with("io.containerd.cri.v1."))
