@@ -1,9 +1,14 @@
-// Recognises the encoding of a user's file, and makes UTF-8 of it. Declared in user_file.hpp. Source of the rules for
-// recognising it: YAML 1.2, section 5.2.
+// Makes UTF-8 of a user's file. Its first character names the encoding, as YAML 1.2 lays down in section 5.2, and
+// Boost.Locale converts it.
+#include "libs/base/user_text.hpp"
+
 #include <fmt/format.h>
+#include <boost/endian/conversion.hpp>
+#include <boost/locale/utf.hpp>
 
 #include <algorithm>
-#include <optional>
+#include <cstring>
+#include <iterator>
 
 #include "libs/base/user_file.hpp"
 #include "libs/base/utf8.hpp"
@@ -15,56 +20,41 @@ using namespace std::string_view_literals;
 
 constexpr std::string_view kUtf8Mark = "\xef\xbb\xbf";
 
-struct WideEncoding {
-  std::size_t unit_bytes = 2;
-  bool is_big_endian = false;
-};
-
 std::unexpected<Status> not_text(std::string_view name, std::string_view before, std::string_view why) {
   return failure(400, kNotText, fmt::format("{}:{}: {}", name, 1 + std::ranges::count(before, '\n'), why));
 }
 
-// Without a byte order mark, the zeros of the first character tell, if that is ASCII.
-std::optional<WideEncoding> wide_encoding_of(std::string_view bytes) {
-  std::string start(bytes.substr(0, 4));
-  for (char& c : start) {
-    if (c == '\t' || c == '\n' || c == '\r' || (c >= ' ' && c <= '~')) c = 'a';
-  }
-  if (start == "\xff\xfe\0\0"sv || start == "a\0\0\0"sv) return WideEncoding{.unit_bytes = 4, .is_big_endian = false};
-  if (start == "\0\0\xfe\xff"sv || start == "\0\0\0a"sv) return WideEncoding{.unit_bytes = 4, .is_big_endian = true};
-  if (start.starts_with("\xff\xfe") || start.starts_with("a\0"sv)) return WideEncoding{.is_big_endian = false};
-  if (start.starts_with("\xfe\xff") || start.starts_with("\0a"sv)) return WideEncoding{.is_big_endian = true};
-  return std::nullopt;
-}
-
-// 0 when the bytes end within the unit.
-char32_t take_code_unit(std::string_view& bytes, WideEncoding encoding) {
-  if (bytes.size() < encoding.unit_bytes) return 0;
-  char32_t unit = 0;
-  for (std::size_t i = 0; i < encoding.unit_bytes; ++i) {
-    unit = unit << 8 | static_cast<unsigned char>(bytes[encoding.is_big_endian ? i : encoding.unit_bytes - 1 - i]);
-  }
-  bytes.remove_prefix(encoding.unit_bytes);
-  return unit;
-}
-
-Result<std::string> from_wide_encoding(std::string_view bytes, WideEncoding encoding, std::string_view name) {
+template <class Unit>
+Result<std::string> from_wide_encoding(std::string_view bytes, boost::endian::order order, std::string_view name) {
+  namespace utf = boost::locale::utf;
+  std::basic_string<Unit> units(bytes.size() / sizeof(Unit), 0);
+  std::memcpy(units.data(), bytes.data(), units.size() * sizeof(Unit));
+  for (Unit& unit : units) unit = boost::endian::conditional_reverse(unit, order, boost::endian::order::native);
   std::string text;
-  text.reserve(bytes.size() / encoding.unit_bytes);
-  while (!bytes.empty()) {
-    char32_t character = take_code_unit(bytes, encoding);
-    if (character >= 0xd800 && character < 0xdc00) {
-      const char32_t low = take_code_unit(bytes, encoding);
-      if (low >= 0xdc00 && low < 0xe000) character = 0x10000 + ((character - 0xd800) << 10) + (low - 0xdc00);
-    }
-    if (character == 0 || character > 0x10ffff || (character >= 0xd800 && character < 0xe000)) {
-      return not_text(name, text,
-                      fmt::format("the file begins as UTF-{}, but is cut off or damaged here; save it as UTF-8",
-                                  8 * encoding.unit_bytes));
-    }
-    append_utf8(text, character);
+  text.reserve(units.size());
+  bool is_valid = true;
+  for (auto at = units.begin(); is_valid && at != units.end();) {
+    const utf::code_point character = utf::utf_traits<Unit>::decode(at, units.end());
+    is_valid = utf::is_valid_codepoint(character);
+    if (is_valid) utf::utf_traits<char>::encode(character, std::back_inserter(text));
   }
-  return text;
+  if (is_valid && bytes.size() % sizeof(Unit) == 0) return text;
+  return not_text(
+      name, text,
+      fmt::format("the file begins as UTF-{}, but is cut off or damaged here; save it as UTF-8", 8 * sizeof(Unit)));
+}
+
+// The first character is a byte order mark, or ASCII, for which "a" stands here.
+Result<std::string> from_any_encoding(std::string bytes, std::string_view name) {
+  using enum boost::endian::order;
+  std::string start = bytes.substr(0, 4);
+  std::ranges::replace_if(start, [](char c) { return "\t\n\r"sv.contains(c) || (c >= ' ' && c <= '~'); }, 'a');
+  if (start == "\xff\xfe\0\0"sv || start == "a\0\0\0"sv) return from_wide_encoding<char32_t>(bytes, little, name);
+  if (start == "\0\0\xfe\xff"sv || start == "\0\0\0a"sv) return from_wide_encoding<char32_t>(bytes, big, name);
+  start.resize(2, 'a');
+  if (start == "\xff\xfe" || start == "a\0"sv) return from_wide_encoding<char16_t>(bytes, little, name);
+  if (start == "\xfe\xff" || start == "\0a"sv) return from_wide_encoding<char16_t>(bytes, big, name);
+  return bytes;
 }
 
 // What to tell the user about a file that was saved in a format other than plain text; "" if it is none of these.
@@ -96,20 +86,24 @@ void normalize_lines(std::string& text) {
 
 }  // namespace
 
-Result<std::string> decode_user_text(std::string bytes, std::string_view name) {
+Result<std::string> decode_text_with_zeros(std::string bytes, std::string_view name) {
   if (const auto format = describe_foreign_format(bytes); !format.empty()) return not_text(name, "", format);
-  if (const auto encoding = wide_encoding_of(bytes)) {
-    auto text = from_wide_encoding(bytes, *encoding, name);
-    if (!text) return text;
-    bytes = std::move(*text);
-  }
-  if (const auto zero = bytes.find('\0'); zero != std::string::npos) {
-    return not_text(name, std::string_view(bytes).substr(0, zero),
-                    "this is not text, or a part of it is UTF-16; save it as UTF-8");
-  }
-  if (bytes.ends_with('\x1a')) bytes.pop_back();  // `copy` on Windows ends files with Ctrl-Z
-  normalize_lines(bytes);
-  return bytes;
+  auto text = from_any_encoding(std::move(bytes), name);
+  if (!text) return text;
+  if (text->ends_with('\x1a')) text->pop_back();  // `copy` on Windows ends files with Ctrl-Z
+  normalize_lines(*text);
+  return text;
+}
+
+std::unexpected<Status> zero_byte_in_text(std::string_view text, std::size_t offset, std::string_view name) {
+  return not_text(name, text.substr(0, offset),
+                  "a zero byte: the file is not text, is damaged, or was joined from files in different encodings");
+}
+
+Result<std::string> decode_user_text(std::string bytes, std::string_view name) {
+  auto text = decode_text_with_zeros(std::move(bytes), name);
+  if (text && text->contains('\0')) return zero_byte_in_text(*text, text->find('\0'), name);
+  return text;
 }
 
 Result<void> check_utf8(std::string_view text, std::string_view name) {

@@ -48,7 +48,9 @@ TEST_CASE("what is not text is refused with its line and the cause") {
   const std::string wide = bytes_of_units<char16_t>(u"\ufeffa\nb", false);
   CHECK(
       decoded_or_error(wide.substr(0, wide.size() - 1)).starts_with("f:2: the file begins as UTF-16, but is cut off"));
-  CHECK(decoded_or_error("a: 1\n" + wide).starts_with("f:2: this is not text, or a part of it is UTF-16"));
+  CHECK(decoded_or_error("a: 1\n" + wide).starts_with("f:2: a zero byte: the file is not text"));
+  const std::u16string lone_surrogate = {u'a', u'\n', 0xd800, u'b'};
+  CHECK(decoded_or_error(bytes_of_units<char16_t>(lone_surrogate, true)).starts_with("f:2: the file begins as UTF-16"));
   CHECK(decoded_or_error("\x1f\x8b\x08").contains("gzip"));
   CHECK(decoded_or_error("PK\3\4").contains("zip"));
   CHECK(decoded_or_error("{\\rtf1 a}").contains("rich text"));

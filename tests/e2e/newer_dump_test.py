@@ -140,6 +140,15 @@ class NewerDump(unittest.TestCase):
         self.assertNotIn("viewer", (self.folder / "out/state.json").read_text())
         self.kubeloop("sched", "record", "out/replay.yaml")
 
+    def test_zero_bytes_may_stand_in_logs_and_nowhere_else(self):
+        first, second = (json.dumps({"kind": "Node", "metadata": {"name": name}}) + "\n" for name in ("one", "two"))
+        log = "==== START logs for container c of pod a/b ====\nx\0y\n==== END logs for container c of pod a/b ====\n"
+        for encoding in "utf-8", "utf-16":
+            (self.folder / "dump").write_text(first + log + second, encoding=encoding)
+            self.assertIn("2 Nodes", self.kubeloop("import", "dump", "--out", encoding).stdout)
+            (self.folder / "dump").write_text(first + log + second.replace("two", "t\0o"), encoding=encoding)
+            self.assertIn("dump:5: a zero byte", self.kubeloop("import", "dump", "--out", "o", code=1).stderr)
+
     def test_a_snapshot_of_etcd_gets_the_recipe(self):
         head = bytes.fromhex("0000000000000000 0400 0000 00000000 edda0ced 02000000 00100000")
         (self.folder / "plain.db").write_bytes(head)

@@ -7,9 +7,11 @@
 #include <vector>
 
 #include "apiserver/system/etcd_snapshot.hpp"
+#include "features/scheduling/import/dump_text.hpp"
 #include "features/scheduling/import/import.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
+#include "libs/base/user_text.hpp"
 #include "libs/os/archive/gzip.hpp"
 
 namespace kubeloop::simulator {
@@ -73,7 +75,11 @@ Result<std::string> read_dump_text(const std::string& path) {
   const bool is_snapshot =
       bytes ? apiserver::is_etcd_snapshot(*bytes) : apiserver::is_etcd_snapshot(head_of_dump_file(path));
   if (is_snapshot) return failure(400, "BadRequest", path + ": " + apiserver::kEtcdSnapshotAdvice);
-  return bytes ? decode_user_text(std::move(*bytes), path) : bytes;
+  if (!bytes) return bytes;
+  auto text = decode_text_with_zeros(std::move(*bytes), path);
+  const auto zero = text ? find_zero_outside_logs(*text) : std::nullopt;
+  if (zero) return zero_byte_in_text(*text, *zero, path);
+  return text;
 }
 
 Result<void> read_dump(const std::string& path, Dump& dump) {

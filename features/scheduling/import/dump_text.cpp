@@ -30,6 +30,17 @@ bool skip_log_section(std::string_view& rest) {
   return true;
 }
 
+std::optional<std::size_t> find_zero_outside_logs(std::string_view text) {
+  if (!text.contains('\0')) return std::nullopt;
+  for (std::string_view rest = text; !rest.empty();) {
+    if (skip_log_section(rest)) continue;
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    if (line.contains('\0')) return text.size() - rest.size() + line.find('\0');
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+  }
+  return std::nullopt;
+}
+
 std::string_view take_json_value(std::string_view& rest) {
   const bool is_structured = rest.starts_with('{') || rest.starts_with('[');
   bool is_in_string = false;

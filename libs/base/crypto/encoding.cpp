@@ -1,87 +1,67 @@
-// Implements base64, base64url, SHA-256 and SHA-1 (with OpenSSL) and FNV-1a.
+// Implements base64, base64url, SHA-256 and SHA-1 with OpenSSL, and FNV-1a.
 #include "libs/base/crypto/encoding.hpp"
 
+#include <openssl/evp.h>
 #include <openssl/sha.h>
 
-#include <cstdint>
+#include <algorithm>
 
 namespace kubeloop::crypto {
 
 namespace {
 
-constexpr std::string_view kStandard = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-constexpr std::string_view kUrl = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
-std::string encode(std::string_view bytes, std::string_view alphabet) {
-  std::string out;
-  out.reserve((bytes.size() + 2) / 3 * 4);
-  std::uint32_t bits = 0;
-  int held = 0;
-  for (unsigned char c : bytes) {
-    bits = (bits << 8) | c;
-    held += 8;
-    while (held >= 6) {
-      held -= 6;
-      out += alphabet[(bits >> held) & 63];
-    }
-  }
-  if (held > 0) out += alphabet[(bits << (6 - held)) & 63];
-  return out;
+bool is_base64_digit(char c) {
+  return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '+' || c == '/';
 }
 
-int value_of(char c, bool is_url) {
-  if (c >= 'A' && c <= 'Z') return c - 'A';
-  if (c >= 'a' && c <= 'z') return c - 'a' + 26;
-  if (c >= '0' && c <= '9') return c - '0' + 52;
-  if (c == (is_url ? '-' : '+')) return 62;
-  if (c == (is_url ? '_' : '/')) return 63;
-  return -1;
+// Exchanges the digits in which the two alphabets differ, so that those of the wrong one stay wrong.
+char in_other_alphabet(char c) {
+  const auto at = std::string_view("+/-_").find(c);
+  return at == std::string_view::npos ? c : "-_+/"[at];
 }
 
-// `digits` must not contain padding.
-Result<std::string> decode(std::string_view digits, bool is_url) {
+// `digits` has no padding. OpenSSL alone would also accept blanks around them, and '=' between them.
+Result<std::string> decode_base64_digits(std::string digits) {
   if (digits.size() % 4 == 1) return failure(400, "BadRequest", "illegal base64: the text is cut off");
-  std::string out;
-  out.reserve(digits.size() / 4 * 3 + 2);
-  std::uint32_t bits = 0;
-  int held = 0;
-  for (char c : digits) {
-    int value = value_of(c, is_url);
-    if (value < 0) return failure(400, "BadRequest", "illegal base64: a character outside the alphabet");
-    bits = (bits << 6) | static_cast<std::uint32_t>(value);
-    held += 6;
-    if (held >= 8) {
-      held -= 8;
-      out += static_cast<char>((bits >> held) & 255);
-    }
-  }
-  return out;
+  if (!std::ranges::all_of(digits, is_base64_digit))
+    return failure(400, "BadRequest", "illegal base64: a character outside the alphabet");
+  const std::size_t size = digits.size() * 3 / 4;
+  digits.resize((digits.size() + 3) / 4 * 4, '=');
+  std::string bytes(digits.size() / 4 * 3, '\0');
+  EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()), reinterpret_cast<const unsigned char*>(digits.data()),
+                  static_cast<int>(digits.size()));
+  bytes.resize(size);
+  return bytes;
 }
 
 }  // namespace
 
 std::string base64_encode(std::string_view bytes) {
-  std::string out = encode(bytes, kStandard);
-  while (out.size() % 4 != 0) out += '=';
-  return out;
+  std::string text((bytes.size() + 2) / 3 * 4, '\0');
+  EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()), reinterpret_cast<const unsigned char*>(bytes.data()),
+                  static_cast<int>(bytes.size()));
+  return text;
 }
 
 Result<std::string> base64_decode(std::string_view text) {
-  std::string digits;
-  digits.reserve(text.size());
-  for (char c : text) {
-    if (c != '\n' && c != '\r') digits += c;
-  }
+  std::string digits(text);
+  std::erase_if(digits, [](char c) { return c == '\n' || c == '\r'; });
   if (digits.size() % 4 != 0) return failure(400, "BadRequest", "illegal base64: the padding is missing");
   for (int i = 0; i < 2 && digits.ends_with('='); ++i) digits.pop_back();
-  return decode(digits, false);
+  return decode_base64_digits(std::move(digits));
 }
 
 std::string base64url_encode(std::string_view bytes) {
-  return encode(bytes, kUrl);
+  std::string text = base64_encode(bytes);
+  std::erase(text, '=');
+  std::ranges::transform(text, text.begin(), in_other_alphabet);
+  return text;
 }
+
 Result<std::string> base64url_decode(std::string_view text) {
-  return decode(text, true);
+  std::string digits(text);
+  std::ranges::transform(digits, digits.begin(), in_other_alphabet);
+  return decode_base64_digits(std::move(digits));
 }
 
 std::string sha256(std::string_view bytes) {
