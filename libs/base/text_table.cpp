@@ -5,7 +5,7 @@
 #include <map>
 
 #include "libs/base/printable.hpp"
-#include "libs/base/utf8.hpp"
+#include "libs/base/text_width.hpp"
 
 namespace kubeloop {
 
@@ -14,13 +14,13 @@ std::string table_text(const TextTable& table) {
   std::map<std::size_t, std::size_t> widths;
   for (auto& row : shown) {
     std::ranges::transform(row, row.begin(), printable_line);
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], utf8_length(row[i]));
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], text_width(row[i]));
   }
   std::string text;
   for (const auto& row : shown) {
     for (std::size_t i = 0; i < row.size(); ++i) {
       text += row[i];
-      text += i + 1 < row.size() ? std::string(widths[i] - utf8_length(row[i]) + 2, ' ') : "\n";
+      text += i + 1 < row.size() ? std::string(widths[i] - text_width(row[i]) + 2, ' ') : "\n";
     }
   }
   return text;

@@ -64,6 +64,13 @@ TEST_CASE("Markdown is filled to the width, except for its code") {
   CHECK(fitted_markdown(code, 20) == code);
 }
 
+TEST_CASE("lists within lists, their code and quotations keep their margins") {
+  CHECK(fitted_markdown("1. one two three four\n   * five six seven eight\n\n   ```sh\n   a  b\n   ```\n", 20) ==
+        "1. one two three\n   four\n   - five six seven\n     eight\n\n   ```sh\n   a  b\n   ```\n");
+  CHECK(fitted_markdown("> **one** <two> three `a](b)`\n", 20) == "> **one** <two>\n> three `a](b)`\n");
+  CHECK(fitted_markdown("节点没有足够的内存\n", 12) == "节点没有足够\n的内存\n");
+}
+
 TEST_CASE("the pages of the manual fit 100 columns but for one line in twenty, and breaking lines loses nothing") {
   std::size_t lines = 0;
   std::size_t wide = 0;

@@ -313,7 +313,10 @@ TEST_CASE("the result of an exam has the time, the solution and the page of each
   CHECK(to_text(outcome, false).contains("Time taken: 2 min 5 s\n\nA solution:\n    # Why.\n    cat <b>\n"));
   CHECK(to_text(outcome, false).contains("Documentation: https://example.test/a&b\n"));
   CHECK(to_html(outcome).contains("<pre># Why.\ncat &lt;b>\n</pre>"));
-  CHECK(to_html(outcome).contains("<b>Why</b>\nUse <code>&lt;i></code>."));
+  CHECK(to_html(outcome).contains("<h3>Why</h3><p>Use <code>&lt;i></code>.</p>"));
+  task.debrief = "<img src=a onerror=b>\n\n2. [c](javascript:d)\n";
+  CHECK(to_html(outcome).contains(
+      R"html(<p>&lt;img src=a onerror=b></p><ol start="2"><li><p>c (javascript:d)</p>)html"));
   CHECK(to_html(outcome).contains(R"(href="https://example.test/a&amp;b")"));
   CHECK(json::parse(to_json_text(outcome))["format"] == 5);
   CHECK(parse_outcome(to_json_text(outcome)).value().tasks[0].seconds == 125);

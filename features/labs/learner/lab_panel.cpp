@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "features/labs/daemons/handover.hpp"
+#include "features/labs/results/prose.hpp"
 #include "features/labs/steps.hpp"
 #include "features/web/report/html.hpp"
 #include "features/web/ui/page_server.hpp"
@@ -19,12 +20,13 @@ bool may_see_debrief(const Progress& progress, const Result<TaskResult>& result)
 
 nlohmann::json task_json(const Lab& lab, const Progress& progress) {
   const std::string task = lab.task_with_rules() + step_text(lab, progress.steps);
-  nlohmann::json out = {{"title", lab.title}, {"task", task}, {"maxPoints", lab.points}};
+  nlohmann::json out = {{"title", lab.title}, {"task", prose_json(task)}, {"maxPoints", lab.points}};
   for (const auto* question : lab.questions()) {
     if (is_of_later_step(lab, progress.steps, *question)) continue;
     const auto given = progress.answers.find(std::to_string(question->number));
     out["questions"].push_back({{"number", question->number},
                                 {"ask", question->ask},
+                                {"askProse", prose_json(question->ask)},
                                 {"choices", question->choices},
                                 {"answer", given == progress.answers.end() ? "" : given->second}});
   }
@@ -47,9 +49,9 @@ nlohmann::json panel_json(const Lab& lab, const Progress& progress, bool is_in_e
   const auto& hints = lab.hints;
   const auto taken = static_cast<std::size_t>(std::max(progress.hints, 0));
   for (std::size_t i = 0; i < std::min(taken, hints.size()); ++i)
-    out["hints"].push_back({{"title", hints[i].title}, {"text", hints[i].text}});
+    out["hints"].push_back({{"title", hints[i].title}, {"text", prose_json(hints[i].text)}});
   if (taken < hints.size()) out["nextHintCost"] = hints[taken].cost;
-  if (may_see_debrief(progress, result)) out["debrief"] = lab.debrief;
+  if (may_see_debrief(progress, result)) out["debrief"] = prose_json(lab.debrief);
   if (!result) {
     out["problem"] = result.error().message();
     return out;

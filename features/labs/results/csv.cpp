@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <array>
+#include <iomanip>
+#include <sstream>
 
 #include "libs/base/invisible_characters.hpp"
 #include "libs/base/printable.hpp"
@@ -47,9 +49,9 @@ bool would_be_converted(std::string_view cell) {
 }
 
 std::string quoted_cell(std::string_view cell, bool needs_apostrophe) {
-  std::string text = needs_apostrophe ? "\"'" : "\"";
-  for (const char c : printable_line(cell)) text.append(c == '"' ? 2 : 1, c);
-  return text + '"';
+  std::ostringstream text;
+  text << std::quoted((needs_apostrophe ? "'" : "") + printable_line(cell), '"', '"');
+  return text.str();
 }
 
 }  // namespace

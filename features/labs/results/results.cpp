@@ -9,12 +9,12 @@
 #include <nlohmann/json.hpp>
 
 #include "features/labs/lab.hpp"
+#include "features/labs/results/prose.hpp"
 #include "libs/api/codec/format_mark.hpp"
 #include "libs/api/codec/json_file.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
-#include "libs/base/utf8.hpp"
 #include "libs/base/version.hpp"
 
 namespace kubeloop::lab {
@@ -92,7 +92,8 @@ section { border: 1px solid #8884; border-radius: 8px; padding: 1rem; margin: 1r
 progress { width: 100%; height: 1.5rem; accent-color: var(--good) } ul { padding-left: 1.4rem; margin: .5rem 0 }
 .holds::marker { content: "✓  "; color: var(--good) } .fails::marker { content: "✗  "; color: var(--bad) }
 .pending::marker { content: "?  "; color: var(--quiet) } summary { cursor: pointer; margin-top: .5rem }
-pre { white-space: pre-wrap; font-size: .85rem } .prose { font: inherit } code { background: #8882; font-size: .85rem }
+pre { white-space: pre-wrap; font-size: .85rem } li p { margin: 0 } code { background: #8882; font-size: .85rem }
+details h3 { font-size: 1rem; margin: .75rem 0 0 } details > p { margin: .5rem 0 }
 )";
 
 std::string dump_safely(const nlohmann::json& value, int indent) {
@@ -124,35 +125,6 @@ std::string painted(std::string_view text, int color, bool has_color) {
   return has_color ? fmt::format("\x1b[{}m{}\x1b[0m", color, printable(text)) : printable(text);
 }
 
-std::string html_text(std::string_view text) {
-  std::string out;
-  for (char c : text) out += c == '<' ? "&lt;" : c == '&' ? "&amp;" : std::string(1, c);
-  return out;
-}
-
-// Shows the headings and the code spans of a lab's Markdown. Its lines and lists are readable as they are.
-std::string html_prose(const std::string& markdown) {
-  const std::string text = html_text(paragraph(markdown));
-  std::string html;
-  bool is_fenced = false;
-  for (const std::string_view line : split(text, '\n')) {
-    if (trim(line).starts_with("```")) {
-      is_fenced = !is_fenced;
-    } else if (is_fenced || line.starts_with("    ")) {
-      html += concatenated({"<code>", line, "</code>\n"});
-    } else if (line.starts_with("## ")) {
-      html += concatenated({"<b>", line.substr(3), "</b>\n"});
-    } else if (std::ranges::count(line, '`') % 2 == 0) {
-      for (int number = 0; const std::string_view part : split(line, '`'))
-        html += number++ % 2 == 0 ? std::string(part) : concatenated({"<code>", part, "</code>"});
-      html += '\n';
-    } else {
-      html += concatenated({line, "\n"});
-    }
-  }
-  return "<pre class=\"prose\">" + paragraph(html) + "</pre>";
-}
-
 std::string html_details(std::string_view heading, const std::string& html) {
   return fmt::format("<details open><summary>{}</summary>{}</details>\n", heading, html);
 }
@@ -162,7 +134,7 @@ std::string html_review(const TaskResult& task) {
   std::string html;
   if (!task.solution.empty())
     html += html_details("Solution", "<pre>" + html_text(paragraph(task.solution)) + "</pre>");
-  if (!task.debrief.empty()) html += html_details("Debrief", html_prose(task.debrief));
+  if (!task.debrief.empty()) html += html_details("Debrief", prose_html(task.debrief));
   if (task.docs.starts_with("https://") && !task.docs.contains('"'))
     html += fmt::format("<p>Documentation: <a href=\"{0}\" target=\"_blank\">{0}</a></p>\n", html_text(task.docs));
   return html;
@@ -363,7 +335,7 @@ std::string to_html(const Outcome& outcome) {
     const std::string time = time_of_task(task);
     page += fmt::format("<section><h2>{}</h2><small>{}{}{}</small>{}<ul>\n", html_text(task.title), html_text(task.id),
                         task.domain.empty() ? "" : ", " + html_text(task.domain), time.empty() ? "" : ", " + time,
-                        task.task.empty() ? "" : html_details("Task", html_prose(task.task)));
+                        task.task.empty() ? "" : html_details("Task", prose_html(task.task)));
     for (const auto& check : task.checks) {
       const char* state = check.holds ? "holds" : "fails";
       page += fmt::format("<li class=\"{}\">{}<small>{}</small></li>\n", check.is_pending ? "pending" : state,

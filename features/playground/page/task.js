@@ -1,12 +1,12 @@
 // What a lab and the task of an exam both show: the text, whose commands a click copies, and the questions.
 /** @import {Content} from '../../web/stage/page/view/elements.js' */
-/** @import {Question} from '../../web/stage/page/view/lab_details.js' */
+/** @import {Prose, Question} from '../../web/stage/page/view/lab_details.js' */
 /** @import {LabNews} from './types.js' */
 /** @import {Workbench} from './workbench.js' */
 import {inline, prose} from '../../web/stage/page/view/lab_details.js';
 import {choiceField, h, showMessage} from './parts.js';
 
-/** @param {string} text in Markdown */
+/** @param {Prose[]} text */
 export function copyableProse(text) {
   const root = h('div.p-prose', null, prose(text));
   for (const code of root.querySelectorAll('code, pre')) {
@@ -35,7 +35,7 @@ function questionField({number, ask, choices, answer}, isFinal) {
  */
 export function taskDetails(lab) {
   return [
-    copyableProse(lab.task ?? ''),
+    copyableProse(lab.task ?? []),
     ...(lab.questions ?? []).map((question) => questionField(question, lab.sawPlay === true)),
   ];
 }

@@ -4,9 +4,15 @@ import {counted} from '../model/words.js';
 import {button, h, section} from './elements.js';
 
 /**
+ * Markdown, as the elements that features/labs/results/prose.cpp makes of it.
+ * @typedef {string | {tag: string, start?: number, children: Prose[]}} Prose
+ */
+
+/**
  * @typedef {object} Question
  * @property {number} number
  * @property {string} ask
+ * @property {Prose[]} askProse
  * @property {string[]} choices
  * @property {string} answer
  */
@@ -23,19 +29,22 @@ import {button, h, section} from './elements.js';
 /**
  * @typedef {object} Lab
  * @property {string} [title]
- * @property {string} [task]
+ * @property {Prose[]} [task]
  * @property {number} [maxPoints]
  * @property {Question[]} [questions]
  * @property {LabCheck[]} [checks]
  * @property {number} [points]
  * @property {boolean} [solved]
- * @property {Record<'title' | 'text', string>[]} [hints] those that are taken
+ * @property {{title: string, text: Prose[]}[]} [hints] those that are taken
  * @property {number} [nextHintCost]
- * @property {string} [debrief]
+ * @property {Prose[]} [debrief]
  * @property {string} [problem]
  */
 
-/** @param {string} text */
+/**
+ * Marks the `code` and the **bold** words of one sentence.
+ * @param {string} text
+ */
 export function inline(text) {
   return text.split(/(`[^`]+`|\*\*[^*]+\*\*)/).map((piece, place) => {
     if (place % 2 === 0) return piece;
@@ -44,39 +53,23 @@ export function inline(text) {
 }
 
 /**
- * The little Markdown that labs use: headings, paragraphs, lists and code.
- * @param {string} text
+ * @param {Prose | Prose[]} nodes
+ * @returns {(HTMLElement | string)[]}
  */
-export function prose(text) {
-  return text.split(/^```.*$/m).flatMap((piece, place) => {
-    if (place % 2) return [h('pre.s-output', {tabindex: 0}, piece.replace(/^\n/, '').trimEnd())];
-    return piece
-      .replace(/^#+ .*$/gm, '\n$&\n')
-      .split(/\n\s*\n/)
-      .filter((block) => block.trim())
-      .map((block) => {
-        if (/^\n*#+ /.test(block)) return h('h3', null, block.replace(/^\n*#+ /, ''));
-        if (/^\n* {4}/.test(block))
-          return h('pre.s-output', {tabindex: 0}, block.replace(/^\n+/, '').replace(/^ {4}/gm, ''));
-        return h(
-          'div',
-          null,
-          block
-            .trim()
-            .split(/\n(?=[-*] |\d+\. )/)
-            .map((item) =>
-              h(/^([-*]|\d+\.) /.test(item) ? 'p.s-item' : 'p', null, inline(item.replace(/^[-*] /, '• '))),
-            ),
-        );
-      });
+export function prose(nodes) {
+  return [nodes].flat().map((node) => {
+    if (typeof node === 'string') return node;
+    const {tag, start, children} = node;
+    if (tag === 'pre') return h('pre.s-output', {tabindex: 0}, prose(children));
+    return h(tag + '.s-prose', {start}, prose(children));
   });
 }
 
 /** @param {Question} question */
-function questionDetails({number, ask, choices, answer}) {
+function questionDetails({number, askProse, choices, answer}) {
   return section(
     'Question ' + number,
-    prose(ask),
+    prose(askProse),
     choices.map((choice, place) =>
       h(
         'p.s-item',
@@ -119,7 +112,7 @@ export function labDetails(lab, replay, keeping) {
   return [
     h('h2', null, lab.title ?? 'The lab'),
     lab.problem && h('p.s-problem', null, lab.problem),
-    !lab.solved && prose(lab.task ?? ''),
+    !lab.solved && prose(lab.task ?? []),
     lab.questions?.map(questionDetails),
     lab.checks &&
       section(
