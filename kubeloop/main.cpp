@@ -159,6 +159,7 @@ int parse_and_run(int argc, char** argv) {
   if (argc > 1 && std::string_view(argv[1]) == kCompleteWord) {
     return print_candidates(std::vector<std::string>(argv + 2, argv + argc));
   }
+  note_confidential_arguments({argv + std::min(argc, 1), argv + argc});
   Commands commands;
   CommandLine line = define_commands(commands);
   const auto own = without_kubectl_command({argv + std::min(argc, 1), argv + argc}, commands.run.manifests.kubectl);
@@ -175,8 +176,8 @@ int parse_and_run(int argc, char** argv) {
   words.push_back(nullptr);
   if (const auto code = line.parse(count, words.data())) return *code;
   note_named_paths(program, arguments);
-  choose_output_rules(line, commands, arguments);
-  if (line.has_command("run")) hide_literals_of_secret({argv, argv + argc});
+  note_public_arguments(arguments);
+  choose_output_rules(line, arguments);
   for (const CommandRunner& run : commands.of_features) {
     if (const auto code = run(line, arguments)) return *code;
   }

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/standard_streams.hpp"
 
 namespace kubeloop::cli {
@@ -38,11 +37,9 @@ bool asks_for_data(const std::vector<std::string>& arguments) {
 
 }  // namespace
 
-void choose_output_rules(const CommandLine& line, const Commands& commands, const std::vector<std::string>& arguments) {
+void choose_output_rules(const CommandLine& line, const std::vector<std::string>& arguments) {
   const OutputRule rule = output_rule_of(line);
   if (rule.is_verbatim) print_verbatim_from_now_on();
-  if (line.has_command("lint")) hide_confidential_values(commands.lint.files);
-  if (line.has_command("check")) hide_confidential_values({commands.check.file});
   if (asks_for_data(arguments) || line.has_option("--schema")) return;
   if (!rule.is_data) fit_stdout_from_now_on();
   const bool is_live = line.has_option("--follow") || line.has_option("--ui");

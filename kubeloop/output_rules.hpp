@@ -5,7 +5,7 @@
 
 namespace kubeloop::cli {
 
-// `line` has parsed `arguments` into `commands`.
-void choose_output_rules(const CommandLine& line, const Commands& commands, const std::vector<std::string>& arguments);
+// `line` has parsed `arguments`.
+void choose_output_rules(const CommandLine& line, const std::vector<std::string>& arguments);
 
 }  // namespace kubeloop::cli

@@ -35,9 +35,9 @@ def page(title: str, introduction: str) -> str:
 
 def imported_fields() -> str:
     fields = source("features/scheduling/import/kept_fields.cpp").partition('R"(\n')[2].partition(')";')[0]
-    return page("Imported fields", "[`kubeloop import`](../guides/importing.md) keeps these kinds and fields, and "
-                "custom resources. A field without braces is kept whole. A name that begins with `$` stands for the "
-                "fields that are listed under that name.") + f"\n```\n{fields}```\n"
+    return page("Imported fields", "[`kubeloop import`](../guides/importing.md) keeps these kinds and fields. "
+                "A custom kind is named with its group. A field without braces is kept whole. A name that begins "
+                "with `$` stands for the fields that are listed under that name.") + f"\n```\n{fields}```\n"
 
 
 def lint_codes() -> str:

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "apiserver/storage/object_header.hpp"
-#include "clusters/flow/input_observer.hpp"
+#include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/spec/cluster_view.hpp"
 #include "clusters/spec/definitions.hpp"
 #include "libs/api/codec/json_text.hpp"
@@ -107,7 +107,7 @@ std::string SecretMask::mask_value(const std::string& field, const nlohmann::jso
 }
 
 void SecretMask::hide(const std::string& key, nlohmann::json& secret) {
-  if (input_observer != nullptr) input_observer->take_document(secret);
+  note_secret(secret);
   for (const char* part : {"data", "stringData"}) {
     auto found = secret.find(part);
     if (found == secret.end() || !found->is_object()) continue;

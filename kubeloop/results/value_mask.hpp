@@ -1,43 +1,39 @@
-// Replaces confidential values by "(hidden)" in finished output, whatever part of the program has quoted them.
-// It finds a value also where it is escaped, encoded in Base64, wrapped over lines, or cut off with "...".
-// Two kinds of values are left alone, because masking them would garble the output and thereby give them away:
-// short ones, and those that are part of a public text, such as the name of an object. Pure, and not thread-safe.
+// Replaces confidential values by "(hidden)" in finished output, whatever part of the program has quoted them. It finds
+// a value also where it is escaped, encoded, wrapped over lines, or cut off with "...". The cost is linear in the
+// values, the public texts and the output. Pure, and not thread-safe.
+//
+// One rule keeps paths, names and our own sentences whole: what consists of whole words of a public text stays. With
+// the public text "envs/staging/postgresql.yaml", the value "staging" is never hidden. The value "postgres" is hidden,
+// except within the word "postgresql".
 #pragma once
 #include <cstddef>
 #include <cstdint>
-#include <set>
+#include <deque>
+#include <map>
 #include <string>
 #include <string_view>
-#include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 namespace kubeloop::cli {
 
 inline constexpr std::string_view kHiddenValue = "(hidden)";
-inline constexpr std::size_t kShortestMaskedValue = 6;  // bytes, without white space
 
 // Where a format has room for users' text. Its keys, tags and scripts are never changed.
 enum class Syntax : std::uint8_t { kText, kJson, kMarkup };
 
 class ValueMask {
  public:
-  // A value of several lines is also hidden line by line.
+  // A value with fewer than kShortestMaskedValue bytes is ignored.
   void hide(std::string_view value);
-  // No value that is a part of `text` is hidden, whether it is added before or after.
+  // It counts for all values, whether they are added before or after.
   void declare_public(std::string_view text);
 
   [[nodiscard]] std::string apply(std::string_view output, Syntax syntax = Syntax::kText);
   [[nodiscard]] bool is_empty() const { return values_.empty(); }
 
  private:
-  // One way in which output may write a value.
-  struct Spelling {
-    std::string text;
-    const std::string* value;
-  };
-
-  void add_value(std::string_view value);
-  bool is_public(const std::string* value);
+  bool is_public(std::string_view text);
   std::size_t hidden_length(std::string_view text, std::size_t at);
   std::string in_text(std::string_view text);
   std::string in_json_string(std::string_view literal);
@@ -46,11 +42,12 @@ class ValueMask {
   std::string in_tag(std::string_view tag);
   std::string in_markup(std::string_view text);
 
-  std::set<std::string, std::less<>> values_;
-  std::unordered_map<std::uint64_t, std::vector<Spelling>> spellings_;  // by their first bytes
-  std::set<std::string, std::less<>> public_texts_;
-  std::string all_public_text_;
-  std::unordered_map<const std::string*, bool> is_public_;  // of the values that output has had
+  // In all of these, white space is a single space.
+  std::deque<std::string> values_;
+  std::map<std::string, const std::string*, std::less<>> spellings_;  // in pieces of a limited length, with their value
+  std::unordered_set<std::uint64_t> beginnings_;                      // the first bytes of the spellings
+  std::vector<std::string> unindexed_texts_;                          // public; indexed when output first has a value
+  std::unordered_set<std::uint64_t> public_phrases_;                  // hashes of up to three words and signs in a row
 };
 
 }  // namespace kubeloop::cli

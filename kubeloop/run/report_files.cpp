@@ -76,12 +76,6 @@ std::string report_of_failed_run(const WantedReport& wanted, const CommandFailur
   return run_report_table().of(reports)(wanted);
 }
 
-std::vector<std::string> input_paths(const RunCommand& command) {
-  std::vector<std::string> paths = command.files;
-  paths.insert(paths.end(), command.manifests.next.begin(), command.manifests.next.end());
-  return paths;
-}
-
 }  // namespace
 
 const ReportFormats& run_report_formats() {
@@ -92,14 +86,9 @@ std::expected<ReportFiles, int> ReportFiles::open(const RunCommand& command) {
   const std::string subject = printable_line(fmt::format("{}", fmt::join(command.files, " ")));
   auto reports = Reports::open(run_report_table(), command.reports, subject.empty() ? "kubeloop run" : subject);
   if (!reports) return std::unexpected(reports.error());
-  hide_confidential_values(input_paths(command), command.settings, command.manifests.values);
   ReportFiles files(std::move(*reports));
   const bool prints_json = command.output == "json";
   files.has_text_ = command.reports.empty() && !prints_json;
-  for (const auto& word : command.manifests.helm_options) {  // --set-string=a=b, or a=b as a word of its own
-    if (word.starts_with("--set")) hide_confidential_values({}, {word.substr(word.find('=') + 1)});
-    if (!word.starts_with('-') && word.contains('=')) hide_confidential_values({}, {word});
-  }
   for (const WantedReport& report : files.reports_.wanted()) {
     files.has_text_ = files.has_text_ || report.format.name == "text";
     if (!prints_json || !report.path.empty()) continue;

@@ -18,6 +18,7 @@
 
 #include "libs/base/files_read.hpp"
 #include "libs/base/node_mode.hpp"
+#include "libs/base/noted_texts.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop {
@@ -129,6 +130,7 @@ Result<std::string> read_node_file(const std::string& path, std::size_t max_byte
 
 Result<std::string> read_user_bytes(const std::string& path, const UserFileOptions& options) {
   if (node_mode()) return read_node_file(path, options.max_bytes);
+  note_public(path);
   using std::filesystem::file_type;
   std::error_code error;
   const file_type type = std::filesystem::status(path, error).type();

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "clusters/flow/input_observer.hpp"
+#include "clusters/flow/confidential_inputs.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/host_access.hpp"
@@ -78,7 +78,7 @@ LintFinding unreadable_finding(const std::string& path, const Status& error) {
 
 std::expected<api::YamlDocument, LintFinding> read_scenario_document(const std::string& path, std::string_view text) {
   api::YamlReading reading = api::read_documents(text, api::YamlDialect::kOwn);
-  observe_input(text, reading);
+  note_documents(text, reading);
   if (const auto* problem = reading.first_problem()) return std::unexpected(finding_of(path, *problem));
   if (reading.documents.empty()) {
     return std::unexpected(make_finding(path, "KL002", 1, 1, "the file is empty", ""));

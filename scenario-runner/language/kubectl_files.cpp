@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "clusters/flow/input_observer.hpp"
 #include "features/toolbox/kubectl/command_line.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
 #include "libs/base/text.hpp"
@@ -67,7 +66,6 @@ class KubectlFileReader {
     const std::string path = host_path(name);
     auto text = is_data ? read_user_bytes(path, {.pipes = Pipes::kRefuse}) : read_referenced_file(path);
     if (!text) return failure(text.error());
-    if (!is_data && input_observer != nullptr) observe_input(*text, api::read_manifest_text(*text));
     const std::size_t bytes = text->size();
     files[name.lexically_normal().string()] = std::move(*text);
     return count(name, bytes);

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <map>
 
-#include "clusters/flow/input_observer.hpp"
+#include "clusters/flow/confidential_inputs.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/helm_templates.hpp"
@@ -96,7 +96,7 @@ const ParsedManifests& parsed_once(const std::string& text, const std::string& n
     bytes = text.size();
   }
   ParsedManifests& parsed = known[{name, dialect}] = {text, api::read_manifest_text(text, dialect), {}};
-  observe_input(text, parsed.reading);
+  note_documents(text, parsed.reading);
   const HelmTemplates templates(text);
   for (auto& document : std::exchange(parsed.reading.documents, {})) {
     const auto start = document.positions.find("/kind");

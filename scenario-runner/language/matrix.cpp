@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "clusters/flow/confidential_inputs.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/language/fields.hpp"
 
@@ -166,6 +167,7 @@ std::vector<Combination> expand_matrix(Source& source, const Settings& settings)
     for (const auto& [name, value] : chosen) combination.parameters.emplace_back(name, parameter_text(value));
     Substitution(source, chosen).run(combination.document.value, "");
     if (source.has_error()) return {};
+    note_document(combination.document.value);
     combinations.push_back(std::move(combination));
   }
   return combinations;

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <set>
 
-#include "clusters/flow/input_observer.hpp"
+#include "clusters/flow/confidential_inputs.hpp"
 #include "libs/api/rollout_status.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
@@ -296,7 +296,7 @@ CheckFile read_check_file(Source& source) {
 Result<CheckFile> parse_check_file(const std::string& path, std::string_view text) {
   auto documents = api::parse_yaml(text, path);
   if (!documents) return std::unexpected(documents.error());
-  if (input_observer != nullptr && !documents->empty()) input_observer->take_document(documents->front().value);
+  if (!documents->empty()) note_document(documents->front().value);
   if (documents->size() != 1)
     return failure(400, "BadRequest",
                    path + ": expected one Scenario or Checks document; to check manifests, use `kubeloop run`");

@@ -12,6 +12,7 @@
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"
 #include "libs/os/shell/quoting.hpp"
+#include "scenario-runner/language/confidential_files.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/kubectl_step.hpp"
 #include "scenario-runner/language/parse.hpp"
@@ -164,6 +165,7 @@ Step parse_kubectl(Source& source, const json& value, const std::string& pointer
   } else {
     source.fail("KL401", at, files.error().message());
   }
+  note_kubectl_files(kubectl.command, kubectl.files, kubectl.stdin_text);
   Step step{.text = kubectl.shown};
   step.action = std::move(kubectl);
   return step;

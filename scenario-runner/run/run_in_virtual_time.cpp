@@ -4,12 +4,14 @@
 
 #include <algorithm>
 
+#include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/observe/observer.hpp"
 #include "clusters/sim_loop.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/program_launch.hpp"
 #include "clusters/spec/start_state.hpp"
 #include "libs/base/invariant.hpp"
+#include "libs/base/noted_texts.hpp"
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/heartbeat_plan.hpp"
 #include "scenario-runner/run/pausable_run.hpp"
@@ -28,6 +30,13 @@ constexpr Duration kStopTime = std::chrono::minutes(10);
 struct Recording final : Observer {
   void committed(const apiserver::Change& change, Instant) override { objects.take_change(change); }
   ObjectRecord objects;
+};
+
+// Without a Recording, which does so too, notes the Secrets that are created during the run.
+struct StoredSecrets final : Observer {
+  void committed(const apiserver::Change& change, Instant /*at*/) override {
+    if (change.object && change.key.starts_with("/registry/secrets/")) note_secret(change.object->copy_document());
+  }
 };
 
 // Whether somebody looks at the run, in a story or in the web UI.
@@ -175,6 +184,7 @@ struct PausableRun::Running {
     // The checkers judge a history from its beginning, and a real cluster may well break their rules.
     if (options.has_checkers && scenario.state.path.empty()) observers.add(checkers);
     if (options.detail != Detail::kSteps) observers.add(recording);
+    if (options.detail == Detail::kSteps && is_noting_texts()) observers.add(secrets);
     for (Observer* observer : std::initializer_list<Observer*>{options.observer, options.commit_observer, &timeline}) {
       if (observer != nullptr) observers.add(*observer);
     }
@@ -237,6 +247,7 @@ struct PausableRun::Running {
   Env env;
   Checkers checkers;
   Recording recording;
+  StoredSecrets secrets;
   SizeGuard size{kMaxRunPods, kMaxRunObjects};
   Observers observers;
   std::unique_ptr<VirtualCluster> cluster;

@@ -7,12 +7,37 @@
 #include <algorithm>
 #include <vector>
 
+#include "libs/base/crypto/encoding.hpp"
+#include "libs/base/noted_texts.hpp"
+#include "libs/base/text.hpp"
 #include "scenario-runner/sweep/worker.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
 constexpr int kQuitPollMs = 200;
+
+// The parent prints what a worker has found, so it must know what the worker has read. The line begins with each text
+// that the job has noted: a sign, Base64 and a comma. A space ends them.
+std::string answer_with_noted_texts(const WorkerJobs& jobs, std::size_t job) {
+  const std::size_t known = noted_text_count();
+  const std::string answer = jobs.work(job);
+  std::string line;
+  for (const NotedText& noted : noted_texts_from(known))
+    line += concatenated({noted.is_confidential ? "!" : "=", crypto::base64_encode(noted.text), ","});
+  return concatenated({line, " ", answer});
+}
+
+// Notes the texts in this process, and returns the answer.
+std::string take_noted_texts(std::string_view line) {
+  const std::size_t end = line.find(' ');
+  for (const auto entry : split(line.substr(0, end), ',')) {
+    if (entry.empty()) continue;
+    const std::string text = crypto::base64_decode(entry.substr(1)).value();
+    entry.starts_with('!') ? note_confidential(text) : note_public(text);
+  }
+  return std::string(line.substr(end + 1));
+}
 
 class WorkerPool {
  public:
@@ -44,7 +69,8 @@ class WorkerPool {
   }
 
   bool start_worker() {
-    auto worker = Worker::start([this](const std::string& line) { return jobs_.work(std::stoull(line)); });
+    auto worker =
+        Worker::start([this](const std::string& line) { return answer_with_noted_texts(jobs_, std::stoull(line)); });
     if (!worker) return false;
     Busy busy{std::move(*worker), 0, {}};
     if (!give_job(busy)) return false;
@@ -77,7 +103,7 @@ class WorkerPool {
     }
     if (!busy.unread.ends_with('\n')) return true;
     busy.unread.pop_back();
-    jobs_.on_result(busy.job, std::exchange(busy.unread, {}));
+    jobs_.on_result(busy.job, take_noted_texts(std::exchange(busy.unread, {})));
     return !jobs_.forks_each && has_job() && give_job(busy);
   }
 

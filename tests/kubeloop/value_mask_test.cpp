@@ -21,18 +21,41 @@ TEST_CASE("a value is hidden also where it is quoted, encoded, wrapped or cut") 
   CHECK(with_hidden("red oak tree", "a red\n     oak tree, a redoak tree") == "a (hidden), a redoak tree");
   CHECK(with_hidden("red oak tree", "+a: red oak\n+  tree") == "+a: (hidden)");
   CHECK(with_hidden("Walnut-and-more", "Walnut-a... Walnut-and ... Wal...") == "(hidden)... (hidden) ... Wal...");
-  CHECK(with_hidden("first line\nsecond line\n", "+ second line") == "+ (hidden)");
+  CHECK(with_hidden("a b/c&d=e", "a%20b%2Fc%26d%3De a+b%2Fc%26d%3De") == "(hidden) (hidden)");
+  CHECK(with_hidden("Walnut42", "bWU6V2FsbnV0NDI= eDpXYWxudXQ0Mg==") == "bWU6(hidden)= eDp(hidden)g==");
 }
 
 TEST_CASE("short values, public names and parts of timestamps stay") {
   CHECK(with_hidden("true", "true") == "true");
   CHECK(with_hidden("000000", "00:00.000000Z, PIN 000000") == "00:00.000000Z, PIN (hidden)");
+}
+
+TEST_CASE("whole words of a public text stay, and the same value elsewhere is hidden") {
   ValueMask mask;
-  mask.hide("postgres");
-  mask.hide("postgres-Walnut");
-  CHECK(mask.apply("postgres") == "(hidden)");
-  mask.declare_public("bitnami/postgresql:16");
-  CHECK(mask.apply("postgres ... postgres-Walnut") == "postgres ... (hidden)");
+  for (const char* value : {"postgres", "staging", "staging/postgresql", "staging-Walnut", "postgresql!"})
+    mask.hide(value);
+  CHECK(mask.apply("staging") == "(hidden)");
+  mask.declare_public("envs/staging/postgresql.yaml");
+  for (const char* text : {"envs/staging/postgresql.yaml:3", "in staging", "my%20postgresql", "pod postgresql-0"})
+    CHECK(mask.apply(text) == text);
+  CHECK(mask.apply("postgres, postgresX, staging-Walnut, postgresql!") == "(hidden), (hidden)X, (hidden), (hidden)");
+}
+
+TEST_CASE("long values, and many with the same beginning, are hidden wherever they are cut") {
+  std::string key;
+  for (int number = 0; number < 300; ++number) key += std::to_string(number) + "x";
+  ValueMask mask;
+  mask.hide(key);
+  CHECK(mask.apply("<" + key + ">") == "<(hidden)>");
+  for (std::size_t cut = 6; cut < key.size(); cut += 7) CHECK(mask.apply(key.substr(0, cut) + "...") == "(hidden)...");
+  std::string output;
+  std::string expected;
+  for (int number = 0; number < 5000; ++number) {
+    mask.hide("password" + std::to_string(number));
+    output += "password" + std::to_string(number) + " ";
+    expected += "(hidden) ";
+  }
+  CHECK(mask.apply(output) == expected);
 }
 
 TEST_CASE("masking changes no key, number, tag or script") {

@@ -12,6 +12,7 @@
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/options.hpp"
 #include "kubeloop/version_option.hpp"
+#include "libs/base/noted_texts.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::cli {
@@ -211,6 +212,7 @@ void define_lab_commands(CommandLine& line, LabCommand& command) {
 }
 
 int run_lab_command(const CommandLine& line, const LabCommand& command) {
+  set_noting_texts(false);  // a task may tell the learner a password
   const auto* row = std::ranges::find_if(
       kLabVerbs, [&](const VerbRow& one) { return line.has_command(std::string(one.command) + " " + one.name); });
   const bool has_color = isatty(STDOUT_FILENO) && !std::getenv("NO_COLOR");

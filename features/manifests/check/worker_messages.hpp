@@ -81,8 +81,7 @@ struct WorkerSettings {
   std::function<void(const std::string& what, std::size_t done, std::size_t all)> on_progress;  // may be null
 };
 
-// Each job gets a new process. What it reads is shown to this process's input_observer too, so that the values of its
-// Secrets are masked. `on_result` is called in any order, with an error if the process has died.
+// Each job gets a new process. `on_result` is called in any order, with an error if the process has died.
 Result<void> run_message_jobs(const WorkerSettings& settings, const std::string& what, std::size_t count,
                               const std::function<void(std::size_t, WorkerMessage&)>& work,
                               const std::function<void(std::size_t, Result<WorkerMessage>)>& on_result);

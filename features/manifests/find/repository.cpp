@@ -11,9 +11,11 @@
 #include <iterator>
 #include <utility>
 
+#include "clusters/flow/confidential_inputs.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
 #include "libs/api/schema/custom_groups.hpp"
+#include "libs/base/noted_texts.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/scenario_folders.hpp"
@@ -127,6 +129,7 @@ bool walk_entries(const std::string& directory, std::size_t& budget, const Entry
 
 void index_objects(Repository& repository, const std::string& path, std::vector<api::YamlDocument> documents) {
   for (api::YamlDocument& document : documents) {
+    note_document(document.value);
     const std::string kind = api::text_at(document.value, "kind");
     const std::string key = kind + "/" + api::text_at(api::member_of(document.value, "metadata"), "name");
     const bool is_source = api::text_at(document.value, "apiVersion").starts_with("source.toolkit.fluxcd.io/");
@@ -149,6 +152,7 @@ bool is_copy_from_a_cluster(const json& document) {
 
 // Returns whether to look below it.
 bool add_named_entry(Repository& repository, const std::string& path, bool is_directory) {
+  note_public(path);
   std::error_code ignored;
   if (repository.is_excluded(path)) {
     if (is_directory || has_manifest_extension(path)) repository.skipped.push_back({path, "it is excluded"});

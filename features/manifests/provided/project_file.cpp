@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "clusters/flow/input_observer.hpp"
+#include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/spec/cluster_view.hpp"
 #include "features/manifests/provided/stand_ins.hpp"
 #include "libs/api/codec/json_member.hpp"
@@ -64,7 +64,7 @@ Result<ProjectFile> load_project_file(const std::string& path, bool allows_host_
   if (documents->empty()) return project;
   if (documents->size() > 1) return failure(400, "BadRequest", project.path + ": must be a single YAML document");
   const json& value = documents->front().value;
-  if (input_observer != nullptr) input_observer->take_document(value);
+  note_document(value);
   Source source(project.path, documents->front());
   Fields fields(source, value, "", "a project file");
   if (fields.integer("format").value_or(1) != 1)

@@ -10,11 +10,12 @@
 #include <memory>
 #include <utility>
 
-#include "clusters/flow/input_observer.hpp"
+#include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/spec/cluster_view.hpp"
 #include "features/manifests/render/memory_files.hpp"
 #include "features/manifests/render/unknown_values.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/base/noted_texts.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {
@@ -110,8 +111,7 @@ class SourceRendering {
     std::vector<std::string> files;
     std::ranges::transform(source_.values_files, std::back_inserter(files), shown_path);
     for (const json& values : source_.values) {
-      // Values are masked in the output, like those of a Secret.
-      if (input_observer != nullptr) input_observer->take_document({{"kind", "Secret"}, {"stringData", values}});
+      note_values(values);
       const auto file = files_.add(api::to_yaml(values));
       if (!file) return failure(file.error());
       files.push_back(*file);
@@ -163,6 +163,7 @@ class SourceRendering {
 
 Result<RenderedApplication> render_application(const Application& application, const CheckRequest& request,
                                                const ChartTarget& target, const ManifestWarning& warn) {
+  note_public(kMadeUpValue);
   RenderedApplication rendered;
   CheckRequest repeatable = request;
   repeatable.run_program = [&request](const ProgramCall& call) {
@@ -185,6 +186,7 @@ Result<RenderedApplication> render_application(const Application& application, c
 }
 
 void fill_in_values(const std::optional<std::map<std::string, std::string>>& variables, RenderedApplication& rendered) {
+  if (variables) note_values(*variables);
   for (auto& manifest : rendered.manifests) {
     json object = manifest->document.value;
     if (variables) substitute_variables(object, *variables, rendered.unknown_variables);
@@ -192,7 +194,7 @@ void fill_in_values(const std::optional<std::map<std::string, std::string>>& var
       rendered.made_up[api::text_at(object, "kind") + " " + text_at(object, {"metadata", "name"})] =
           std::move(pointers);
     if (object == manifest->document.value) continue;
-    if (input_observer != nullptr) input_observer->take_document(object);
+    note_document(object);
     auto changed = std::make_shared<Manifest>(*manifest);
     changed->document.value = std::move(object);
     manifest = std::move(changed);

@@ -6,12 +6,14 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/launcher/process.hpp"
 #include "features/manifests/render/helm_release.hpp"
 #include "features/manifests/render/memory_files.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/text.hpp"
+#include "scenario-runner/language/confidential_files.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -41,6 +43,16 @@ std::vector<std::string> values_files(const CheckRequest& request) {
     }
   }
   return names;
+}
+
+// All that Helm gets as values, and may quote in an error.
+void note_values_of_chart(const std::string& path, const CheckRequest& request) {
+  note_chart(path);
+  for (const auto& name : values_files(request)) {
+    const std::string file(trim(name, "\""));
+    note_values_file((is_piped(file) ? piped_text(file) : read_user_file(file)).value_or(""));
+  }
+  note_helm_options(request.manifests.helm_options);
 }
 
 std::vector<std::string> helm_command(const std::string& path, const CheckRequest& request, const ChartTarget& target,
@@ -158,6 +170,8 @@ Result<Manifests> render_manifests(const Package& package, const CheckRequest& r
                                    const ManifestWarning& warn) {
   const std::string& path = package.path;
   std::string kustomization = package.kind == PathKind::kChart ? "" : package.marker;
+  kustomization.empty() ? note_values_of_chart(path, request)
+                        : note_kustomization(fs::absolute(kustomization).parent_path());
   const auto text =
       kustomization.empty()
           ? rendered_chart(path, request, target)

@@ -6,9 +6,12 @@
 #include <algorithm>
 
 #include "clusters/launcher/user_kubeconfig.hpp"
+#include "features/scheduling/import/custom_content.hpp"
 #include "features/scheduling/import/refused_objects.hpp"
 #include "features/scheduling/import/watch_history.hpp"
 #include "kubeloop/long_work.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/base/noted_texts.hpp"
 #include "libs/base/printable.hpp"
 
 namespace kubeloop::cli {
@@ -38,6 +41,18 @@ Result<void> check_dumped_objects(simulator::Dump& dump, Terminal& terminal) {
   return checked;
 }
 
+// A value of --apply or --set must not hide them.
+void note_names_of_dump(const simulator::Dump& dump) {
+  for (const nlohmann::json& object : dump.objects) {
+    const nlohmann::json& metadata = api::member_of(object, "metadata");
+    note_public(api::text_at(metadata, "name"));
+    if (api::text_at(object, "kind") != "Node") continue;
+    for (const nlohmann::json& label : api::member_of(metadata, "labels")) {  // zones and pools
+      if (label.is_string()) note_public(label.get_ref<const std::string&>());
+    }
+  }
+}
+
 }  // namespace
 
 int refuse_missing_dump(const char* command, Terminal& terminal) {
@@ -57,12 +72,15 @@ Result<void> read_dumps(DumpSource source, bool follows_watch, std::optional<Kub
   constexpr std::size_t kMegabyte = 1'000'000;
   simulator::WatchHistory history;
   if (source.listed) dump = std::move(*source.listed);
+  dump.is_imported = !source.listed;
   for (auto& path : source.paths) {
     if (std::error_code ignored; std::filesystem::exists(path + "/state.json", ignored)) path += "/state.json";
     begin_dump_phase(dump, terminal, "Reading " + path, kMegabyte, "MB");
     history.begin_watch();
     dump.history = follows_watch ? &history : nullptr;
+    dump.header.format = 0;
     auto read = simulator::read_dump(path, dump);
+    dump.is_imported = dump.is_imported && dump.header.format > 0;
     dump.history = nullptr;
     if (Interruption::is_requested()) return failure(interrupted_after(dump.objects.size()));
     if (!read) return read;
@@ -79,11 +97,20 @@ Result<void> read_dumps(DumpSource source, bool follows_watch, std::optional<Kub
   dump.header.release = release.value_or(dump.header.release);
   begin_dump_phase(dump, terminal, "Checking", 1, "objects");
   if (auto settled = simulator::settle_dump(dump); !settled) return settled;
+  note_names_of_dump(dump);
   if (auto checked = check_dumped_objects(dump, terminal); !checked) return checked;
   // An imported state names its gaps already.
   for (auto& gap : simulator::find_gaps(dump)) {
     if (std::ranges::count(dump.header.gaps, gap) == 0) dump.header.gaps.push_back(std::move(gap));
   }
+  return {};
+}
+
+Result<void> keep_listed_content(simulator::Dump& dump, const std::vector<std::string>& whole_kinds,
+                                 Terminal& terminal) {
+  const auto dropped = simulator::drop_unlisted_content(dump, whole_kinds);
+  if (!dropped) return failure(dropped.error());
+  for (const std::string& warning : dropped->warnings()) terminal.line(warning);
   return {};
 }
 

@@ -19,6 +19,9 @@ Result<void> fetch_context(DumpSource& source, Terminal& terminal,
 // alive, and `terminal` must outlive the dump.
 Result<void> read_dumps(DumpSource source, bool follows_watch, std::optional<KubernetesRelease> release,
                         simulator::Dump& dump, Terminal& terminal);
+// For a dump that will be written: drop_unlisted_content(), with its warnings. It cannot fail without `whole_kinds`.
+Result<void> keep_listed_content(simulator::Dump& dump, const std::vector<std::string>& whole_kinds,
+                                 Terminal& terminal);
 
 // Returns the exit code.
 int refuse_missing_dump(const char* command, Terminal& terminal);

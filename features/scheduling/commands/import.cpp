@@ -102,6 +102,10 @@ int run_import(const ImportCommand& command) {
   Terminal terminal;
   DumpSource source = command.source;
   if (!source.is_given()) return refuse_missing_dump("import", terminal);
+  if (command.redacts && !command.kept_kinds.empty()) {
+    terminal.error("--redact keeps no content of custom resources, so it cannot be used with --keep-kind");
+    return static_cast<int>(Verdict::kUsage);
+  }
   if (auto checked = check_result_directory(command.folder); !checked) return terminal.fail(checked.error());
   if (auto fetched = fetch_context(source, terminal, command.kept_annotations); !fetched)
     return terminal.fail(fetched.error());
@@ -112,7 +116,11 @@ int run_import(const ImportCommand& command) {
   dump.header.kept_annotations.insert(command.kept_annotations.begin(), command.kept_annotations.end());
   const auto read = read_dumps(std::move(source), command.follows_watch, command.release, dump, terminal);
   if (!read) return terminal.fail(read.error());
-  if (command.redacts) redact(dump, *configurations);
+  if (command.redacts) {
+    redact(dump, *configurations);
+  } else if (auto kept = keep_listed_content(dump, command.kept_kinds, terminal); !kept) {
+    return terminal.fail(kept.error());
+  }
   // The codes sort differently.
   if (auto settled = command.redacts ? settle_dump(dump) : Result<void>(); !settled)
     return terminal.fail(settled.error());

@@ -12,7 +12,6 @@
 #include "features/scheduling/replay/direct_replay.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/long_work.hpp"
-#include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "scenario-runner/language/job_trace.hpp"
 
@@ -63,6 +62,7 @@ class PassingImport {
     const Interruption interruption;
     Dump dump;
     if (auto read = read_dumps(std::move(command.source), false, {}, dump, terminal); !read) return read;
+    if (!dump.is_imported) keep_listed_content(dump, {}, terminal).value();
     terminal.done();
     auto made = make_temporary_directory();
     if (!made) return failure(made.error());
@@ -253,6 +253,7 @@ Result<void> shrink(SchedCommand command, std::array<Side, 2> sides, SelectedRun
   command.runs = 1;
   Dump dump;
   if (auto read = read_dump(run.scenario.state.path, dump); !read) return read;
+  if (dump.header.format == 0) keep_listed_content(dump, {}, terminal).value();
   dump.header.gaps.clear();
   const auto served = served_names(setup_of_side(sides[0], run.scenario).value()).value();
   for (auto& object : dump.objects) {  // or a pod would go with the node that it had
@@ -417,7 +418,6 @@ int run_sched_diff(SchedCommand command) {
   auto reports = Reports::open(sched_diff_report_table(), command.reports, "kubeloop sched diff");
   if (!reports) return reports.error();
   reports->print_too(command.format);
-  hide_confidential_values(command.selection.files, command.selection.settings);
   return reports->finish(compare_sides(command, *reports));
 }
 

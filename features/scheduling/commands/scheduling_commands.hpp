@@ -10,7 +10,7 @@ struct ImportCommand {
   DumpSource source;
   std::string folder = "imported";
   bool redacts = false, follows_watch = false;
-  std::vector<std::string> configs, kept_annotations;
+  std::vector<std::string> configs, kept_annotations, kept_kinds;
   std::optional<KubernetesRelease> release;  // absent: that of the dump
   std::string output = "text";
 };

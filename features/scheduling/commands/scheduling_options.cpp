@@ -61,6 +61,9 @@ void define_import(CommandLine& line, ImportCommand& import) {
   command.add("--keep-annotation", import.kept_annotations, "also import this annotation, for a plugin that reads it")
       .named("KEY")
       .repeatable();
+  command.add("--keep-kind", import.kept_kinds, "import these custom resources whole, with any passwords in them")
+      .named("KIND")
+      .repeatable();
   command.add("--watch-events", import.follows_watch,
               "also read `kubectl get -w --output-watch-events -o json`, to replay pod creations and deletions");
 }

@@ -16,7 +16,6 @@
 #include "features/web/commands/ui.hpp"
 #include "features/web/report/html.hpp"
 #include "kubeloop/long_work.hpp"
-#include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/reports.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "kubeloop/results/standard_streams.hpp"
@@ -282,7 +281,6 @@ int run_what_if(WhatIfCommand command) {
   auto reports = Reports::open(what_if_report_table(), command.reports, "kubeloop whatif");
   if (!reports) return reports.error();
   if (!reports_text_on_stdout(command)) reports->print_too(command.output);
-  hide_confidential_values(command.manifests);
   return reports->finish(simulate_change(command, *reports));
 }
 

@@ -64,6 +64,7 @@ struct Dump {
   std::vector<nlohmann::json> objects;          // their fields have the types that the schema wants
   std::map<std::string, std::size_t> left_out;  // how many, by kind or reason
   NewerFindings newer;
+  bool is_imported = false;  // all of it comes from files that `kubeloop import` has written
   // Called before each object with the bytes of the text that are read, and by make_start_state() with the number of
   // objects that are checked. When it returns false, they fail. May be null.
   std::function<bool(std::size_t done, std::size_t all)> goes_on;

@@ -1,6 +1,6 @@
 // Lists what is imported: what the scheduler reads, and what controllers need to replace a pod. Whatever is not listed
-// is dropped, so that Secrets, variables, commands and foreign annotations cannot get through. Of a custom object, only
-// the metadata is filtered.
+// is dropped, so that Secrets, variables, commands and foreign annotations cannot get through. Custom kinds are named
+// with their group.
 #include "features/scheduling/import/kept_fields.hpp"
 
 #include <sstream>
@@ -88,6 +88,56 @@ ResourceClaim { $object spec { $devices } status {
 MutatingWebhookConfiguration { $object $webhooks }
 ValidatingWebhookConfiguration { $object $webhooks }
 CustomResourceDefinition { $object spec { group names scope versions conversion { strategy } } }
+
+$conditions { conditions { type status reason lastTransitionTime observedGeneration transitionID } }
+$template { template { metadata { labels } spec { $pod } } }
+$gang { $object spec { minMember minResources scheduleTimeoutSeconds } status {
+  phase occupiedBy scheduled running succeeded failed scheduleStartTime } }
+$quota { $object spec { min max } status { used } }
+
+NodePool.karpenter.sh { $object spec { limits weight replicas disruption template {
+  metadata { labels }
+  spec { requirements taints startupTaints nodeClassRef expireAfter terminationGracePeriod } } } }
+PodGroup.scheduling.x-k8s.io { $gang }
+PodGroup.scheduling.sigs.k8s.io { $gang }
+ElasticQuota.scheduling.x-k8s.io { $quota }
+ElasticQuota.scheduling.sigs.k8s.io { $quota }
+NodeResourceTopology.topology.node.k8s.io { $object topologyPolicies attributes zones }
+AppGroup.appgroup.diktyo.x-k8s.io { $object spec { numMembers topologySortingAlgorithm workloads } status {
+  runningWorkloads topologyOrder } }
+NetworkTopology.networktopology.diktyo.x-k8s.io { $object spec { configmapName weights } }
+Queue.scheduling.volcano.sh { $object spec {
+  weight capability deserved guarantee reclaimable priority parent affinity type dequeueStrategy extendClusters }
+  status { state unknown pending running inqueue completed reservation allocated } }
+PodGroup.scheduling.volcano.sh { $object spec {
+  minMember minTaskMember minResources queue priorityClassName networkTopology subGroupPolicy } status {
+  phase running succeeded failed $conditions } }
+Job.batch.volcano.sh { $object spec {
+  schedulerName queue priorityClassName minAvailable minSuccess networkTopology
+  tasks { name replicas minAvailable topologyPolicy partitionPolicy $template } } status { state { phase } } }
+HyperNode.topology.volcano.sh { $object spec { tier tierName members } }
+Numatopology.nodeinfo.volcano.sh { $object spec { policies resReserved numares cpuDetail } }
+ClusterQueue.kueue.x-k8s.io { $object spec {
+  resourceGroups cohort cohortName queueingStrategy namespaceSelector flavorFungibility preemption admissionChecks
+  admissionChecksStrategy admissionScope stopPolicy fairSharing } status {
+  flavorsReservation flavorsUsage pendingWorkloads reservingWorkloads admittedWorkloads fairSharing $conditions } }
+LocalQueue.kueue.x-k8s.io { $object spec { clusterQueue stopPolicy fairSharing } status {
+  flavorsReservation flavorUsage flavorsUsage pendingWorkloads reservingWorkloads admittedWorkloads fairSharing
+  $conditions } }
+Cohort.kueue.x-k8s.io { $object spec { parent parentName resourceGroups fairSharing } }
+ResourceFlavor.kueue.x-k8s.io { $object spec { nodeLabels nodeTaints tolerations topologyName } }
+Topology.kueue.x-k8s.io { $object spec { levels } }
+WorkloadPriorityClass.kueue.x-k8s.io { $object value }
+AdmissionCheck.kueue.x-k8s.io { $object spec {
+  controllerName retryDelayMinutes parameters { apiGroup kind name } } status { $conditions } }
+Workload.kueue.x-k8s.io { $object spec {
+  queueName priority priorityClassName priorityClassSource priorityClassRef active maximumExecutionTimeSeconds
+  podSets { name count minCount topologyRequest $template } } status {
+  admission reclaimablePods requeueState resourceRequests admissionChecks { name state lastTransitionTime }
+  $conditions } }
+Queue.scheduling.run.ai { $object spec { parentQueue priority resources preemptMinRuntime reclaimMinRuntime } }
+PodGroup.scheduling.run.ai { $object spec {
+  minMember queue priorityClassName preemptibility subGroups topologyConstraint markUnschedulable schedulingBackoff } }
 )";
 
 void read_kept_fields(std::istream& words, const KeptFields& table, KeptFields& fields) {

@@ -6,6 +6,7 @@
 #include <boost/interprocess/streams/bufferstream.hpp>
 
 #include "apiserver/kinds/strategies/strategy.hpp"
+#include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/spec/object_reference.hpp"
 #include "features/scheduling/import/dump_text.hpp"
 #include "features/scheduling/import/immutable_fields.hpp"
@@ -216,6 +217,7 @@ class DumpReader {
     });
     const api::YamlProblem* problem = yaml.first_problem();
     if (!problem) return yaml.documents.empty() ? json() : std::move(yaml.documents.front().value);
+    note_documents(text, yaml);
     BrokenDump error =
         broken("invalid YAML: " + problem->message + (problem->advice.empty() ? "" : "; " + problem->advice));
     error.line += problem->position.line - 1;

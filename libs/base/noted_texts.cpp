@@ -1,0 +1,64 @@
+// Keeps the texts in the order in which they were noted, so that a reader can ask for the new ones.
+#include "libs/base/noted_texts.hpp"
+
+#include <atomic>
+#include <deque>
+#include <mutex>
+#include <unordered_set>
+
+namespace kubeloop {
+namespace {
+
+struct NotedTexts {
+  std::atomic<bool> is_on = false;
+  std::mutex mutex;
+  std::deque<NotedText> all;
+  std::unordered_set<std::string_view> values;  // both point into `all`
+  std::unordered_set<std::string_view> names;
+
+  void add(bool is_confidential, std::string_view text) {
+    if (!is_on || text.size() < kShortestMaskedValue) return;
+    const std::scoped_lock lock(mutex);
+    auto& known = is_confidential ? values : names;
+    if (known.contains(text)) return;
+    all.push_back({is_confidential, std::string(text)});
+    known.insert(all.back().text);
+  }
+};
+
+// Never destroyed, because output is masked until the process has ended.
+NotedTexts& noted_texts() {
+  static auto* const texts = new NotedTexts();
+  return *texts;
+}
+
+}  // namespace
+
+void set_noting_texts(bool is_on) {
+  noted_texts().is_on = is_on;
+}
+
+bool is_noting_texts() {
+  return noted_texts().is_on;
+}
+
+void note_confidential(std::string_view value) {
+  noted_texts().add(true, value);
+}
+
+void note_public(std::string_view name) {
+  noted_texts().add(false, name);
+}
+
+std::size_t noted_text_count() {
+  const std::scoped_lock lock(noted_texts().mutex);
+  return noted_texts().all.size();
+}
+
+std::vector<NotedText> noted_texts_from(std::size_t first) {
+  NotedTexts& texts = noted_texts();
+  const std::scoped_lock lock(texts.mutex);
+  return {texts.all.begin() + static_cast<std::ptrdiff_t>(first), texts.all.end()};
+}
+
+}  // namespace kubeloop
