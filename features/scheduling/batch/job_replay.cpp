@@ -251,8 +251,10 @@ class JobReplay {
     run_.decided_by = placer_ ? DecidedBy::kKubeloop : DecidedBy::kSilentProgram;
     if (scenario_.release || release_of(scenario_) != KubernetesRelease()) run_.release = release_of(scenario_);
     auto& untested = run_.untested;
-    if (!placer_ || !scenario_.programs.empty())
+    if (!placer_ || !scenario_.programs.empty()) {
       untested.emplace_back("the programs' own timers (timeouts, back-off, aging), because the clock jumps");
+      untested.emplace_back("the programs' own lastTransitionTime in status.conditions: it becomes the simulated time");
+    }
     if (!scenario_.programs.empty()) untested.emplace_back("the programs' RBAC rules: they may do everything");
     if (has_skipped_calls_) untested.emplace_back("webhooks and APIServices: they were not applied");
     if (std::ranges::any_of(scenario_.node_pools, [](const NodePool& pool) { return pool.scaling.has_value(); }))

@@ -13,8 +13,8 @@
 #include "apiserver/hub/hub.hpp"
 #include "apiserver/storage/memory_store.hpp"
 #include "features/scheduling/schedulers/absent_resources.hpp"
+#include "features/scheduling/schedulers/transition_times.hpp"
 #include "libs/api/kubeconfig.hpp"
-#include "libs/api/time.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/real_clock.hpp"
 #include "libs/base/task_group.hpp"
@@ -40,17 +40,6 @@ class MirrorClock final : public Clock {
  private:
   RealClock real_;
 };
-
-// Kueue evicts the workload that it admitted last. By its own clock, which two share a second would be a matter of
-// chance. Times of the replay are in a later century, and stay.
-void replace_real_times(std::string& body, const std::string& now) {
-  constexpr std::string_view kMember = R"("lastTransitionTime":)";
-  for (auto at = body.find(kMember); at != std::string::npos; at = body.find(kMember, at + 1)) {
-    const auto start = body.find_first_not_of(' ', at + kMember.size());
-    if (start == std::string::npos || body.compare(start, 3, R"("20)") != 0) continue;
-    if (body.find('"', start + 1) == start + 1 + now.size()) body.replace(start + 1, now.size(), now);
-  }
-}
 
 http::Peer mirror_peer() {
   http::Peer peer;
@@ -128,7 +117,7 @@ struct MirrorServer::State {
     }
     if (clock.date && request.method == "POST" && path.ends_with("/events"))
       co_return http::Response(201, std::string(request.headers.get("Content-Type")), std::move(request.body));
-    if (clock.date) replace_real_times(request.body, api::format_time(*clock.date));
+    if (clock.date) request.body = with_simulated_transition_times(std::move(request.body), *clock.date);
     const bool is_held = std::ranges::any_of(held_paths, [&path](const auto& part) { return path.contains(part); });
     if (is_held && request.method != "GET") {
       const auto release = std::make_shared<Signal>();
