@@ -8,20 +8,13 @@
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/kinds/strategies/pods/pods.hpp"
 #include "apiserver/request/request_context.hpp"
+#include "libs/base/shell_word.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
 
 constexpr std::size_t kMaxNearMisses = 10;
 constexpr int kMaxAggregationDepth = 5;  // roles may aggregate each other
-
-std::string shell_word(std::string_view word) {
-  auto is_plain = [](unsigned char c) { return std::isalnum(c) || std::string_view("-_.:/@").contains(c); };
-  if (std::ranges::all_of(word, is_plain)) return std::string(word);
-  std::string quoted = "'";
-  for (char c : word) quoted += c == '\'' ? "'\\''" : std::string(1, c);
-  return quoted + "'";
-}
 
 class AccessExplainer {
  public:

@@ -6,7 +6,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstring>
 
 namespace kubeloop::cli {
 namespace {
@@ -83,17 +82,6 @@ std::string fidelity_options(const RunCommand& command) {
   if (command.release) text += " --kubernetes-version " + command.release->text();
   if (!command.scheduler_config.empty()) text += " --scheduler-config " + shell_word(command.scheduler_config);
   return text;
-}
-
-std::string shell_word(const std::string& word) {
-  auto is_plain = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           (c != 0 && std::strchr("/._-+=:,@", c));
-  };
-  if (!word.empty() && std::ranges::all_of(word, is_plain)) return word;
-  std::string out = "'";
-  for (char c : word) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return out + "'";
 }
 
 }  // namespace kubeloop::cli

@@ -12,6 +12,7 @@
 #include "kubeloop/commands.hpp"
 #include "kubeloop/results/reports.hpp"
 #include "libs/base/result.hpp"
+#include "libs/base/shell_word.hpp"
 #include "scenario-runner/language/scenario.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 
@@ -87,8 +88,6 @@ std::string repeating_command(const RunCommand& command, const std::string& file
                               bool is_virtual, std::uint64_t seed, std::optional<std::uint64_t> shuffle_seed);
 // The options that a scenario file cannot contain: " --wire --sqlite".
 std::string fidelity_options(const RunCommand& command);
-// Quotes `word` for a shell if necessary.
-std::string shell_word(const std::string& word);
 
 // --- The smallest failing scenario: --shrink (shrink.cpp).
 

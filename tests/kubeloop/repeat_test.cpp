@@ -6,15 +6,6 @@
 namespace kubeloop::cli {
 namespace {
 
-TEST_CASE("words are quoted for the shell when necessary") {
-  CHECK(shell_word("scenarios/web.yaml") == "scenarios/web.yaml");
-  CHECK(shell_word("image=nginx:1.27@x,+y") == "image=nginx:1.27@x,+y");
-  CHECK(shell_word("") == "''");
-  CHECK(shell_word("a b") == "'a b'");
-  CHECK(shell_word("it's") == "'it'\\''s'");
-  CHECK(shell_word("$HOME;`x`*") == "'$HOME;`x`*'");
-}
-
 TEST_CASE("the command that repeats a run has all options that affect it") {
   RunCommand command;
   simulator::Scenario scenario;

@@ -10,6 +10,7 @@
 
 #include "features/labs/commands/exam_shell.hpp"
 #include "features/labs/commands/lab_commands.hpp"
+#include "libs/base/shell_word.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 
@@ -18,15 +19,9 @@ namespace {
 
 constexpr int kShellOfferMs = 30'000;
 
-std::string for_shell(const std::string& path) {
-  std::string word;
-  for (char c : path)
-    word += (c > 0 && !std::isalnum(c) && !std::string_view("/.-_").contains(c) ? "\\" : "") + std::string(1, c);
-  return word;
-}
-
 std::string export_line(const lab::Attempt& attempt) {
-  return fmt::format("export KUBECONFIG={}; cd {}", for_shell(attempt.kubeconfig()), for_shell(attempt.work_folder()));
+  return fmt::format("export KUBECONFIG={}; cd {}", shell_word(attempt.kubeconfig()),
+                     shell_word(attempt.work_folder()));
 }
 
 // A script may have a terminal too. But only an interactive shell gives each command a foreground process group of its
@@ -65,7 +60,7 @@ Result<int> become_lab_shell(const LabCall& call, const lab::Attempt& attempt) {
   if (is_bash) {
     const auto written = write_file(
         rcfile, fmt::format("[ -f ~/.bashrc ] && . ~/.bashrc\n{}\nPATH={}:{}:$PATH\nPS1=\"({}) $PS1\"\n{}",
-                            export_line(attempt), for_shell(programs), for_shell(call.host.bin_dir),
+                            export_line(attempt), shell_word(programs), shell_word(call.host.bin_dir),
                             attempt.is_in_exam() ? "exam" : "lab", exam_completion_script()));
     if (!written) return failure(written.error());
   } else {

@@ -8,21 +8,10 @@
 #include <iterator>
 
 #include "libs/api/codec/json_member.hpp"
+#include "libs/base/shell_word.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {
-namespace {
-
-// The remedy is a command that users paste, and its words come from the repository.
-std::string pasted_word(const std::string& word) {
-  constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyz0123456789/._-+:@";
-  if (to_lower(word).find_first_not_of(kPlain) == std::string::npos) return word;
-  std::string quoted = "'";
-  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return quoted + "'";
-}
-
-}  // namespace
 
 std::vector<Application> follow_deployer(const DeployerContext& context, const WrittenObject& deployer) {
   const std::string& kind = api::text_at(deployer.value, "kind");
@@ -62,7 +51,7 @@ std::optional<std::string> local_directory(const Repository& repository, const s
   if (path.contains(kMadeUpValue) || path.contains("${") || path.contains("{{")) {
     application.obstacle = Obstacle{"its path depends on a variable whose value is unknown"};
   } else if (!is_own) {
-    application.obstacle = Obstacle{"it is in another repository", "git clone " + pasted_word(url)};
+    application.obstacle = Obstacle{"it is in another repository", "git clone " + shell_word(url)};
   } else {
     const bool is_certain = url.empty() ? is_surely_own : repository.has_git;
     application.obstacle = Obstacle{"this repository has no directory " + path, "correct the path", is_certain, field};
@@ -73,14 +62,14 @@ std::optional<std::string> local_directory(const Repository& repository, const s
 Obstacle remote_chart(const std::string& url, const std::string& chart, const std::string& version) {
   std::string command = "helm pull --untar ";
   if (url.starts_with("http")) {
-    command += fmt::format("{} --repo {}", pasted_word(chart), pasted_word(url));
+    command += fmt::format("{} --repo {}", shell_word(chart), shell_word(url));
   } else if (url.empty()) {
-    command += "REPOSITORY/" + pasted_word(chart);
+    command += "REPOSITORY/" + shell_word(chart);
   } else {
     const char* scheme = url.starts_with("oci://") ? "" : "oci://";
-    command += pasted_word(concatenated({scheme, trim(url, "/"), before_any("/", chart), chart}));
+    command += shell_word(concatenated({scheme, trim(url, "/"), before_any("/", chart), chart}));
   }
-  if (!version.empty()) command += " --version " + pasted_word(version);
+  if (!version.empty()) command += " --version " + shell_word(version);
   return {"its chart is not in this repository", command};
 }
 
