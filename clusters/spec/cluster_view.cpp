@@ -1,6 +1,7 @@
 // Stores the objects of a cluster by kind and name, and has helpers that read fields of their JSON.
 #include "clusters/spec/cluster_view.hpp"
 
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/api/codec/object_parts.hpp"
 
 namespace kubeloop::simulator {
@@ -8,14 +9,7 @@ namespace kubeloop::simulator {
 using nlohmann::json;
 
 const json* at(const json& object, std::initializer_list<std::string_view> path) {
-  const json* value = &object;
-  for (auto part : path) {
-    if (!value->is_object()) return nullptr;
-    auto found = value->find(part);
-    if (found == value->end()) return nullptr;
-    value = &*found;
-  }
-  return value;
+  return api::find_nested(object, path);
 }
 
 std::string text_at(const json& object, std::initializer_list<std::string_view> path) {

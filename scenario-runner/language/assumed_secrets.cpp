@@ -5,6 +5,7 @@
 
 #include "clusters/spec/cluster_view.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/api/names.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
@@ -32,9 +33,7 @@ constexpr SecretDeclarer kSecretDeclarers[] = {
 };
 
 const json& declarer_field(const json& manifest, std::string_view path) {
-  const json* value = &api::member_of(manifest, "spec");
-  for (const auto key : split(path, '.')) value = &api::member_of(*value, key);
-  return *value;
+  return api::json_at(api::member_of(manifest, "spec"), path);
 }
 
 // `member` is "secret" or "configMap".

@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/api/codec/object_parts.hpp"
 #include "libs/api/rollout_status.hpp"
 
@@ -13,6 +14,18 @@ TEST_CASE("a JSON member that is absent or of another type reads as empty or zer
   for (const char* name : {"integer", "absent", ""}) CHECK(kubeloop::api::text_at(object, name).empty());
   for (const char* name : {"text", "fraction", "absent"}) CHECK(kubeloop::api::number_at(object, name) == 0);
   CHECK(kubeloop::api::text_at(object["text"], "text").empty());
+}
+
+TEST_CASE("a path of JSON members leads through objects only") {
+  namespace api = kubeloop::api;
+  const auto object = nlohmann::json::parse(R"({"a": {"b": 7, "c.d": 8, "none": null, "list": [1]}})");
+  CHECK(api::nested(object, {"a", "c.d"}) == 8);
+  CHECK(&api::nested(object, {}) == &object);
+  CHECK(&api::json_at(object, "a.b") == &object["a"]["b"]);
+  for (const char* path : {"", "b", "a.c.d", "a.b.c", "a.none.b", "a.list.0"})
+    CHECK_MESSAGE(api::json_at(object, path).is_null(), path);
+  CHECK(api::find_nested(object, {"a", "none"}) != nullptr);
+  CHECK(api::find_nested(object, {"a", "absent"}) == nullptr);
 }
 
 TEST_CASE("the conditions, the controller and the pod template of an object are found, or are null") {

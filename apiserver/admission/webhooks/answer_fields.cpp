@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
 
@@ -19,8 +20,7 @@ Result<void> check_answer_fields(const Json& answer, std::span<const AnswerField
     std::string_view path = field.path;
     const bool is_for_items = path.ends_with(".*");
     if (is_for_items) path.remove_suffix(2);
-    const Json* value = &answer;
-    for (const auto name : split(path, '.')) value = &member(*value, name);
+    const Json* value = &api::json_at(answer, path);
     auto is_wrong = [&](const Json& one) { return !one.is_null() && json_type_in_go(one) != field.json_type; };
     if (is_for_items) {
       const auto wrong = std::ranges::find_if(*value, is_wrong);

@@ -8,6 +8,7 @@
 
 #include "apiserver/kinds/custom/schema/structural.hpp"
 #include "libs/api/codec/json_tree.hpp"
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/text.hpp"
 
@@ -149,9 +150,7 @@ api::Findings validate_custom_object(const ObjectWrite& write) {
 }
 
 const Json& value_at_path(const Json& object, std::string_view path) {
-  const Json* at = &object;
-  for (const auto name : split(path.substr(path.starts_with('.') ? 1 : 0), '.')) at = &member(*at, name);
-  return *at;
+  return api::json_at(object, path.substr(path.starts_with('.') ? 1 : 0));
 }
 
 void set_value_at_path(Json& object, std::string_view path, Json value) {

@@ -44,7 +44,7 @@ TableRow print_webhooks(const json& object, WallTime now) {
 }
 
 TableRow print_policy(const json& object, WallTime now) {
-  const json& kind = cells::at(object, {"spec", "paramKind"});
+  const json& kind = api::nested(object, {"spec", "paramKind"});
   std::string shown = "<unset>";
   if (!kind.is_null()) shown = cells::text(kind, {"apiVersion"}) + "/" + cells::text(kind, {"kind"});
   const auto count = cells::size(object, {"spec", "validations"}) + cells::size(object, {"spec", "mutations"});
@@ -53,7 +53,7 @@ TableRow print_policy(const json& object, WallTime now) {
 }
 
 TableRow print_binding(const json& object, WallTime now) {
-  const json& reference = cells::at(object, {"spec", "paramRef"});
+  const json& reference = api::nested(object, {"spec", "paramRef"});
   std::string shown = "<unset>";
   if (!reference.is_null()) {
     const auto space = cells::text(reference, {"namespace"});
@@ -68,8 +68,8 @@ TableRow print_binding(const json& object, WallTime now) {
 TableRow print_mutating_binding(const json& object, WallTime now) {
   constexpr std::size_t kParamRefCell = 2;
   TableRow row = print_binding(object, now);
-  const json& reference = cells::at(object, {"spec", "paramRef"});
-  if (const json& selector = cells::at(reference, {"selector"}); !selector.is_null()) {
+  const json& reference = api::nested(object, {"spec", "paramRef"});
+  if (const json& selector = api::nested(reference, {"selector"}); !selector.is_null()) {
     row.cells[kParamRefCell] = api::go_printed_selector(read_selector_spec(selector));
   } else if (!reference.is_null()) {
     row.cells[kParamRefCell] = cells::text_or(reference, {"namespace"}, "*") + "/" + cells::text(reference, {"name"});

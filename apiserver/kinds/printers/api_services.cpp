@@ -24,7 +24,7 @@ constexpr std::array<TableColumn, 4> kComponentColumns{{
 }};
 
 TableRow print_api_service(const json& object, WallTime now) {
-  const json& service = cells::at(object, {"spec", "service"});
+  const json& service = api::nested(object, {"spec", "service"});
   const json& available = cells::condition(object, "Available");
   auto status = cells::text_or(available, {"status"}, "Unknown");
   if (const auto reason = cells::text(available, {"reason"}); status != "True" && !reason.empty()) {
@@ -40,7 +40,7 @@ TableRow print_api_service(const json& object, WallTime now) {
 }
 
 TableRow print_component(const json& object, WallTime) {
-  const json& conditions = cells::at(object, {"conditions"});
+  const json& conditions = api::nested(object, {"conditions"});
   const json health = conditions.empty() ? json::object() : conditions[0];
   const bool is_healthy = cells::text(health, {"status"}) == "True";
   json row = json::array({cells::name(object), is_healthy ? "Healthy" : "Unhealthy"});

@@ -33,14 +33,14 @@ std::string source_name(const json& metric) {
 // "cpu: 55%/70%", "<unknown>/100", "3/30 (avg)". `status` is null as long as nothing has been measured.
 std::string target_of(const json& metric, const json& status) {
   const auto name = source_name(metric);
-  const json& source = cells::at(metric, {name.c_str()});
-  const json& target = cells::at(source, {"target"});
-  const json& current = cells::at(status, {name.c_str(), "current"});
+  const json& source = api::nested(metric, {name.c_str()});
+  const json& target = api::nested(source, {"target"});
+  const json& current = api::nested(status, {name.c_str(), "current"});
   const auto resource = cells::text(source, {"name"});
   const bool is_resource = !resource.empty(), is_average = !cells::text(target, {"averageValue"}).empty();
   if (is_resource && !is_average) {
     auto percent = [](const json& value, const char* none) {
-      const json& number = cells::at(value, {"averageUtilization"});
+      const json& number = api::nested(value, {"averageUtilization"});
       return number.is_number_integer() ? fmt::format("{}%", number.get<std::int64_t>()) : none;
     };
     return fmt::format("{}: {}/{}", resource, percent(current, cells::kUnknown), percent(target, "<auto>"));
@@ -52,8 +52,8 @@ std::string target_of(const json& metric, const json& status) {
 
 std::string targets_of(const json& autoscaler) {
   constexpr std::size_t kShown = 2;
-  const json& metrics = cells::at(autoscaler, {"spec", "metrics"});
-  const json& statuses = cells::at(autoscaler, {"status", "currentMetrics"});
+  const json& metrics = api::nested(autoscaler, {"spec", "metrics"});
+  const json& statuses = api::nested(autoscaler, {"status", "currentMetrics"});
   std::string out;
   for (std::size_t i = 0; i < std::min(metrics.size(), kShown); ++i) {
     out += (i == 0 ? "" : ", ") + target_of(metrics[i], i < statuses.size() ? statuses[i] : json());

@@ -6,42 +6,26 @@
 #include "libs/api/time.hpp"
 
 namespace kubeloop::apiserver::cells {
-namespace {
 
 using nlohmann::json;
 
-const json kNull;
-
-}  // namespace
-
-const json& at(const json& object, Path path) {
-  const json* value = &object;
-  for (const char* step : path) {
-    if (!value->is_object()) return kNull;
-    auto found = value->find(step);
-    if (found == value->end()) return kNull;
-    value = &*found;
-  }
-  return *value;
-}
-
 std::string text(const json& object, Path path) {
-  const json& value = at(object, path);
+  const json& value = api::nested(object, path);
   return value.is_string() ? value.get<std::string>() : std::string();
 }
 
 std::int64_t number(const json& object, Path path) {
-  const json& value = at(object, path);
+  const json& value = api::nested(object, path);
   return value.is_number_integer() ? value.get<std::int64_t>() : 0;
 }
 
 bool flag(const json& object, Path path) {
-  const json& value = at(object, path);
+  const json& value = api::nested(object, path);
   return value.is_boolean() && value.get<bool>();
 }
 
 std::int64_t size(const json& object, Path path) {
-  const json& value = at(object, path);
+  const json& value = api::nested(object, path);
   return value.is_structured() ? static_cast<std::int64_t>(value.size()) : 0;
 }
 
@@ -73,7 +57,7 @@ bool is_true(const json& object, std::string_view type) {
 
 void add_containers(const nlohmann::json& workload, nlohmann::json& row) {
   std::string names, images;
-  for (const auto& container : at(workload, {"spec", "template", "spec", "containers"})) {
+  for (const auto& container : api::nested(workload, {"spec", "template", "spec", "containers"})) {
     const char* comma = names.empty() && images.empty() ? "" : ",";
     names += comma + text(container, {"name"});
     images += comma + text(container, {"image"});
@@ -83,12 +67,12 @@ void add_containers(const nlohmann::json& workload, nlohmann::json& row) {
 }
 
 std::string labels(const nlohmann::json& object, Path path) {
-  auto out = api::selector_text(read_selector_spec(at(object, path)));
+  auto out = api::selector_text(read_selector_spec(api::nested(object, path)));
   return out.empty() ? kNone : out;
 }
 
 std::string selector(const nlohmann::json& workload, const char* none) {
-  auto spec = read_selector_spec(at(workload, {"spec", "selector"}));
+  auto spec = read_selector_spec(api::nested(workload, {"spec", "selector"}));
   if (!api::to_label_selector(spec)) return "<error>";
   auto out = api::selector_text(spec);
   return out.empty() ? none : out;

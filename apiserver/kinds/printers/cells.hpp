@@ -4,24 +4,22 @@
 #include <fmt/format.h>
 
 #include <cstdint>
-#include <initializer_list>
 #include <string>
 #include <string_view>
 
 #include <nlohmann/json.hpp>
 
 #include "apiserver/kinds/printers/table.hpp"
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/base/time.hpp"
 
 namespace kubeloop::apiserver::cells {
 
-using Path = std::initializer_list<const char*>;
+using Path = api::MemberPath;
 
 inline constexpr const char* kNone = "<none>";
 inline constexpr const char* kUnknown = "<unknown>";
 
-// The value at the path; null when there is none.
-const nlohmann::json& at(const nlohmann::json& object, Path path);
 // The string, number or boolean at the path; "", 0 or false when there is none.
 std::string text(const nlohmann::json& object, Path path);
 std::int64_t number(const nlohmann::json& object, Path path);

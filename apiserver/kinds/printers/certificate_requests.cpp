@@ -28,7 +28,7 @@ std::string request_state(const json& request) {
 }
 
 TableRow print_certificate_request(const json& object, WallTime now) {
-  const json& seconds = cells::at(object, {"spec", "expirationSeconds"});
+  const json& seconds = api::nested(object, {"spec", "expirationSeconds"});
   json row = json::array();
   row.push_back(cells::name(object));
   row.push_back(cells::age(object, now));

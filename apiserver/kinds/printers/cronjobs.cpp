@@ -24,7 +24,7 @@ constexpr std::array<TableColumn, 10> kCronJobColumns{{
 
 TableRow print_cron_job(const json& cron_job, WallTime now) {
   const auto last = cells::text(cron_job, {"status", "lastScheduleTime"});
-  const json& job = cells::at(cron_job, {"spec", "jobTemplate"});
+  const json& job = api::nested(cron_job, {"spec", "jobTemplate"});
   json row = json::array();
   row.push_back(cells::name(cron_job));
   row.push_back(cells::text(cron_job, {"spec", "schedule"}));

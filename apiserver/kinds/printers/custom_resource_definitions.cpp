@@ -23,13 +23,14 @@ constexpr std::array<TableColumn, 8> kCrdColumns{{
 
 TableRow print_crd(const nlohmann::json& crd, WallTime /*now*/) {
   std::vector<std::string> versions;
-  for (const auto& version : cells::at(crd, {"spec", "versions"})) {
+  for (const auto& version : api::nested(crd, {"spec", "versions"})) {
     if (!cells::flag(version, {"served"})) continue;
     versions.push_back(cells::text(version, {"name"}) + (cells::flag(version, {"storage"}) ? "(storage)" : ""));
   }
   std::ranges::sort(versions);
   std::vector<std::string> short_names;
-  for (const auto& name : cells::at(crd, {"spec", "names", "shortNames"})) short_names.push_back(cells::text(name, {}));
+  for (const auto& name : api::nested(crd, {"spec", "names", "shortNames"}))
+    short_names.push_back(cells::text(name, {}));
   auto row = nlohmann::json::array();
   row.push_back(cells::name(crd));
   row.push_back(cells::text(crd, {"spec", "scope"}));

@@ -28,7 +28,7 @@ constexpr std::array<TableColumn, 5> kResourceSliceColumns{{
 
 std::string devices_state(const json& claim) {
   const bool is_deleted = !cells::text(claim, {"metadata", "deletionTimestamp"}).empty();
-  if (cells::at(claim, {"status", "allocation"}).is_null()) return is_deleted ? "deleted" : "pending";
+  if (api::nested(claim, {"status", "allocation"}).is_null()) return is_deleted ? "deleted" : "pending";
   std::string state = is_deleted ? "deleted,allocated" : "allocated";
   return cells::size(claim, {"status", "reservedFor"}) > 0 ? state + ",reserved" : state;
 }

@@ -18,7 +18,7 @@ constexpr std::array<TableColumn, 5> kBudgetColumns{{
 }};
 
 std::string bound(const json& object, const char* name) {
-  const json& value = cells::at(object, {"spec", name});
+  const json& value = api::nested(object, {"spec", name});
   if (value.is_number_integer()) return std::to_string(value.get<std::int64_t>());
   return value.is_string() ? value.get<std::string>() : "N/A";
 }

@@ -23,9 +23,9 @@ std::string with_port(const std::string& ip, std::int64_t port) {
 
 std::string addresses(const json& endpoints) {
   cells::ShortList list;
-  for (const auto& subset : cells::at(endpoints, {"subsets"})) {
-    const auto& ports = cells::at(subset, {"ports"});
-    const auto& ready = cells::at(subset, {"addresses"});
+  for (const auto& subset : api::nested(endpoints, {"subsets"})) {
+    const auto& ports = api::nested(subset, {"ports"});
+    const auto& ready = api::nested(subset, {"addresses"});
     if (ports.empty()) {
       for (const auto& address : ready) list.add(cells::text(address, {"ip"}));
     }

@@ -21,11 +21,11 @@ constexpr std::array<TableColumn, 5> kEndpointSliceColumns{{
 
 std::string slice_ports(const json& slice) {
   cells::ShortList list;
-  for (const auto& port : cells::at(slice, {"ports"})) {
-    if (cells::at(port, {"port"}).is_number()) {
+  for (const auto& port : api::nested(slice, {"ports"})) {
+    if (api::nested(port, {"port"}).is_number()) {
       list.add(std::to_string(cells::number(port, {"port"})));
     } else {
-      list.add(cells::at(port, {"name"}).is_null() ? "*" : cells::text(port, {"name"}));
+      list.add(api::nested(port, {"name"}).is_null() ? "*" : cells::text(port, {"name"}));
     }
   }
   return list.text(kUnset);
@@ -33,8 +33,8 @@ std::string slice_ports(const json& slice) {
 
 std::string endpoints(const json& slice) {
   cells::ShortList list;
-  for (const auto& endpoint : cells::at(slice, {"endpoints"})) {
-    for (const auto& address : cells::at(endpoint, {"addresses"})) {
+  for (const auto& endpoint : api::nested(slice, {"endpoints"})) {
+    for (const auto& address : api::nested(endpoint, {"addresses"})) {
       list.add(address.is_string() ? address.get<std::string>() : std::string());
     }
   }

@@ -29,8 +29,8 @@ constexpr std::array<TableColumn, 10> kEventColumns{{
 
 // The member under its name in core/v1, or else in events.k8s.io/v1.
 const json& either(const json& event, const char* core, const char* newer) {
-  const json& value = cells::at(event, {core});
-  return value.is_null() ? cells::at(event, {newer}) : value;
+  const json& value = api::nested(event, {core});
+  return value.is_null() ? api::nested(event, {newer}) : value;
 }
 
 std::string either_text(const json& event, const char* core, const char* newer) {
@@ -63,7 +63,7 @@ TableRow print_event(const json& event, WallTime now) {
   if (last.empty()) last = first;
   const json& written_count = either(event, "count", "deprecatedCount");
   std::int64_t count = written_count.is_number_integer() ? written_count.get<std::int64_t>() : 0;
-  if (cells::at(event, {"series"}).is_object()) {
+  if (api::nested(event, {"series"}).is_object()) {
     last = cells::text(event, {"series", "lastObservedTime"});
     count = cells::number(event, {"series", "count"});
   } else if (count == 0) {

@@ -40,14 +40,14 @@ TableRow print_flow_schema(const json& object, WallTime now) {
 }
 
 TableRow print_priority_level(const json& object, WallTime now) {
-  const json& spec = cells::at(object, {"spec"});
+  const json& spec = api::nested(object, {"spec"});
   auto number = [](const json& from, cells::Path path) {
-    const json& value = cells::at(from, path);
+    const json& value = api::nested(from, path);
     return value.is_null() ? json(cells::kNone) : value;
   };
   const bool is_exempt = cells::text(spec, {"type"}) == "Exempt";
-  const json& limits = cells::at(spec, {is_exempt ? "exempt" : "limited"});
-  const json& queuing = cells::at(limits, {"limitResponse", "queuing"});
+  const json& limits = api::nested(spec, {is_exempt ? "exempt" : "limited"});
+  const json& queuing = api::nested(limits, {"limitResponse", "queuing"});
   json row = json::array();
   row.push_back(cells::name(object));
   row.push_back(cells::text(spec, {"type"}));

@@ -37,7 +37,7 @@ std::string status_of(const json& job) {
 
 std::string completions_of(const json& job) {
   auto succeeded = cells::number(job, {"status", "succeeded"});
-  if (cells::at(job, {"spec", "completions"}).is_number_integer()) {
+  if (api::nested(job, {"spec", "completions"}).is_number_integer()) {
     return fmt::format("{}/{}", succeeded, cells::number(job, {"spec", "completions"}));
   }
   auto parallelism = cells::number(job, {"spec", "parallelism"});

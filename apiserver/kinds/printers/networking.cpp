@@ -46,7 +46,7 @@ constexpr std::array<TableColumn, 3> kServiceCidrColumns{{
 
 std::string ingress_hosts(const json& ingress) {
   cells::ShortList hosts;
-  for (const auto& rule : cells::at(ingress, {"spec", "rules"})) {
+  for (const auto& rule : api::nested(ingress, {"spec", "rules"})) {
     if (auto host = cells::text(rule, {"host"}); !host.empty()) hosts.add(host);
   }
   return hosts.text("*");
@@ -54,7 +54,7 @@ std::string ingress_hosts(const json& ingress) {
 
 std::string ingress_addresses(const json& ingress) {
   std::set<std::string> points;
-  for (const auto& point : cells::at(ingress, {"status", "loadBalancer", "ingress"})) {
+  for (const auto& point : api::nested(ingress, {"status", "loadBalancer", "ingress"})) {
     auto shown = cells::text_or(point, {"ip"}, cells::text(point, {"hostname"}));
     if (!shown.empty()) points.insert(shown);
   }
@@ -73,7 +73,7 @@ TableRow print_ingress(const json& object, WallTime now) {
 }
 
 std::string class_parameters(const json& object) {
-  const json& parameters = cells::at(object, {"spec", "parameters"});
+  const json& parameters = api::nested(object, {"spec", "parameters"});
   if (parameters.is_null()) return cells::kNone;
   const auto group = parameters.contains("apiGroup") ? "." + cells::text(parameters, {"apiGroup"}) : "";
   return cells::text(parameters, {"kind"}) + group + "/" + cells::text(parameters, {"name"});
@@ -95,14 +95,14 @@ TableRow print_marked_ingress_class(const json& object, WallTime now) {
 
 TableRow print_network_policy(const json& object, WallTime now) {
   json selected = json::object();
-  selected["spec"]["selector"] = cells::at(object, {"spec", "podSelector"});
+  selected["spec"]["selector"] = api::nested(object, {"spec", "podSelector"});
   json row = json::array({cells::name(object), cells::selector(selected, cells::kNone), cells::age(object, now)});
   return {std::move(row), nullptr};
 }
 
 // "services/default/web"
 std::string address_user(const json& object) {
-  const json& parent = cells::at(object, {"spec", "parentRef"});
+  const json& parent = api::nested(object, {"spec", "parentRef"});
   if (parent.is_null()) return cells::kNone;
   auto part = [&](const char* before, const char* name) {
     auto text = cells::text(parent, {name});
@@ -117,7 +117,7 @@ TableRow print_ip_address(const json& object, WallTime now) {
 
 TableRow print_service_cidr(const json& object, WallTime now) {
   std::string networks;
-  for (const auto& one : cells::at(object, {"spec", "cidrs"})) {
+  for (const auto& one : api::nested(object, {"spec", "cidrs"})) {
     networks += (networks.empty() ? "" : ",") + cells::text(one, {});
   }
   return {json::array({cells::name(object), networks, cells::age(object, now)}), nullptr};

@@ -38,7 +38,7 @@ std::string status(const json& node) {
 std::string roles(const json& node) {
   constexpr std::string_view kPrefix = "node-role.kubernetes.io/";
   std::set<std::string> found;
-  const json& labels = cells::at(node, {"metadata", "labels"});
+  const json& labels = api::nested(node, {"metadata", "labels"});
   if (labels.is_object()) {
     for (const auto& [key, value] : labels.items()) {
       bool is_role_key = key.starts_with(kPrefix) && key.size() > kPrefix.size();
@@ -50,7 +50,7 @@ std::string roles(const json& node) {
 }
 
 std::string address(const json& node, std::string_view type) {
-  for (const auto& address : cells::at(node, {"status", "addresses"})) {
+  for (const auto& address : api::nested(node, {"status", "addresses"})) {
     if (cells::text(address, {"type"}) == type) return cells::text(address, {"address"});
   }
   return cells::kNone;

@@ -61,7 +61,7 @@ std::string class_of(const json& object) {
 }
 
 std::string text_or_unset(const json& object, cells::Path path) {
-  return cells::at(object, path).is_null() ? "<unset>" : cells::text(object, path);
+  return api::nested(object, path).is_null() ? "<unset>" : cells::text(object, path);
 }
 
 std::string claim_state(const json& object) {
@@ -76,7 +76,7 @@ TableRow print_claim(const json& claim, WallTime now) {
   row.push_back(claim_state(claim));
   row.push_back(cells::text(claim, {"spec", "volumeName"}));
   row.push_back(is_bound ? cells::text(claim, {"status", "capacity", "storage"}) : "");
-  row.push_back(is_bound ? short_modes(cells::at(claim, {"status", "accessModes"})) : "");
+  row.push_back(is_bound ? short_modes(api::nested(claim, {"status", "accessModes"})) : "");
   row.push_back(class_of(claim));
   row.push_back(text_or_unset(claim, {"spec", "volumeAttributesClassName"}));
   row.push_back(cells::age(claim, now));
@@ -85,11 +85,11 @@ TableRow print_claim(const json& claim, WallTime now) {
 }
 
 TableRow print_volume(const json& volume, WallTime now) {
-  const bool is_claimed = !cells::at(volume, {"spec", "claimRef"}).is_null();
+  const bool is_claimed = !api::nested(volume, {"spec", "claimRef"}).is_null();
   json row = json::array();
   row.push_back(cells::name(volume));
   row.push_back(cells::text(volume, {"spec", "capacity", "storage"}));
-  row.push_back(short_modes(cells::at(volume, {"spec", "accessModes"})));
+  row.push_back(short_modes(api::nested(volume, {"spec", "accessModes"})));
   row.push_back(cells::text(volume, {"spec", "persistentVolumeReclaimPolicy"}));
   row.push_back(claim_state(volume));
   row.push_back(is_claimed ? cells::text(volume, {"spec", "claimRef", "namespace"}) + "/" +

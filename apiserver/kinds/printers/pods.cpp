@@ -43,12 +43,12 @@ void count_restarts(const json& container, std::int64_t& restarts, std::optional
 }
 
 bool is_terminated(const json& container) {
-  return cells::at(container, {"state", "terminated"}).is_object();
+  return api::nested(container, {"state", "terminated"}).is_object();
 }
 
 // "Completed", or "Signal:9" and "ExitCode:1" where the runtime gives no reason.
 std::string terminated_reason(const json& container) {
-  const json& terminated = cells::at(container, {"state", "terminated"});
+  const json& terminated = api::nested(container, {"state", "terminated"});
   std::string reason = cells::text(terminated, {"reason"});
   if (!reason.empty()) return reason;
   std::int64_t signal = cells::number(terminated, {"signal"});
@@ -58,7 +58,7 @@ std::string terminated_reason(const json& container) {
 
 // An init container with restartPolicy Always, which keeps running beside the main containers.
 bool is_sidecar(const json& pod, std::string_view name) {
-  for (const auto& container : cells::at(pod, {"spec", "initContainers"})) {
+  for (const auto& container : api::nested(pod, {"spec", "initContainers"})) {
     if (cells::text(container, {"name"}) == name) return cells::text(container, {"restartPolicy"}) == "Always";
   }
   return false;
@@ -66,7 +66,7 @@ bool is_sidecar(const json& pod, std::string_view name) {
 
 std::int64_t count_sidecars(const json& pod) {
   std::int64_t count = 0;
-  for (const auto& container : cells::at(pod, {"spec", "initContainers"})) {
+  for (const auto& container : api::nested(pod, {"spec", "initContainers"})) {
     if (cells::text(container, {"restartPolicy"}) == "Always") ++count;
   }
   return count;
@@ -82,7 +82,7 @@ struct Sidecars {
 // there is such a container, so the pod is still initializing.
 bool read_init_containers(const json& pod, Summary& summary, Sidecars& sidecars) {
   std::int64_t index = -1;
-  for (const auto& container : cells::at(pod, {"status", "initContainerStatuses"})) {
+  for (const auto& container : api::nested(pod, {"status", "initContainerStatuses"})) {
     ++index;
     bool is_for_sidecar = is_sidecar(pod, cells::text(container, {"name"}));
     count_restarts(container, summary.restarts, summary.last_restart);
@@ -109,7 +109,7 @@ bool read_init_containers(const json& pod, Summary& summary, Sidecars& sidecars)
 void read_containers(const json& pod, Summary& summary) {
   bool has_running = false;
   std::string error_reason;
-  const json& statuses = cells::at(pod, {"status", "containerStatuses"});
+  const json& statuses = api::nested(pod, {"status", "containerStatuses"});
   // Backwards, so that the reason of the first container wins.
   for (std::size_t i = statuses.is_array() ? statuses.size() : 0; i-- > 0;) {
     const json& container = statuses[i];
@@ -120,7 +120,7 @@ void read_containers(const json& pod, Summary& summary) {
     } else if (is_terminated(container)) {
       summary.reason = terminated_reason(container);
       if (cells::number(container, {"state", "terminated", "exitCode"}) != 0) error_reason = summary.reason;
-    } else if (cells::flag(container, {"ready"}) && cells::at(container, {"state", "running"}).is_object()) {
+    } else if (cells::flag(container, {"ready"}) && api::nested(container, {"state", "running"}).is_object()) {
       has_running = true;
       ++summary.ready;
     }
@@ -162,7 +162,7 @@ Summary summarise(const json& pod) {
 }
 
 std::string first_address(const json& pod) {
-  for (const auto& address : cells::at(pod, {"status", "podIPs"})) {
+  for (const auto& address : api::nested(pod, {"status", "podIPs"})) {
     return cells::text_or(address, {"ip"}, cells::kNone);
   }
   return cells::text_or(pod, {"status", "podIP"}, cells::kNone);
@@ -171,7 +171,7 @@ std::string first_address(const json& pod) {
 std::string readiness_gates(const json& pod) {
   std::int64_t gates = cells::size(pod, {"spec", "readinessGates"}), open = 0;
   if (gates == 0) return cells::kNone;
-  for (const auto& gate : cells::at(pod, {"spec", "readinessGates"})) {
+  for (const auto& gate : api::nested(pod, {"spec", "readinessGates"})) {
     if (cells::is_true(pod, cells::text(gate, {"conditionType"}))) ++open;
   }
   return fmt::format("{}/{}", open, gates);

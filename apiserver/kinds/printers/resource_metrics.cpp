@@ -26,7 +26,7 @@ TableRow print_resource_usage(const json& object, WallTime) {
   json row = json::array({cells::name(object)});
   for (const char* resource : {"cpu", "memory"}) {
     api::Quantity sum = used_by(object, resource);
-    for (const json& container : cells::at(object, {"containers"})) sum += used_by(container, resource);
+    for (const json& container : api::nested(object, {"containers"})) sum += used_by(container, resource);
     row.push_back(sum.text());
   }
   row.push_back(cells::text(object, {"window"}));

@@ -18,7 +18,7 @@ constexpr std::array<TableColumn, 4> kQuotaColumns{{
 
 // Writes "cpu: 100m/1" for every limit, sorted by name. Names with "limits." have their own column.
 void print_usage(const json& quota, std::string& requests, std::string& limits) {
-  const json& hard = cells::at(quota, {"status", "hard"});
+  const json& hard = api::nested(quota, {"status", "hard"});
   if (!hard.is_object()) return;
   for (const auto& [name, amount] : hard.items()) {
     std::string& column = name.starts_with("limits.") ? limits : requests;

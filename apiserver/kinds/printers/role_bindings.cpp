@@ -21,7 +21,7 @@ constexpr std::array<TableColumn, 6> kRoleBindingColumns{{
 // The subjects of one kind: "jane, joe".
 std::string subjects_of(const json& binding, std::string_view kind) {
   std::string out;
-  for (const auto& subject : cells::at(binding, {"subjects"})) {
+  for (const auto& subject : api::nested(binding, {"subjects"})) {
     if (cells::text(subject, {"kind"}) != kind) continue;
     if (!out.empty()) out += ", ";
     if (kind == "ServiceAccount") out += cells::text(subject, {"namespace"}) + "/";

@@ -35,7 +35,7 @@ std::vector<std::string> strings_in(const json& list) {
 // The addresses of the load balancer, sorted and without duplicates.
 std::vector<std::string> load_balancer_addresses(const json& service) {
   std::set<std::string> points;
-  for (const auto& point : cells::at(service, {"status", "loadBalancer", "ingress"})) {
+  for (const auto& point : api::nested(service, {"status", "loadBalancer", "ingress"})) {
     auto shown = cells::text_or(point, {"ip"}, cells::text(point, {"hostname"}));
     if (!shown.empty()) points.insert(shown);
   }
@@ -48,14 +48,14 @@ std::string external_ip(const json& service) {
   bool is_balanced = type == "LoadBalancer";
   if (type != "ClusterIP" && type != "NodePort" && !is_balanced) return cells::kUnknown;
   auto all = is_balanced ? load_balancer_addresses(service) : std::vector<std::string>();
-  for (auto& ip : strings_in(cells::at(service, {"spec", "externalIPs"}))) all.push_back(std::move(ip));
+  for (auto& ip : strings_in(api::nested(service, {"spec", "externalIPs"}))) all.push_back(std::move(ip));
   if (!all.empty()) return fmt::format("{}", fmt::join(all, ","));
   return is_balanced ? "<pending>" : cells::kNone;
 }
 
 std::string service_ports(const json& service) {
   std::string out;
-  for (const auto& port : cells::at(service, {"spec", "ports"})) {
+  for (const auto& port : api::nested(service, {"spec", "ports"})) {
     if (!out.empty()) out += ',';
     out += std::to_string(cells::number(port, {"port"}));
     if (auto node = cells::number(port, {"nodePort"}); node > 0) out += fmt::format(":{}", node);
@@ -66,7 +66,7 @@ std::string service_ports(const json& service) {
 
 std::string service_selector(const json& service) {
   std::string out;
-  const auto& labels = cells::at(service, {"spec", "selector"});
+  const auto& labels = api::nested(service, {"spec", "selector"});
   for (const auto& [key, value] : labels.items()) {
     if (!out.empty()) out += ',';
     out += key + "=" + (value.is_string() ? value.get<std::string>() : std::string());
@@ -75,7 +75,7 @@ std::string service_selector(const json& service) {
 }
 
 TableRow print_service(const json& service, WallTime now) {
-  auto ips = strings_in(cells::at(service, {"spec", "clusterIPs"}));
+  auto ips = strings_in(api::nested(service, {"spec", "clusterIPs"}));
   json row = json::array();
   row.push_back(cells::name(service));
   row.push_back(cells::text(service, {"spec", "type"}));

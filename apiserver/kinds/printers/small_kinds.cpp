@@ -53,7 +53,7 @@ constexpr std::array<TableColumn, 4> kPodTemplateColumns{{
 
 TableRow print_pod_template(const json& object, WallTime) {
   json workload = json::object();
-  workload["spec"]["template"] = cells::at(object, {"template"});
+  workload["spec"]["template"] = api::nested(object, {"template"});
   json row = json::array({cells::name(object)});
   cells::add_containers(workload, row);
   row.push_back(cells::labels(object, {"template", "metadata", "labels"}));

@@ -39,7 +39,7 @@ constexpr std::array<TableColumn, 4> kControllerRevisionColumns{{
 
 // "statefulset.apps/web"
 std::string controller_of(const json& revision) {
-  for (const auto& owner : cells::at(revision, {"metadata", "ownerReferences"})) {
+  for (const auto& owner : api::nested(revision, {"metadata", "ownerReferences"})) {
     if (!cells::flag(owner, {"controller"})) continue;
     const auto version = cells::text(owner, {"apiVersion"});
     const auto slash = version.find('/');

@@ -68,8 +68,8 @@ TableRow print_storage_class(const json& one, WallTime now) {
 }
 
 TableRow print_driver(const json& driver, WallTime now) {
-  const json& tokens = cells::at(driver, {"spec", "tokenRequests"});
-  const json& modes = cells::at(driver, {"spec", "volumeLifecycleModes"});
+  const json& tokens = api::nested(driver, {"spec", "tokenRequests"});
+  const json& modes = api::nested(driver, {"spec", "volumeLifecycleModes"});
   json row = json::array();
   row.push_back(cells::name(driver));
   row.push_back(cells::flag(driver, {"spec", "attachRequired"}));

@@ -3,6 +3,7 @@
 
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "features/scheduling/import/import.hpp"
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/text.hpp"
 
@@ -15,11 +16,8 @@ using nlohmann::json;
 
 // The number at a path such as ".spec.replicas"; null if there is none.
 json replicas_at(const json& object, const std::string& path) {
-  const json* value = &object;
-  for (const auto name : split(path, '.')) {
-    if (!name.empty()) value = &member(*value, std::string(name).c_str());
-  }
-  return value->is_number_integer() ? *value : json();
+  const json& value = api::json_at(object, trim(path, "."));
+  return value.is_number_integer() ? value : json();
 }
 
 }  // namespace

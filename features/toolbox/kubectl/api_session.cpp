@@ -79,12 +79,6 @@ Refusal refusal_to_connect(const Dialed& dialed, const traffic::WebAddress& url)
 
 }  // namespace
 
-const Json& json_at(const Json& object, std::string_view path) {
-  const auto dot = path.find('.');
-  const Json& first = api::member_of(object, path.substr(0, dot));
-  return dot == path.npos ? first : json_at(first, path.substr(dot + 1));
-}
-
 std::string text_at(const Json& object, std::string_view path) {
   const Json& value = json_at(object, path);
   return value.is_string() ? value.get<std::string>() : "";

@@ -4,13 +4,14 @@
 #include <nlohmann/json.hpp>
 
 #include "features/toolbox/kubectl/kubeconfig.hpp"
+#include "libs/api/codec/nested_member.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
 
 using Json = nlohmann::json;
 
 // `path` is "spec.template.spec". They give null, "" and 0 for what is absent or has another type.
-const Json& json_at(const Json& object, std::string_view path);
+using api::json_at;
 std::string text_at(const Json& object, std::string_view path);
 std::int64_t integer_at(const Json& object, std::string_view path);
 std::string json_text(const Json& value, int indent = -1);

@@ -9,6 +9,7 @@
 #include "features/toolbox/console/kubelet_configuration.hpp"
 #include "features/toolbox/console/tools.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"
 
@@ -206,10 +207,9 @@ class Inspector {
 
  private:
   std::string kubelet_setting(const std::string& setting) const {
-    const nlohmann::json* at = &kubelet_;
-    for (const auto key : split(setting, '.')) at = &api::member_of(*at, key);
-    if (at->is_string()) return at->get<std::string>();
-    return at->is_null() ? "" : at->dump();
+    const nlohmann::json& value = api::json_at(kubelet_, setting);
+    if (value.is_string()) return value.get<std::string>();
+    return value.is_null() ? "" : value.dump();
   }
 
   std::optional<std::string> problem_of_files(const Check& check) const {

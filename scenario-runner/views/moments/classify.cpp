@@ -185,12 +185,6 @@ json owner_beyond(const json& object, const json& other) {
 
 }  // namespace
 
-const json& nested(const json& object, std::initializer_list<std::string_view> path) {
-  const json* value = &object;
-  for (const std::string_view name : path) value = &member_of(*value, name);
-  return *value;
-}
-
 json differing_fields(const json& before, const json& after, const std::string& path) {
   json fields = json::array();
   add_differences(before, after, path, fields);

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "libs/api/codec/nested_member.hpp"
 #include "scenario-runner/views/moments/moment.hpp"
 
 namespace kubeloop::simulator {
@@ -45,8 +46,7 @@ std::vector<DraftMoment> consequences_of(const ObjectWrite& write, const KnownOb
 // The fields in which two values differ, as [{path, from, to}]. A list whose elements have no names is one field.
 nlohmann::json differing_fields(const nlohmann::json& before, const nlohmann::json& after, const std::string& path);
 
-// The value at a path of members; a null value if any of them is missing.
-const nlohmann::json& nested(const nlohmann::json& object, std::initializer_list<std::string_view> path);
+using api::nested;
 
 // Whether it only shows a static pod in the API.
 bool is_mirror_pod(const nlohmann::json& pod);

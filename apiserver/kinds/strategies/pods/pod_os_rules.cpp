@@ -7,6 +7,7 @@
 #include "apiserver/kinds/strategies/field_checks.hpp"
 #include "apiserver/kinds/strategies/pods/pods.hpp"
 #include "apiserver/kinds/strategies/rule_functions.hpp"
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::apiserver {
@@ -20,9 +21,7 @@ using api::Findings;
 void refuse_fields(const FieldValue& owner, std::initializer_list<std::string_view> names, const char* why,
                    FieldErrors& errors) {
   for (const std::string_view name : names) {
-    const Json* value = owner.value;
-    for (const auto part : split(name, '.')) value = &member(*value, part);
-    if (!value->is_null()) errors.push_back(field::forbidden(owner.path(name), why));
+    if (!api::json_at(*owner.value, name).is_null()) errors.push_back(field::forbidden(owner.path(name), why));
   }
 }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/codec/nested_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/patterns.hpp"
@@ -121,9 +122,7 @@ Parsed<void> append_output(Rule& rule, const Setup& setup, Words added) {
 }  // namespace
 
 const nlohmann::json& Setup::setting(std::string_view key) const {
-  const nlohmann::json* at = &configuration;
-  for (const auto name : split(key, '.')) at = &api::member_of(*at, name);
-  return *at;
+  return api::json_at(configuration, key);
 }
 
 Parsed<std::vector<RulesFile>> read_yaml_files(Shell& shell, const Words& given, bool may_be_missing, Words& paths) {
