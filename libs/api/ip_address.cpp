@@ -32,6 +32,7 @@ bool is_link_local_multicast(const IpAddress& ip) {
 }  // namespace
 
 std::optional<IpAddress> parse_ip(std::string_view text) {
+  if (text.contains('\0')) return std::nullopt;  // inet_pton() would stop there
   IpAddress out;
   const std::string terminated(text);
   if (inet_pton(AF_INET, terminated.c_str(), out.bytes.data()) == 1) {
@@ -47,22 +48,13 @@ Messages check_ip(std::string_view text) {
   return {"must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"};
 }
 
-bool IpNetwork::contains(const IpAddress& other) const {
-  if (ip.is_v4 != other.is_v4) return false;
-  for (int i = 0; i < bits; ++i) {
-    const auto byte = static_cast<std::size_t>(i / 8);
-    if (((ip.bytes[byte] ^ other.bytes[byte]) >> (7 - i % 8) & 1) != 0) return false;
-  }
-  return true;
-}
-
 std::optional<IpNetwork> parse_network(std::string_view text) {
   const auto slash = text.find('/');
   auto ip = parse_ip(text.substr(0, slash));
   if (slash == std::string_view::npos || !ip) return std::nullopt;
-  const int bits = parse_number<int>(text.substr(slash + 1)).value_or(-1);
-  if (bits < 0 || bits > (ip->is_v4 ? 32 : 128)) return std::nullopt;
-  return IpNetwork{*ip, bits};
+  const auto bits = parse_number<std::uint8_t>(text.substr(slash + 1));
+  if (!bits || *bits > (ip->is_v4 ? 32 : 128)) return std::nullopt;
+  return IpNetwork{*ip, *bits};
 }
 
 Messages check_cidr(std::string_view text) {

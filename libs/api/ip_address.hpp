@@ -2,33 +2,20 @@
 // address may be that of an endpoint. Pure. Source: IsValidIPForLegacyField, IsValidCIDRForLegacyField and
 // ValidateEndpointIP of Kubernetes.
 #pragma once
-#include <array>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "libs/api/names.hpp"
+#include "libs/base/address_text.hpp"
 
 namespace kubeloop::api {
 
-struct IpAddress {
-  bool is_v4 = false;
-  std::array<std::uint8_t, 16> bytes{};  // of an IPv4 address the first four
-
-  std::string_view family() const { return is_v4 ? "IPv4" : "IPv6"; }
-};
+using kubeloop::IpAddress;
+using kubeloop::IpNetwork;
 
 // Returns nothing when `text` is not an IPv4 or IPv6 address.
 std::optional<IpAddress> parse_ip(std::string_view text);
-
-// All addresses that have the first `bits` bits of `ip`.
-struct IpNetwork {
-  IpAddress ip;
-  int bits = 0;
-
-  bool contains(const IpAddress& other) const;
-};
 
 // Parses a network such as 10.9.8.0/24. Returns nothing when `text` is none.
 std::optional<IpNetwork> parse_network(std::string_view text);

@@ -6,13 +6,13 @@
 #include <algorithm>
 
 #include "libs/api/names.hpp"
+#include "libs/base/address_text.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/time_text.hpp"
+#include "libs/base/url_text.hpp"
 #include "libs/cel/pattern.hpp"
-#include "libs/cel/text/address_text.hpp"
 #include "libs/cel/text/characters.hpp"
 #include "libs/cel/text/number_text.hpp"
-#include "libs/cel/text/time_text.hpp"
-#include "libs/cel/text/url_text.hpp"
 
 namespace kubeloop::cel {
 namespace {
@@ -230,7 +230,7 @@ std::expected<Timestamp, std::string> parse_date_time(std::string_view text) {
 }
 
 std::expected<std::int64_t, std::string> parse_format_duration(std::string_view text) {
-  if (const auto duration = parse_duration(text)) return *duration;
+  if (const auto duration = parse_nanoseconds(text)) return *duration;
   // Sums every number that is followed by a known word, and ignores all else. As in Go, the sum may wrap around.
   static const Pattern part = Pattern::compile("\\d+\\s*[A-Za-z\u00b5]+").value();
   std::optional<std::uint64_t> total;

@@ -14,16 +14,10 @@
 #include <utility>
 #include <vector>
 
+#include "libs/base/time_text.hpp"
 #include "libs/cel/type.hpp"
 
 namespace kubeloop::cel {
-
-// A point in time between the years 1 and 9999, which is more than WallTime holds.
-struct Timestamp {
-  std::int64_t seconds = 0;  // since 1970, UTC
-  std::int32_t nanos = 0;
-  std::int16_t offset_minutes = 0;  // of the zone that it was written in; only string() shows it
-};
 
 // What values share. The last Value that points at it deletes it.
 class Shared {

@@ -3,26 +3,14 @@
 #include "libs/etcd/grpc_call.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/url_text.hpp"
 
 namespace kubeloop::etcd {
 namespace {
-
-std::string percent_decoded(std::string_view text) {
-  std::string decoded;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    unsigned byte = 0;
-    const bool is_escape = text[at] == '%' && at + 2 < text.size() &&
-                           std::from_chars(&text[at + 1], &text[at + 1] + 2, byte, 16).ptr == &text[at + 1] + 2;
-    decoded += is_escape ? static_cast<char>(byte) : text[at];
-    if (is_escape) at += 2;
-  }
-  return decoded;
-}
 
 // Moves bytes from `source` until `target` has `size`.
 void fill_from(std::string_view& source, std::string& target, std::size_t size) {

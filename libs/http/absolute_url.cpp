@@ -4,10 +4,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <charconv>
-
 #include "libs/base/text.hpp"
-#include "libs/http/url.hpp"
+#include "libs/base/url_text.hpp"
 
 namespace kubeloop::http {
 namespace {
@@ -53,32 +51,24 @@ std::string AbsoluteUrl::origin() const {
 }
 
 Result<AbsoluteUrl> parse_absolute_url(std::string_view text) {
-  const auto refuse = [text](const char* why) {
+  const auto refuse = [text](std::string_view why) {
     return failure(400, "BadRequest", fmt::format("server {} {}", without_password(text), why));
   };
-  AbsoluteUrl url;
   const auto lower = to_lower(text);
-  url.is_tls = lower.starts_with("https://");
-  if (!url.is_tls && !lower.starts_with("http://")) return refuse("is not an http or https address");
-  auto host = authority_in(text);
-  auto target = text.substr(text.find("//") + 2 + host.size());
-  target = target.substr(0, target.find('#'));
-  url.target = (target.starts_with('/') ? "" : "/") + sendable_target(target);
-  if (const auto at = host.rfind('@'); at != std::string_view::npos) {
-    const auto user = host.substr(0, at);
-    url.user_and_password = parse_url(user).path + (user.contains(':') ? "" : ":");
-    host.remove_prefix(at + 1);
+  const bool is_tls = lower.starts_with("https://");
+  if (!is_tls && !lower.starts_with("http://")) return refuse("is not an http or https address");
+  const auto parsed = parse_url_reference(text);
+  if (!parsed) {
+    // Go's error quotes the text, so it is taken from the URL without its password.
+    const auto masked = parse_url_reference(without_password(text));
+    return refuse(masked ? "has a password that is not percent-encoded" : "is not a URL: " + masked.error());
   }
-  url.port = usual_port(url.is_tls);
-  if (const auto colon = host.rfind(':'); colon != std::string_view::npos && !host.ends_with(']')) {
-    const auto digits = host.substr(colon + 1);
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), url.port);
-    const bool is_port = error == std::errc() && end == digits.data() + digits.size() && url.port > 0;
-    if (!digits.empty() && !is_port) return refuse("has a bad port");
-    host = host.substr(0, colon);
-  }
-  if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
-  url.host = host;
+  const auto port = parsed->port().empty() ? usual_port(is_tls) : parse_number<std::uint16_t>(parsed->port());
+  if (!port || *port == 0) return refuse("has a bad port");
+  AbsoluteUrl url{is_tls, parsed->user, std::string(parsed->hostname()), *port, parsed->path};
+  if (url.user_and_password && !url.user_and_password->contains(':')) *url.user_and_password += ':';
+  if (url.target.empty()) url.target = "/";
+  if (parsed->query) url.target += "?" + sendable_target(*parsed->query);
   return url;
 }
 

@@ -3,32 +3,15 @@
 
 #include <algorithm>
 
+#include "libs/base/url_text.hpp"
+
 namespace kubeloop::http {
 namespace {
 
-int hex(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
-
-std::string decode(std::string_view text, bool plus_is_space) {
-  if (text.find('%') == std::string_view::npos && (!plus_is_space || text.find('+') == std::string_view::npos)) {
-    return std::string(text);
-  }
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '%' && i + 2 < text.size() && hex(text[i + 1]) >= 0 && hex(text[i + 2]) >= 0) {
-      out += static_cast<char>(hex(text[i + 1]) * 16 + hex(text[i + 2]));
-      i += 2;
-    } else if (plus_is_space && text[i] == '+') {
-      out += ' ';
-    } else {
-      out += text[i];
-    }
-  }
-  return out;
+std::string decode_query_part(std::string_view text) {
+  std::string spaced(text);
+  std::ranges::replace(spaced, '+', ' ');
+  return spaced.contains('%') ? percent_decoded(spaced) : spaced;
 }
 
 }  // namespace
@@ -49,12 +32,12 @@ Url parse_url(std::string_view target) {
   url.segments.reserve(8);
   auto question = target.find('?');
   std::string_view path = target.substr(0, question);
-  url.path = decode(path, false);
+  url.path = percent_decoded(path);
   const bool has_escapes = url.path.size() != path.size();
   while (!path.empty()) {
     auto slash = path.find('/');
     std::string_view segment = path.substr(0, slash);
-    if (!segment.empty()) url.segments.push_back(has_escapes ? decode(segment, false) : std::string(segment));
+    if (!segment.empty()) url.segments.push_back(has_escapes ? percent_decoded(segment) : std::string(segment));
     if (slash == std::string_view::npos) break;
     path.remove_prefix(slash + 1);
   }
@@ -64,7 +47,7 @@ Url parse_url(std::string_view target) {
     std::string_view field = query.substr(0, end);
     auto equals = field.find('=');
     std::string_view value = equals == std::string_view::npos ? std::string_view() : field.substr(equals + 1);
-    if (!field.empty()) url.query.emplace_back(decode(field.substr(0, equals), true), decode(value, true));
+    if (!field.empty()) url.query.emplace_back(decode_query_part(field.substr(0, equals)), decode_query_part(value));
     if (end == std::string_view::npos) break;
     query.remove_prefix(end + 1);
   }

@@ -10,7 +10,7 @@
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/patch/client_apply.hpp"
 #include "libs/api/quantity.hpp"
-#include "libs/api/time.hpp"
+#include "libs/base/time_text.hpp"
 #include "scenario-runner/language/effect_operators.hpp"
 #include "scenario-runner/language/pattern.hpp"
 
@@ -29,8 +29,11 @@ std::optional<api::Quantity> quantity_of(const json& value) {
   return parsed ? std::optional(*parsed) : std::nullopt;
 }
 
-std::optional<WallTime> time_of(const json& value) {
-  return value.is_string() ? api::parse_time(value.get_ref<const std::string&>()) : std::nullopt;
+// The seconds since 1970, and the nanoseconds.
+std::optional<std::pair<std::int64_t, std::int32_t>> time_of(const json& value) {
+  if (!value.is_string()) return std::nullopt;
+  const auto time = parse_timestamp(value.get_ref<const std::string&>(), kRfc3339Layout);
+  return time ? std::optional(std::pair(time->seconds, time->nanos)) : std::nullopt;
 }
 
 // Returns nullopt when the two cannot be compared.

@@ -102,8 +102,9 @@ TEST_CASE("networks are parsed strictly") {
   CHECK(to_string(*parse_network("10.200.3.4/9")) == "10.128.0.0/9");
   CHECK(to_string(*parse_network("0.0.0.0/0")) == "0.0.0.0/0");
   CHECK(to_string(*parse_network("1.2.3.4/32")) == "1.2.3.4/32");
+  CHECK(to_string(*parse_network("010.001.0.0/016")) == "10.1.0.0/16");
   for (auto bad : {"", "10.0.0.0", "10.0.0.0/", "10.0.0.0/33", "256.0.0.0/8", "10.0.0/8", "10.0.0.0.0/8", "10.0.0.0/8x",
-                   "::/64", "-1.0.0.0/8"}) {
+                   "::/64", "-1.0.0.0/8", "0.0.0.0/-0"}) {
     CAPTURE(bad);
     CHECK_FALSE(parse_network(bad).has_value());
   }

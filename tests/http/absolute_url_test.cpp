@@ -26,6 +26,15 @@ TEST_CASE("an absolute URL has a scheme in any case, a user, a host of any kind,
   CHECK(without_password("http://hook:80/a:b@c") == "http://hook:80/a:b@c");
 }
 
+TEST_CASE("an absolute URL that Go's url.Parse refuses is refused, and the error does not show its password") {
+  for (const char* text : {"http://a b/", "http://hook/%zz", "http://hook/a\nb", "http://[::1", "http://[hook]:80"})
+    CHECK_MESSAGE(!parse_absolute_url(text), text);
+  CHECK(parse_absolute_url("http://a:secret@hook:x").error().message() ==
+        R"(server http://a:***@hook:x is not a URL: parse "http://a:***@hook:x": invalid port ":x" after host)");
+  CHECK(parse_absolute_url("http://a:50%off@hook").error().message() ==
+        "server http://a:***@hook has a password that is not percent-encoded");
+}
+
 TEST_CASE("a reference is resolved against the URL that was asked") {
   const auto base = parse_absolute_url("https://u:p@a/b/c/d?q").value();
   const auto resolved = [&](const char* reference) {

@@ -42,10 +42,8 @@ json date_cell(const json& value, WallTime now) {
   const auto& text = value.get_ref<const std::string&>();
   if (text.empty() || text == "null" || text == "0001-01-01T00:00:00Z") return cells::kUnknown;
   // WallTime cannot hold every year. A time in the future has no age, and Go's durations end at 292 years.
-  const bool has_year = text.size() > 4 && std::ranges::all_of(text.substr(0, 4), is_digit);
-  if (!has_year || text >= "2200") return "<invalid>";
-  if (text < "1800") return api::parse_time("2000" + text.substr(4)) ? "292y" : "<invalid>";
-  return api::parse_time(text) ? cells::since(text, now) : "<invalid>";
+  if (!api::parse_time(text) || text >= "2200") return "<invalid>";
+  return text < "1800" ? "292y" : cells::since(text, now);
 }
 
 json typed_cell(std::string_view type, const json* value, WallTime now) {

@@ -4,7 +4,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
+
+#include "libs/api/ip_address.hpp"
+#include "libs/api/rules/ip_forms.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -15,30 +17,14 @@ std::uint64_t subnet_size(int bits) {
   return std::uint64_t{1} << (32 - bits);
 }
 
-// Removes a decimal number of at most `limit` from the front of `text` and returns it.
-std::optional<std::uint32_t> take_number(std::string_view& text, std::uint32_t limit) {
-  std::uint32_t value = 0;
-  auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || value > limit) return std::nullopt;
-  text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-  return value;
-}
-
 }  // namespace
 
 std::optional<Network> parse_network(std::string_view text) {
-  Network network;
-  for (int i = 0; i < 4; ++i) {
-    auto part = take_number(text, 255);
-    if (!part || text.empty() || text.front() != (i < 3 ? '.' : '/')) return std::nullopt;
-    text.remove_prefix(1);
-    network.address = network.address << 8 | *part;
-  }
-  auto bits = take_number(text, 32);
-  if (!bits || !text.empty()) return std::nullopt;
-  network.bits = static_cast<int>(*bits);
-  network.address &= static_cast<std::uint32_t>(~(subnet_size(network.bits) - 1));
-  return network;
+  // Kubernetes reads these with ParseCIDRSloppy.
+  const auto network = api::parse_network(api::without_leading_zeros(text));
+  if (!network || !network->ip.is_v4) return std::nullopt;
+  const auto mask = static_cast<std::uint32_t>(~(subnet_size(network->bits) - 1));
+  return Network{network->ip.v4_number() & mask, network->bits};
 }
 
 std::string to_string(const Network& network) {

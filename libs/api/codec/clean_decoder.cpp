@@ -23,7 +23,7 @@ bool is_int32(const json& value) {
 // Whether the text is a time of this century exactly as Kubernetes writes it.
 bool is_canonical_time(const std::string& text, bool is_micro) {
   const std::size_t length = is_micro ? 27 : 20;  // 2006-01-02T15:04:05.000000Z, 2006-01-02T15:04:05Z
-  return text.size() == length && text.starts_with("20") && text[10] == 'T' && text.back() == 'Z' &&
+  return text.size() == length && text.starts_with("20") && text[19] == (is_micro ? '.' : 'Z') && text.back() == 'Z' &&
          parse_time(text).has_value();
 }
 

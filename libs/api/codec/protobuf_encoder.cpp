@@ -8,6 +8,7 @@
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/time_text.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -241,16 +242,9 @@ class Encoder {
   void add_time(const Field& field, int number) {
     const std::size_t start = out_.size();
     const std::string text = in_.peek() == '"' ? std::string(in_.string()) : (in_.value(), std::string());
-    // WallTime ends some 290 years from 1970. So the text is read as a time in a leap year, and then moved to its own.
-    const auto year = leading_number<int>(text);
-    if (const auto time = text.size() > 4 ? parse_time("2000" + text.substr(4)) : std::nullopt) {
-      const std::chrono::year_month_day date(std::chrono::floor<std::chrono::days>(*time));
-      const std::chrono::sys_days own_day(std::chrono::year(year) / date.month() / date.day());
-      const auto whole = std::chrono::floor<std::chrono::seconds>(*time);
-      const auto seconds = whole + (own_day - std::chrono::sys_days(date));
-      const auto rest = field.scalar == Scalar::kMicroTime ? (*time - whole).count() : 0;
-      append_number(out_, 1, static_cast<std::uint64_t>(seconds.time_since_epoch().count()));
-      append_number(out_, 2, static_cast<std::uint64_t>(rest));
+    if (const auto time = parse_timestamp(text, kRfc3339Layout)) {
+      append_number(out_, 1, static_cast<std::uint64_t>(time->seconds));
+      append_number(out_, 2, field.scalar == Scalar::kMicroTime ? static_cast<std::uint64_t>(time->nanos) : 0);
     }
     wrap(out_, number, start);
   }

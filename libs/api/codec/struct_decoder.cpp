@@ -453,11 +453,11 @@ class StructDecoder {
       mismatch(json_kind_name(node), "string");
       return json();
     }
-    if (is_outside_clock(node.text) && parse_time("2000" + node.text.substr(4))) {
+    const auto time = parse_time(node.text);
+    if (time && is_outside_clock(node.text)) {
       // Go's zero time is written as null.
       return node.text == "0001-01-01T00:00:00Z" ? json(nullptr) : json(std::move(node.text));
     }
-    auto time = is_outside_clock(node.text) ? std::nullopt : parse_time(node.text);
     const bool is_micro = field.scalar == Scalar::kMicroTime;
     constexpr std::size_t kSeconds = 19;  // the length of 2006-01-02T15:04:05
     if (time && is_micro && node.text[kSeconds] != '.') {

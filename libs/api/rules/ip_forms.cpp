@@ -12,16 +12,10 @@
 namespace kubeloop::api {
 namespace {
 
-// An IPv4 address written as IPv6: ::ffff:1.2.3.4.
-bool is_mapped(const IpAddress& ip) {
-  constexpr std::array<std::uint8_t, 12> kPrefix{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
-  return !ip.is_v4 && std::equal(kPrefix.begin(), kPrefix.end(), ip.bytes.begin());
-}
-
 std::string canonical_ip(const IpAddress& ip) {
   std::array<char, INET6_ADDRSTRLEN> text{};
-  const bool is_short = ip.is_v4 || is_mapped(ip);
-  inet_ntop(is_short ? AF_INET : AF_INET6, &ip.bytes[is_mapped(ip) ? 12 : 0], text.data(), text.size());
+  const bool is_short = ip.is_v4 || is_mapped_ipv4(ip);
+  inet_ntop(is_short ? AF_INET : AF_INET6, &ip.bytes[is_mapped_ipv4(ip) ? 12 : 0], text.data(), text.size());
   return text.data();
 }
 
@@ -35,7 +29,7 @@ IpAddress first_address(const IpNetwork& network) {
 
 std::string canonical_cidr(const IpNetwork& network) {
   const IpAddress first = first_address(network);
-  return fmt::format("{}/{}", canonical_ip(first), network.bits - (is_mapped(first) ? 96 : 0));
+  return fmt::format("{}/{}", canonical_ip(first), network.bits - (is_mapped_ipv4(first) ? 96 : 0));
 }
 
 }  // namespace
@@ -56,7 +50,7 @@ Messages check_unambiguous_ip(std::string_view text) {
   const auto ip = parse_ip(plain);
   if (!ip) return {};
   if (plain != text) return {"must not have leading 0s"};
-  if (is_mapped(*ip)) return {"must not be an IPv4-mapped IPv6 address"};
+  if (is_mapped_ipv4(*ip)) return {"must not be an IPv4-mapped IPv6 address"};
   return {};
 }
 
@@ -66,7 +60,7 @@ Messages check_unambiguous_cidr(std::string_view text) {
   if (!network) return {};
   const bool has_padded_length = text.contains("/0") && !text.ends_with("/0");
   if (plain != text || has_padded_length) return {"must not have leading 0s in IP or prefix length"};
-  if (is_mapped(network->ip)) return {"must not have an IPv4-mapped IPv6 address"};
+  if (is_mapped_ipv4(network->ip)) return {"must not have an IPv4-mapped IPv6 address"};
   if (first_address(*network).bytes != network->ip.bytes) return {"must not have bits set beyond the prefix length"};
   return {};
 }
@@ -96,7 +90,7 @@ constexpr std::string_view kInvalidNow = "is invalid";
 Messages ip_warnings(std::string_view text, std::string_view verdict) {
   const auto ip = parse_ip(without_leading_zeros(text));
   if (!ip || canonical_ip(*ip) == text) return {};
-  if (ip->is_v4 || is_mapped(*ip)) {
+  if (ip->is_v4 || is_mapped_ipv4(*ip)) {
     return {fmt::format(R"(non-standard IP address "{}" {}: use "{}")", text, verdict, canonical_ip(*ip))};
   }
   return {fmt::format(R"(IPv6 address "{}" should be in RFC 5952 canonical format ("{}"))", text, canonical_ip(*ip))};
@@ -112,7 +106,7 @@ Messages cidr_warnings(std::string_view text, std::string_view verdict) {
     out.push_back(fmt::format(R"(CIDR value "{}" is ambiguous in this context (should be "{}" or "{}/{}"?))", text,
                               canonical, canonical_ip(network->ip), network->ip.is_v4 ? 32 : 128));
   }
-  if (plain != text || is_mapped(network->ip)) {
+  if (plain != text || is_mapped_ipv4(network->ip)) {
     out.push_back(fmt::format(R"(non-standard CIDR value "{}" {}: use "{}")", text, verdict, canonical));
   }
   if (out.empty() && canonical != text) {

@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include "libs/api/field_error.hpp"
+#include "libs/base/address_text.hpp"
 #include "libs/cel/library/library.hpp"
-#include "libs/cel/text/address_text.hpp"
 #include "libs/cel/values/comparison.hpp"
 
 namespace kubeloop::cel {

@@ -1,11 +1,11 @@
 // The functions that are named after types: int(), string(), type() and the others.
 #include <fmt/format.h>
 
+#include "libs/base/time_text.hpp"
 #include "libs/cel/library/library.hpp"
 #include "libs/cel/library/time.hpp"
 #include "libs/cel/text/characters.hpp"
 #include "libs/cel/text/number_text.hpp"
-#include "libs/cel/text/time_text.hpp"
 #include "libs/cel/values/printing.hpp"
 #include "libs/cel/values/representation.hpp"
 
@@ -71,7 +71,7 @@ Value to_bool(const Call& call) {
 
 // cel-go declares duration(int), but has no such conversion.
 Value to_duration(const Call& call) {
-  const auto duration = call[0].is(Kind::kString) ? parse_duration(text_to_parse(call)) : std::nullopt;
+  const auto duration = call[0].is(Kind::kString) ? parse_nanoseconds(text_to_parse(call)) : std::nullopt;
   return duration ? Value::duration(*duration) : conversion_error(call[0], "google.protobuf.Duration");
 }
 

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "libs/base/time_text.hpp"
 #include "libs/cel/library/time.hpp"
-#include "libs/cel/text/time_text.hpp"
 
 namespace kubeloop::cel {
 

@@ -2,9 +2,9 @@
 #include <utility>
 
 #include "libs/api/names.hpp"
+#include "libs/base/url_text.hpp"
 #include "libs/cel/library/library.hpp"
 #include "libs/cel/string_formats.hpp"
-#include "libs/cel/text/url_text.hpp"
 
 namespace kubeloop::cel {
 namespace {

@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "libs/api/cron_schedule.hpp"
+#include "libs/base/time_text.hpp"
 #include "libs/cel/library/library.hpp"
 #include "libs/cel/meter.hpp"
 #include "libs/cel/text/number_text.hpp"
-#include "libs/cel/text/time_text.hpp"
 
 namespace kubeloop::cel {
 namespace {

@@ -1,7 +1,7 @@
 // Kubernetes' library of URLs.
+#include "libs/base/url_text.hpp"
 #include "libs/cel/library/library.hpp"
 #include "libs/cel/meter.hpp"
-#include "libs/cel/text/url_text.hpp"
 
 namespace kubeloop::cel {
 namespace {

@@ -8,9 +8,9 @@
 
 #include "libs/api/field_error.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/time_text.hpp"
 #include "libs/cel/program.hpp"
 #include "libs/cel/text/number_text.hpp"
-#include "libs/cel/text/time_text.hpp"
 #include "libs/cel/values/representation.hpp"
 
 namespace kubeloop::cel {

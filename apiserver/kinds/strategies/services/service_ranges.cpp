@@ -24,10 +24,7 @@ std::optional<std::uint32_t> parse_range_number(std::string_view text, std::uint
 
 std::optional<std::uint32_t> parse_ipv4(std::string_view text) {
   const auto ip = api::parse_ip(text);
-  if (!ip || !ip->is_v4 || text.contains('\0')) return std::nullopt;
-  std::uint32_t address = 0;
-  for (std::size_t i = 0; i < 4; ++i) address = address << 8 | ip->bytes[i];
-  return address;
+  return ip && ip->is_v4 ? std::optional(ip->v4_number()) : std::nullopt;
 }
 
 std::string format_ipv4(std::uint32_t address) {
@@ -44,15 +41,13 @@ std::string ServiceRanges::ports_text() const {
 
 std::string parse_network(std::string_view text, ServiceRanges& ranges) {
   if (text.contains(':')) return "IPv6 and dual-stack Services are not simulated";
-  auto slash = text.find('/');
-  if (slash == std::string_view::npos) return "an IPv4 network such as 10.96.0.0/12 is needed";
-  auto address = parse_ipv4(text.substr(0, slash));
-  auto bits = parse_range_number(text.substr(slash + 1), 32);
-  if (!address || !bits) return "an IPv4 network such as 10.96.0.0/12 is needed";
-  int prefix = static_cast<int>(*bits);
+  const auto network = api::parse_network(text);
+  if (!network) return "an IPv4 network such as 10.96.0.0/12 is needed";
+  const std::uint32_t address = network->ip.v4_number();
+  const int prefix = network->bits;
   if (prefix < kSmallestPrefix || prefix > kLargestPrefix) return "the prefix must be between /8 and /29";
-  if ((*address & (0xffffffffu >> prefix)) != 0) return "the address has bits beyond the prefix";
-  ranges.network = *address;
+  if ((address & (0xffffffffu >> prefix)) != 0) return "the address has bits beyond the prefix";
+  ranges.network = address;
   ranges.prefix_bits = prefix;
   return "";
 }

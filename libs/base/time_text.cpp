@@ -1,5 +1,5 @@
 // Parses times element by element of a layout, and durations unit by unit.
-#include "libs/cel/text/time_text.hpp"
+#include "libs/base/time_text.hpp"
 
 #include <fmt/format.h>
 
@@ -7,11 +7,10 @@
 #include <charconv>
 #include <chrono>
 
-#include "libs/api/field_error.hpp"
-#include "libs/cel/text/characters.hpp"
-#include "libs/cel/text/number_text.hpp"
+#include "libs/base/ascii.hpp"
+#include "libs/base/go_quoted.hpp"
 
-namespace kubeloop::cel {
+namespace kubeloop {
 namespace {
 
 struct LayoutElement {
@@ -30,9 +29,9 @@ constexpr LayoutElement kLayoutElements[] = {{"", "2006", "year", 0, 9999}, {"-"
 std::optional<int> take_digits(std::string_view& text, std::size_t least, std::size_t most) {
   const std::size_t count = leading(text.substr(0, most), is_digit);
   if (count < least) return std::nullopt;
-  const auto value = parse_uint(text.substr(0, count));
+  const auto value = parse_number<int>(text.substr(0, count));
   text.remove_prefix(count);
-  return static_cast<int>(value.value_or(0));
+  return value;
 }
 
 std::int32_t take_nanoseconds(std::string_view& text) {
@@ -79,12 +78,13 @@ std::optional<unsigned __int128> take_duration_part(std::string_view& text) {
   const std::string_view unit_name = text.substr(0, text.find_first_of(".0123456789"));
   text.remove_prefix(unit_name.size());
   const auto unit = nanoseconds_of_unit(unit_name);
-  const auto count = whole.empty() ? 0 : parse_uint(whole);
+  const auto count = whole.empty() ? 0 : parse_number<std::uint64_t>(whole);
   if (!unit || !count) return std::nullopt;
   fraction = fraction.substr(0, 18);
   double scale = 1;
   for (std::size_t i = 0; i < fraction.size(); ++i) scale *= 10;
-  const double rest = static_cast<double>(parse_uint(fraction).value_or(0)) * (static_cast<double>(*unit) / scale);
+  const auto digits = leading_number<std::uint64_t>(fraction);
+  const double rest = static_cast<double>(digits) * (static_cast<double>(*unit) / scale);
   return static_cast<unsigned __int128>(*count) * *unit + static_cast<std::uint64_t>(rest);
 }
 
@@ -93,11 +93,11 @@ std::optional<unsigned __int128> take_duration_part(std::string_view& text) {
 std::expected<Timestamp, std::string> parse_timestamp(std::string_view text, std::string_view layout) {
   std::string_view rest = text;
   const auto refuse = [&](std::string_view why) {
-    return std::unexpected(fmt::format("parsing time {}: {}", api::go_quoted(text), why));
+    return std::unexpected(fmt::format("parsing time {}: {}", go_quoted(text), why));
   };
   const auto mismatch = [&](std::string_view element) {
-    return std::unexpected(fmt::format(R"(parsing time {} as "{}": cannot parse {} as "{}")", api::go_quoted(text),
-                                       layout, api::go_quoted(rest), element));
+    return std::unexpected(fmt::format(R"(parsing time {} as "{}": cannot parse {} as "{}")", go_quoted(text),
+                                       layout, go_quoted(rest), element));
   };
   int values[std::size(kLayoutElements)] = {};
   const std::size_t count = layout == kDateLayout ? 3 : std::size(values);
@@ -117,7 +117,7 @@ std::expected<Timestamp, std::string> parse_timestamp(std::string_view text, std
     if (!offset) return mismatch("Z07:00");
     time.offset_minutes = static_cast<std::int16_t>(*offset);
   }
-  if (!rest.empty()) return refuse("extra text: " + api::go_quoted(rest));
+  if (!rest.empty()) return refuse("extra text: " + go_quoted(rest));
   const auto date = std::chrono::year(values[0]) / values[1] / values[2];
   if (!date.ok()) return refuse("day out of range");
   const std::int64_t hours = std::int64_t{std::chrono::sys_days(date).time_since_epoch().count()} * 24 + values[3];
@@ -154,7 +154,7 @@ std::string timestamp_text(Timestamp time) {
   return fmt::format("{}{}{:02}:{:02}", text, time.offset_minutes < 0 ? '-' : '+', offset / 60, offset % 60);
 }
 
-std::optional<std::int64_t> parse_duration(std::string_view text) {
+std::optional<std::int64_t> parse_nanoseconds(std::string_view text) {
   const bool is_negative = skip(text, "-");
   if (!is_negative) skip(text, "+");
   if (text == "0") return 0;
@@ -176,4 +176,4 @@ std::string duration_text(std::int64_t nanoseconds) {
   return std::string(buffer, std::to_chars(buffer, std::end(buffer), seconds, std::chars_format::fixed).ptr) + "s";
 }
 
-}  // namespace kubeloop::cel
+}  // namespace kubeloop

@@ -1,16 +1,15 @@
 // Parses addresses from left to right, so that the first fault is the one that Go names.
-#include "libs/cel/text/address_text.hpp"
+#include "libs/base/address_text.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 
-#include "libs/api/field_error.hpp"
-#include "libs/cel/text/characters.hpp"
-#include "libs/cel/text/number_text.hpp"
+#include "libs/base/ascii.hpp"
+#include "libs/base/go_quoted.hpp"
 
-namespace kubeloop::cel {
+namespace kubeloop {
 namespace {
 
 // What is wrong with an address; nothing when it is right.
@@ -18,7 +17,7 @@ using AddressFault = std::optional<std::string>;
 
 std::string fault_at(std::string_view message, std::string_view rest) {
   if (rest.empty()) return std::string(message);
-  return fmt::format("{} (at {})", message, api::go_quoted(rest));
+  return fmt::format("{} (at {})", message, go_quoted(rest));
 }
 
 AddressFault read_ipv4(std::string_view text, std::uint8_t* bytes) {
@@ -70,7 +69,8 @@ AddressFault read_ipv6_groups(std::string_view text, WrittenGroups& groups) {
       groups.size += 4;
       return read_ipv4(text, &groups.bytes[groups.size - 4]);
     }
-    const std::uint64_t value = parse_uint(text.substr(0, digits), 16).value_or(0);
+    int value = 0;
+    for (const char digit : text.substr(0, digits)) value = value * 16 + hex_value(digit);
     groups.bytes[groups.size++] = static_cast<std::uint8_t>(value >> 8);
     groups.bytes[groups.size++] = static_cast<std::uint8_t>(value);
     text.remove_prefix(digits);
@@ -86,7 +86,7 @@ AddressFault read_ipv6_groups(std::string_view text, WrittenGroups& groups) {
   return fault_at("trailing garbage after address", text);
 }
 
-AddressFault read_ipv6(std::string_view text, api::IpAddress& address) {
+AddressFault read_ipv6(std::string_view text, IpAddress& address) {
   const std::size_t zone = text.find('%');
   if (zone == text.size() - 1) return "zone must be a non-empty string";
   WrittenGroups groups;
@@ -101,8 +101,23 @@ AddressFault read_ipv6(std::string_view text, api::IpAddress& address) {
 
 }  // namespace
 
-std::expected<api::IpAddress, std::string> parse_address(std::string_view text) {
-  api::IpAddress address;
+std::uint32_t IpAddress::v4_number() const {
+  std::uint32_t number = 0;
+  for (std::size_t i = 0; i < 4; ++i) number = number << 8U | bytes[i];
+  return number;
+}
+
+bool IpNetwork::contains(const IpAddress& other) const {
+  if (ip.is_v4 != other.is_v4) return false;
+  for (int i = 0; i < bits; ++i) {
+    const auto byte = static_cast<std::size_t>(i / 8);
+    if (((ip.bytes[byte] ^ other.bytes[byte]) >> (7 - i % 8) & 1) != 0) return false;
+  }
+  return true;
+}
+
+std::expected<IpAddress, std::string> parse_address(std::string_view text) {
+  IpAddress address;
   const std::size_t first = text.find_first_of(".:%");
   AddressFault fault;
   if (first == std::string_view::npos) {
@@ -115,13 +130,13 @@ std::expected<api::IpAddress, std::string> parse_address(std::string_view text) 
   } else {
     fault = read_ipv6(text, address);
   }
-  if (fault) return std::unexpected(fmt::format("ParseAddr({}): {}", api::go_quoted(text), *fault));
+  if (fault) return std::unexpected(fmt::format("ParseAddr({}): {}", go_quoted(text), *fault));
   return address;
 }
 
-std::expected<api::IpNetwork, std::string> parse_prefix(std::string_view text) {
+std::expected<IpNetwork, std::string> parse_prefix(std::string_view text) {
   const auto refuse = [&](std::string_view why) {
-    return std::unexpected(fmt::format("netip.ParsePrefix({}): {}", api::go_quoted(text), why));
+    return std::unexpected(fmt::format("netip.ParsePrefix({}): {}", go_quoted(text), why));
   };
   const std::size_t slash = text.rfind('/');
   if (slash == std::string_view::npos) return refuse("no '/'");
@@ -129,20 +144,20 @@ std::expected<api::IpNetwork, std::string> parse_prefix(std::string_view text) {
   if (!address) return refuse(address.error());
   if (text.substr(0, slash).contains('%')) return refuse("IPv6 zones cannot be present in a prefix");
   const std::string_view length = text.substr(slash + 1);
-  const auto bits = parse_int(length);
+  const auto bits = parse_number<std::int64_t>(length);
   if (!bits || !is_digit(length[0]) || (length.size() > 1 && length[0] == '0')) {
-    return refuse("bad bits after slash: " + api::go_quoted(length));
+    return refuse("bad bits after slash: " + go_quoted(length));
   }
   if (*bits > (address->is_v4 ? 32 : 128)) return refuse("prefix length out of range");
-  return api::IpNetwork{*address, static_cast<int>(*bits)};
+  return IpNetwork{*address, static_cast<int>(*bits)};
 }
 
-bool is_mapped_ipv4(const api::IpAddress& address) {
+bool is_mapped_ipv4(const IpAddress& address) {
   constexpr std::uint8_t kPrefix[] = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
   return !address.is_v4 && std::equal(std::begin(kPrefix), std::end(kPrefix), address.bytes.begin());
 }
 
-std::string address_text(const api::IpAddress& address) {
+std::string address_text(const IpAddress& address) {
   const auto& bytes = address.bytes;
   if (address.is_v4) return fmt::format("{}.{}.{}.{}", bytes[0], bytes[1], bytes[2], bytes[3]);
   const auto group = [&](std::size_t index) { return bytes[2 * index] << 8 | bytes[2 * index + 1]; };
@@ -166,4 +181,4 @@ std::string address_text(const api::IpAddress& address) {
   return text;
 }
 
-}  // namespace kubeloop::cel
+}  // namespace kubeloop

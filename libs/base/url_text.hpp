@@ -1,4 +1,4 @@
-// URLs of any scheme as Go's net/url reads them, with its errors. libs/http reads only those that it can dial. Pure.
+// URLs of any scheme as Go's net/url reads them, with its errors, and percent-escapes. Pure.
 #pragma once
 #include <expected>
 #include <map>
@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace kubeloop::cel {
+namespace kubeloop {
 
 struct ParsedUrl {
   std::string scheme;                // in lower case
@@ -19,10 +19,10 @@ struct ParsedUrl {
   std::optional<std::string> query;  // as written
   std::string fragment;              // encoded
 
-  std::string_view hostname() const;  // without port and brackets
-  std::string_view port() const;
+  [[nodiscard]] std::string_view hostname() const;  // without port and brackets
+  [[nodiscard]] std::string_view port() const;
   // Decoded. Malformed pairs are left out.
-  std::map<std::string, std::vector<std::string>> query_values() const;
+  [[nodiscard]] std::map<std::string, std::vector<std::string>> query_values() const;
   bool operator==(const ParsedUrl&) const = default;
 };
 
@@ -31,4 +31,7 @@ std::expected<ParsedUrl, std::string> parse_request_uri(std::string_view text);
 // url.Parse.
 std::expected<ParsedUrl, std::string> parse_url_reference(std::string_view text);
 
-}  // namespace kubeloop::cel
+// Replaces each escape, such as "%20", by its byte. A '%' without two hexadecimal digits stays as it is.
+std::string percent_decoded(std::string_view text);
+
+}  // namespace kubeloop

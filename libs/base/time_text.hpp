@@ -1,5 +1,5 @@
-// Reads and writes timestamps and durations as Go's time package does, exact to the nanosecond and for all years that
-// CEL allows. libs/api/time.hpp covers neither. Pure.
+// Reads and writes timestamps and durations as Go's time package does, exact to the nanosecond, for the years 0 to
+// 9999. time.hpp and libs/api/time.hpp give the results as Duration and WallTime. Pure.
 #pragma once
 #include <cstdint>
 #include <expected>
@@ -7,11 +7,16 @@
 #include <string>
 #include <string_view>
 
-#include "libs/cel/value.hpp"
-
-namespace kubeloop::cel {
+namespace kubeloop {
 
 inline constexpr std::int64_t kNanosPerSecond = 1'000'000'000;
+
+// A point in time. It may lie outside the 584 years that WallTime holds.
+struct Timestamp {
+  std::int64_t seconds = 0;  // since 1970, UTC
+  std::int32_t nanos = 0;
+  std::int16_t offset_minutes = 0;  // of the zone that it was written in
+};
 
 // Go's layouts that parse_timestamp() knows.
 inline constexpr std::string_view kDateLayout = "2006-01-02";
@@ -23,9 +28,9 @@ std::expected<Timestamp, std::string> parse_timestamp(std::string_view text, std
 // RFC 3339 in the timestamp's own offset, with as many decimals as it needs.
 std::string timestamp_text(Timestamp time);
 
-// "1h30m", "-1.5s"; in nanoseconds.
-std::optional<std::int64_t> parse_duration(std::string_view text);
-// In seconds, as CEL writes it: "5400s", "0.001s".
+// time.ParseDuration: "1h30m", "-1.5s". Nothing if the text is malformed, or the result does not fit.
+std::optional<std::int64_t> parse_nanoseconds(std::string_view text);
+// In seconds, as CEL and the JSON form of Protobuf write it: "5400s", "0.001s".
 std::string duration_text(std::int64_t nanoseconds);
 
 // What calendar and clock show so many seconds after 1970.
@@ -41,4 +46,4 @@ struct CivilTime {
 };
 CivilTime civil_time(std::int64_t seconds);
 
-}  // namespace kubeloop::cel
+}  // namespace kubeloop

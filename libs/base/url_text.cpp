@@ -1,15 +1,15 @@
 // Cuts a URL into scheme, authority, path, query and fragment, and checks the characters of each.
-#include "libs/cel/text/url_text.hpp"
+#include "libs/base/url_text.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "libs/api/field_error.hpp"
-#include "libs/cel/text/address_text.hpp"
-#include "libs/cel/text/characters.hpp"
+#include "libs/base/address_text.hpp"
+#include "libs/base/ascii.hpp"
+#include "libs/base/go_quoted.hpp"
 
-namespace kubeloop::cel {
+namespace kubeloop {
 namespace {
 
 using UrlPart = std::expected<std::string, std::string>;
@@ -25,32 +25,26 @@ bool is_url_character(char c, std::string_view signs) {
   return is_letter(c) || is_digit(c) || std::string_view("-_.~").contains(c) || signs.contains(c);
 }
 
-UrlPart percent_decoded(std::string_view text, bool is_host = false) {
-  std::string out;
-  while (!text.empty()) {
-    if (text[0] != '%') {
-      const bool is_ascii = static_cast<unsigned char>(text[0]) < 0x80;
-      if (is_host && is_ascii && !is_url_character(text[0], kHostSigns)) {
-        return std::unexpected("invalid character " + api::go_quoted(text.substr(0, 1)) + " in host name");
-      }
-      out += text[0];
-      text.remove_prefix(1);
-      continue;
+bool begins_with_escape(std::string_view text) {
+  return text.size() >= 3 && text[0] == '%' && is_hex_digit(text[1]) && is_hex_digit(text[2]);
+}
+
+UrlPart strictly_decoded(std::string_view text, bool is_host = false) {
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const std::string_view escape = text.substr(at, 3);
+    if (text[at] == '%') {
+      if (!begins_with_escape(escape) || (is_host && hex_value(escape[1]) < 8 && escape != "%25"))
+        return std::unexpected("invalid URL escape " + go_quoted(escape));
+    } else if (is_host && static_cast<unsigned char>(text[at]) < 0x80 && !is_url_character(text[at], kHostSigns)) {
+      return std::unexpected("invalid character " + go_quoted(text.substr(at, 1)) + " in host name");
     }
-    const std::string_view escape = text.substr(0, 3);
-    const bool is_well_formed = escape.size() == 3 && has_only(escape.substr(1), is_hex_digit);
-    if (!is_well_formed || (is_host && hex_value(escape[1]) < 8 && escape != "%25")) {
-      return std::unexpected("invalid URL escape " + api::go_quoted(escape));
-    }
-    out += static_cast<char>(hex_value(escape[1]) * 16 + hex_value(escape[2]));
-    text.remove_prefix(3);
   }
-  return out;
+  return percent_decoded(text);
 }
 
 // The text itself if it is a valid encoding, otherwise the usual encoding of what it stands for.
 UrlPart validly_encoded(std::string_view text, std::string_view signs) {
-  const UrlPart decoded = percent_decoded(text);
+  const UrlPart decoded = strictly_decoded(text);
   if (!decoded) return decoded;
   const auto is_kept = [&](char c) { return is_url_character(c, signs) || kSignsKeptAsWritten.contains(c); };
   if (std::ranges::all_of(text, is_kept)) return std::string(text);
@@ -74,9 +68,9 @@ UrlPart parse_url_host(std::string_view text) {
     port = text.rfind(']') + 1;
   }
   if (!is_port_or_empty(text.substr(port))) {
-    return std::unexpected("invalid port " + api::go_quoted(text.substr(port)) + " after host");
+    return std::unexpected("invalid port " + go_quoted(text.substr(port)) + " after host");
   }
-  UrlPart host = percent_decoded(text, true);
+  UrlPart host = strictly_decoded(text, true);
   if (!host || !is_literal) return host;
   const auto address = parse_address(std::string_view(*host).substr(1, host->rfind(']') - 1));
   if (!address) return std::unexpected("invalid host: " + address.error());
@@ -96,7 +90,7 @@ std::optional<std::string> read_authority(std::string_view text, ParsedUrl& url)
   if (!std::ranges::all_of(written, [](char c) { return is_url_character(c, kUserSigns); })) {
     return "net/url: invalid userinfo";
   }
-  const UrlPart user = percent_decoded(written);
+  const UrlPart user = strictly_decoded(written);
   if (!user) return user.error();
   url.user = *user;
   return std::nullopt;
@@ -152,16 +146,28 @@ std::optional<std::string> read_url(std::string_view text, bool is_request, Pars
 }
 
 std::unexpected<std::string> url_error(std::string_view text, std::string_view why) {
-  return std::unexpected(fmt::format("parse {}: {}", api::go_quoted(text), why));
+  return std::unexpected(fmt::format("parse {}: {}", go_quoted(text), why));
 }
 
 UrlPart query_decoded(std::string_view text) {
   std::string spaced(text);
   std::ranges::replace(spaced, '+', ' ');
-  return percent_decoded(spaced);
+  return strictly_decoded(spaced);
 }
 
 }  // namespace
+
+std::string percent_decoded(std::string_view text) {
+  std::string out;
+  for (std::size_t at = text.find('%'); at != std::string_view::npos; at = text.find('%')) {
+    out += text.substr(0, at);
+    const bool is_escape = begins_with_escape(text.substr(at));
+    out += is_escape ? static_cast<char>(hex_value(text[at + 1]) * 16 + hex_value(text[at + 2])) : '%';
+    text.remove_prefix(at + (is_escape ? 3 : 1));
+  }
+  out += text;
+  return out;
+}
 
 std::string_view ParsedUrl::port() const {
   const std::string_view last = std::string_view(host).substr(std::min(host.rfind(':'), host.size()));
@@ -206,4 +212,4 @@ std::expected<ParsedUrl, std::string> parse_url_reference(std::string_view text)
   return url;
 }
 
-}  // namespace kubeloop::cel
+}  // namespace kubeloop
