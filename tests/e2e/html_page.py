@@ -59,7 +59,8 @@ def use_page(browser, page, check):
     check.that(count > 10, f"only {count} lines in the story")
     check.that(browser.run("document.querySelector('h1').textContent") == "pod-creation", "no title")
     bind = browser.run(f"{LINES}.find((row) => row.textContent.includes('bind')).id")
-    browser.click(f"#{bind} svg.lanes")
+    check.that(not browser.run("document.querySelectorAll('.lanes, .lane-head').length"), "the raw log has lanes")
+    browser.click(f"#{bind} .hit")
     browser.wait("document.querySelector('.inspector.is-open .s-diff')")
     shown = browser.run("document.querySelector('.inspector').textContent")
     check.that("spec.nodeName = big-1" in shown, f"the binding's diff is not shown: {shown[:300]}")
@@ -78,6 +79,7 @@ def use_page(browser, page, check):
     check.that(not browser.run("document.querySelector('.inspector').classList.contains('is-open')"), "Esc changes nothing")
     check_filters(browser, check, count)
     check_objects(browser, check)
+    check_links(browser, check)
 
 
 def check_filters(browser, check, count):
@@ -97,6 +99,25 @@ def check_filters(browser, check, count):
     browser.wait(f"{LINES}.length === {count}")
 
 
+def check_links(browser, check):
+    """The ends of the URL that the manual shows."""
+    chosen = "document.querySelector('#story.is-shown .is-chosen')?.id"
+    for place, shown in {
+        "sentence-4": f"{chosen} === 'sentence-4'",
+        "line-8": f"{chosen} === 'line-8'",
+        "story": "document.querySelector('#story.is-shown .told') && !document.querySelector('.inspector.is-open')",
+        "log": "document.querySelector('#story.is-shown .step-row')",
+        "step-5": "document.documentElement.dataset.tab === 'stage' && document.querySelector('.s-slider').value === '5'",
+    }.items():
+        browser.run(f"location.hash = '#{place}'")
+        browser.wait(shown)
+    browser.click(".parts [data-tab=steps]")
+    browser.click(".steps tbody tr:nth-child(2) .what")
+    browser.wait("location.hash === '#scenario-step-2' && document.querySelector('#story.is-shown')")
+    top = browser.run("document.querySelectorAll('.step-row')[1].getBoundingClientRect().top")
+    check.that(0 < top < browser.run("innerHeight"), f"the second step is at {top} pixels")
+
+
 def check_objects(browser, check):
     browser.click(".parts [data-tab=pods]")
     browser.wait("document.querySelector('#pods.is-shown')")
@@ -108,6 +129,10 @@ def check_objects(browser, check):
 
 
 OVERFLOWING = f"{LINES}.some((row) => row.querySelector('.words').offsetHeight > row.offsetHeight)"
+ALIGNED = """[...document.querySelectorAll('.lane-head')].every((head, lane) => {
+    const [a, b] = [head, document.querySelectorAll('.life')[lane]].map((e) => e.getBoundingClientRect());
+    return Math.abs(a.left + a.right - b.left - b.right) < 3;
+})"""
 
 
 def open_all_runs(browser, page, check):
@@ -123,14 +148,15 @@ def open_all_runs(browser, page, check):
             browser.wait(f"!document.querySelector('article[data-run=\"{number - 1}\"]').hidden && {LINES}.length > 10")
             name = browser.run("document.querySelector('article:not([hidden]) h1').textContent") + ", " + size
             check.fits(browser, name)
-            lanes = browser.run("document.querySelectorAll('.lane-head').length")
-            check.that(3 <= lanes <= (5 if size == "phone" else 20), f"{name}: {lanes} lanes")
             for tab in ("stage", "steps", "pods"):
                 browser.run(f"location.hash = '#run-{number}/{tab}'")
                 browser.wait(f"document.documentElement.dataset.tab === '{tab}'")
                 check.fits(browser, f"{name}, {tab}")
             browser.run(f"location.hash = '#run-{number}/story'")
             browser.wait("document.querySelector('#story.is-shown')")
+            lanes = browser.run("document.querySelectorAll('.lane-head').length")
+            check.that(2 <= lanes <= 20, f"{name}: {lanes} lanes")
+            check.that(browser.run(ALIGNED), f"{name}: the lanes are not below their heads")
             check.that(not browser.run(OVERFLOWING), f"{name}: a sentence is higher than its row")
             browser.run(f"{LINES}[0].querySelector('.hit').click()")
             browser.wait("document.querySelector('.inspector.is-open')")

@@ -11,7 +11,6 @@ namespace {
 using tests::kHostile;
 using tests::occurrences;
 using tests::sample_report;
-using tests::story_line;
 
 TEST_CASE("a run is drawn with one participant for each actor") {
   CHECK(to_mermaid({sample_report()}) == R"(sequenceDiagram
@@ -68,22 +67,34 @@ TEST_CASE("messages beyond the limit are counted") {
 }
 
 TEST_CASE("kubelets and controllers share a lane when there are too many of them") {
-  std::vector<StoryLine> story;
-  for (int i = 1; i <= 12; ++i) story.push_back(story_line(i, "kubelet-sim/node-" + std::to_string(i), "patch", "x"));
+  RunReport report;
+  const auto add = [&report](const std::string& actor) {
+    report.plain_story.sentences.push_back(tests::story_sentence(1, actor, "writes", Arrow::kToServer));
+  };
+  for (int i = 1; i <= 12; ++i) add("kubelet-sim/node-" + std::to_string(i));
   for (int i = 0; i < 10; ++i) {
-    for (int n = 0; n <= i; ++n)
-      story.push_back(story_line(20, "controller-manager/c" + std::to_string(i), "patch", "x"));
+    for (int n = 0; n <= i; ++n) add("controller-manager/c" + std::to_string(i));
   }
-  Lanes lanes = lanes_of(story);
-  CHECK(lanes.lanes.size() == 1 + 7 + 1);
-  CHECK(lanes.lanes[0].name == "apiserver");
-  CHECK(lanes.lanes[lanes.lane_of_actor.at("kubelet-sim/node-7")].name == "all nodes");
-  CHECK(lanes.lanes[lanes.lane_of_actor.at("controller-manager/c9")].name == "c9");
-  CHECK(lanes.lanes[lanes.lane_of_actor.at("controller-manager/c0")].name == "others");
-  LaneLimits limits;
-  limits.kubelets = 12;
-  lanes = lanes_of(story, limits);
-  CHECK(lanes.lane_of_actor.at("kubelet-sim/node-2") < lanes.lane_of_actor.at("kubelet-sim/node-10"));
+  SequenceLayout layout = lay_out_sequence({&report, 1});
+  CHECK(layout.lanes.size() == 1 + 7 + 1);
+  CHECK(layout.lanes[0].name == "apiserver");
+  CHECK(layout.lanes[layout.rows[6].marks[0].from].name == "all nodes");
+  CHECK(layout.lanes[layout.rows.back().marks[0].from].name == "c9");
+  CHECK(layout.lanes[layout.rows[12].marks[0].from].name == "others");
+  layout = lay_out_sequence({&report, 1}, {.kubelets = 12});
+  CHECK(layout.rows[1].marks[0].from < layout.rows[9].marks[0].from);  // node-2 before node-10
+}
+
+TEST_CASE("a write goes to the lane of the API server that has served it, and from there to etcd") {
+  RunReport report = sample_report();
+  report.story[0].reaches_etcd = true;
+  auto& sentences = report.plain_story.sentences;
+  sentences[0].server = "apiserver-1";
+  sentences[3].server = "apiserver-2";
+  sentences[3].revision = 47;
+  const std::string text = to_mermaid({report});
+  CHECK(text.contains("p1 as apiserver-1\n  participant p2 as apiserver-2\n  participant p3 as etcd\n"));
+  CHECK(text.contains("  p4->>p2: 3.0s binds web\n  p2->>p3: rev 47\n  p5-xp1: "));
 }
 
 }  // namespace

@@ -43,8 +43,10 @@ TEST_CASE("the page shows the run: its name, command, steps, story and raw log")
   CHECK(run["log"]["lines"][2]["rev"] == 47);
   CHECK(run["log"]["lines"][2]["cause"] == "46");
   CHECK(run["log"]["lines"][3]["code"] == 409);
-  CHECK(run["log"]["lanes"][run["log"]["hub"].get<std::size_t>()]["name"] == "apiserver");
-  CHECK(run["log"]["lanes"].size() == 4);
+  CHECK(run["story"]["lanes"][1]["name"] == "apiserver");
+  CHECK(run["story"]["lanes"].size() == 4);
+  CHECK(run["story"]["lines"][1]["marks"].dump() == R"([["event",1,2]])");
+  CHECK(run["story"]["lines"][4]["marks"].dump() == R"([["rejected",3,1]])");
   CHECK(run["story"]["lines"].size() == 5);
   CHECK(run["story"]["lines"][3]["object"] == "The scheduler binds web.");
   CHECK(run["story"]["lines"][3]["clock"] == "3.0s");

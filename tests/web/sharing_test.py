@@ -219,6 +219,19 @@ class Sharing(unittest.TestCase):
             for words in images:
                 self.assertIn(without_spaces(sentence), words)
 
+    def test_a_link_leads_to_a_late_line_of_a_long_raw_log(self):
+        (self.home.folder / "s.yaml").write_text(json.dumps({
+            "apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": "s"},
+            "spec": {"steps": [{"apply": {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": f"c{number}"}}}
+                               for number in range(300)]}}))
+        tab = self.home.tab(self.home.recording("s.yaml") + "#line-300")
+        tab.wait_for("#line-300.is-chosen")
+        self.assertTrue(tab.run("document.querySelector('[data-share=sequence]').disabled"))
+        self.assertEqual(tab.text("#story .more"), "500 earlier rows")
+        tab.click("#story .more")
+        tab.wait_for("#line-1")
+        self.assertRegex(tab.text("#story .more"), r"^\d+ later rows$")
+
     def test_users_text_stays_text(self):
         text = '</text><script>alert("x")</script><image href="y"/> & ]]>'
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"},

@@ -203,7 +203,7 @@ std::string to_html(const std::vector<RunReport>& reports, const PageLead& lead)
   std::string title = reports.size() == 1 ? run_heading(reports[0]) : fmt::format("{} scenarios", reports.size());
   std::string runs;
   for (std::size_t i = 0; i < reports.size(); ++i) runs += run_section(reports[i], i);
-  return whole_page(title, concatenated({recording_js(), page_js()}), std::move(runs), page_data(reports), lead);
+  return whole_page(title, std::string(report_js()), std::move(runs), page_data(reports), lead);
 }
 
 std::string live_page(const std::string& title) {

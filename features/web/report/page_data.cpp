@@ -45,7 +45,8 @@ class RunPage {
     out["log"] = raw_log();
     add_pods(out);
     out["stage"] = stage();
-    out["actors"] = actors_.all();
+    out["actors"] = ordered::array();
+    for (const auto& actor : actors_.all()) out["actors"].push_back(ordered::array({actor, lane_family_of(actor)}));
     out["accesses"] = accesses_.all();
     out["keys"] = keys_.all();
     return out;
@@ -112,7 +113,7 @@ class RunPage {
   // Leaves out empty members.
   ordered line_json(const StoryLine& line) {
     ordered out = {{"n", line.number}, {"t", at(line.time)}, {"actor", actors_.number_of(line.actor)}};
-    out["action"] = line.action;
+    if (!line.action.empty()) out["action"] = line.action;
     out["object"] = line.object;
     if (!line.about.empty()) out["about"] = keys_.number_of(line.about);
     if (line.revision != 0) out["rev"] = line.revision;
@@ -126,49 +127,49 @@ class RunPage {
     return out;
   }
 
-  // A sequence diagram: the lanes, and as many lines as the limits allow. `json_of` gets the index of a line.
+  // As many of `total` lines as the limits allow. `json_of` gets the index of a line.
   template <typename JsonOf>
-  ordered diagram(const std::vector<StoryLine>& all, const JsonOf& json_of) {
-    ordered lines = ordered::array(), lanes = ordered::array();
+  ordered limited_lines(std::size_t total, const JsonOf& json_of) {
+    ordered lines = ordered::array();
     std::size_t bytes = 0, count = 0;
-    const Lanes found = lanes_of(all);
-    for (; count < std::min(all.size(), limits_.lines) && bytes < limits_.line_bytes; ++count) {
+    for (; count < std::min(total, limits_.lines) && bytes < limits_.line_bytes; ++count) {
       lines.push_back(json_of(count));
-      lines.back()["place"] = found.lane_of_actor.at(all[count].actor);
-      if (!all[count].hub.empty()) lines.back()["via"] = found.hub_of(all[count]);
       bytes += bytes_of(lines.back());
     }
-    for (const auto& lane : found.lanes) {
-      lanes.push_back({{"family", lane.family}, {"group", lane.group}, {"name", lane.name}});
-    }
-    ordered out = {{"lines", std::move(lines)}, {"linesLeftOut", all.size() - count}, {"lanes", std::move(lanes)}};
-    out["hub"] = found.hub;
-    if (found.etcd) out["etcd"] = *found.etcd;
-    return out;
+    return {{"lines", std::move(lines)}, {"linesLeftOut", total - count}};
   }
 
   ordered raw_log() {
-    return diagram(report_.story, [this](std::size_t index) { return line_json(report_.story[index]); });
+    return limited_lines(report_.story.size(), [this](std::size_t index) { return line_json(report_.story[index]); });
+  }
+
+  ordered sentence_json(const SequenceRow& row, std::size_t index) {
+    constexpr const char* kMarkNames[] = {"request", "rejected", "event", "work", "store"};
+    const Sentence& sentence = *row.sentence;
+    StoryLine line;
+    line.number = static_cast<int>(index) + 1;
+    line.time = sentence.time;
+    line.actor = sentence.actor;
+    line.object = drawn_text(sentence);
+    line.revision = sentence.revision;
+    if (sentence.moment) line.about = sentence.moment->key;
+    for (const auto quoted : split(sentence.quoted, '\n')) {
+      if (!quoted.empty()) line.details.emplace_back(quoted);
+    }
+    ordered out = line_json(line);
+    out["clock"] = story_clock(sentence.time - report_.plain_story.origin);
+    if (sentence.tone == Tone::kTrouble) out["isTrouble"] = true;
+    for (const LaneMark& mark : row.marks)
+      out["marks"].push_back({kMarkNames[static_cast<std::size_t>(mark.kind)], mark.from, mark.to});
+    return out;
   }
 
   ordered story() {
     const PlainStory& story = report_.plain_story;
-    const std::vector<StoryLine> lines = drawn_lines(report_);
-    ordered out = diagram(lines, [&](std::size_t index) {
-      const Sentence& sentence = story.sentences[index];
-      StoryLine line = lines[index];
-      line.number = static_cast<int>(index) + 1;
-      line.actor = sentence.actor;
-      line.object = drawn_text(sentence);
-      if (sentence.moment) line.about = sentence.moment->key;
-      for (const auto quoted : split(sentence.quoted, '\n')) {
-        if (!quoted.empty()) line.details.emplace_back(quoted);
-      }
-      ordered json = line_json(line);
-      json["clock"] = story_clock(sentence.time - story.origin);
-      if (sentence.tone == Tone::kTrouble) json["isTrouble"] = true;
-      return json;
-    });
+    const SequenceLayout layout = lay_out_sequence({&report_, 1});
+    ordered out = limited_lines(layout.rows.size(), [&](std::size_t i) { return sentence_json(layout.rows[i], i); });
+    for (const Lane& lane : layout.lanes)
+      out["lanes"].push_back({{"family", lane.family}, {"group", lane.group}, {"name", lane.name}});
     out["question"] = report_.question;
     out["given"] = story.given;
     out["ending"] = story.ending;

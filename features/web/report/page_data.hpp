@@ -1,6 +1,5 @@
-// Provides the parts of the HTML page of a run: its data as JSON (the story and the raw log with their lanes, the
-// phases of the pods, the steps of the stage), and the embedded frame, style and scripts from report/page/. Equal runs
-// give equal bytes. Pure.
+// Provides the parts of the HTML page of a run: its data as JSON (the story with its lanes, the raw log, the phases of
+// the pods, the steps of the stage), and the embedded frame, style and scripts. Equal runs give equal bytes. Pure.
 #pragma once
 #include <string>
 #include <string_view>
@@ -24,11 +23,9 @@ std::string page_data(const std::vector<RunReport>& reports, PageLimits limits =
 // The frame of the page, with {{names}} as placeholders.
 std::string_view page_html();
 std::string_view page_css();
-// All scripts of the tables and diagrams, joined in the order of their file names.
-std::string_view page_js();
-// The stage (stage/page/): its style, and its modules joined for a recording and for a running cluster.
+// The stage (stage/page/): its style, and its modules joined for a report and for a running cluster.
 std::string_view stage_css();
-std::string_view recording_js();
+std::string_view report_js();
 std::string_view live_js();
 
 }  // namespace kubeloop::simulator

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "scenario-runner/views/moments/plain_words.hpp"
 #include "scenario-runner/views/report/lanes.hpp"
 
 namespace kubeloop::simulator {
@@ -16,12 +17,10 @@ class Drawing {
   Drawing(const std::vector<RunReport>& reports, MermaidLimits limits) : reports_(reports), limits_(limits) {}
 
   std::string draw() {
-    std::vector<StoryLine> all;
-    for (const auto& report : reports_) std::ranges::move(drawn_lines(report), std::back_inserter(all));
-    lanes_ = lanes_of(all);
+    layout_ = lay_out_sequence(reports_);
     out_ = "sequenceDiagram\n";
-    for (std::size_t i = 0; i < lanes_.lanes.size(); ++i) {
-      const auto& lane = lanes_.lanes[i];
+    for (std::size_t i = 0; i < layout_.lanes.size(); ++i) {
+      const auto& lane = layout_.lanes[i];
       std::string label = mermaid_label(lane.name, limits_.label);
       if (!lane.group.empty()) label = mermaid_label(lane.group, limits_.label) + "<br/>" + label;
       out_ += fmt::format("  participant p{} as {}\n", i, label);
@@ -35,7 +34,7 @@ class Drawing {
 
  private:
   void note(const std::string& text) {
-    std::string last = lanes_.lanes.size() > 1 ? fmt::format(",p{}", lanes_.lanes.size() - 1) : "";
+    std::string last = layout_.lanes.size() > 1 ? fmt::format(",p{}", layout_.lanes.size() - 1) : "";
     out_ += fmt::format("  Note over p0{}: {}\n", last, mermaid_label(text, 2 * limits_.label));
   }
 
@@ -43,39 +42,35 @@ class Drawing {
     note(verdict_line(report));
     if (!report.question.empty()) note(report.question);
     if (!report.plain_story.given.empty()) note(report.plain_story.given);
-    for (const auto& line : drawn_lines(report)) {
+    for (const SequenceRow& row : layout_.rows) {
+      if (row.run != &report) continue;
       if (drawn_ >= limits_.messages || out_.size() >= limits_.characters) {
         ++left_out_;
         continue;
       }
       ++drawn_;
-      draw_line(line, static_cast<double>((line.time - report.plain_story.origin).count()) / 1e9);
+      draw_row(row);
     }
   }
 
-  void draw_line(const StoryLine& line, double at) {
-    auto lane = lanes_.lane_of_actor.at(line.actor);
-    const auto hub = lanes_.hub_of(line);
-    if (lane == lanes_.hub) lane = hub;
-    std::string label = mermaid_label(fmt::format("{:.1f}s {}", at, line.object), limits_.label);
-    switch (direction_of(line)) {
-      case Direction::kToHub:
-        out_ += fmt::format("  p{}{}p{}: {}\n", lane, line.code == 0 ? "->>" : "-x", hub, label);
-        break;
-      case Direction::kFromHub:
-        out_ += fmt::format("  p{}-->>p{}: {}\n", hub, lane, label);
-        break;
-      case Direction::kWithin:
-        out_ += fmt::format("  Note over p{}: {}\n", lane, label);
-        break;
+  void draw_row(const SequenceRow& row) {
+    const Sentence& sentence = *row.sentence;
+    const double at = static_cast<double>((sentence.time - row.run->plain_story.origin).count()) / 1e9;
+    // The lane already names the actor.
+    const bool is_actors =
+        sentence.subject == actor_in_words(sentence.actor) || sentence.subject.starts_with("the kubelets");
+    const auto text = fmt::format("{:.1f}s {}{}", at, is_actors ? "" : sentence.subject + " ", sentence.predicate);
+    for (const auto& [kind, from, to] : row.marks) {
+      using enum LaneMark::Kind;
+      const char* arrow = kind == kEvent ? "-->>" : kind == kRejected ? "-x" : "->>";
+      out_ += kind == kWork ? fmt::format("  Note over p{}: ", from) : fmt::format("  p{}{}p{}: ", from, arrow, to);
+      out_ += kind == kStore ? fmt::format("rev {}\n", sentence.revision) : mermaid_label(text, limits_.label) + "\n";
     }
-    if (line.reaches_etcd && lanes_.etcd)
-      out_ += fmt::format("  p{}->>p{}: rev {}\n", hub, *lanes_.etcd, line.revision);
   }
 
   const std::vector<RunReport>& reports_;
   MermaidLimits limits_;
-  Lanes lanes_;
+  SequenceLayout layout_;
   std::string out_;
   std::size_t drawn_ = 0, left_out_ = 0;
 };

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <ranges>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -102,7 +103,7 @@ class SequenceSvg {
   static int middle_of(std::size_t lane) {
     return kSvgMargin + kSvgClockWidth + static_cast<int>(lane) * kSvgLaneWidth + kSvgLaneWidth / 2;
   }
-  [[nodiscard]] int end_of_lanes() const { return middle_of(lanes_.lanes.size()) - kSvgLaneWidth / 2; }
+  [[nodiscard]] int end_of_lanes() const { return middle_of(layout_.lanes.size()) - kSvgLaneWidth / 2; }
 
   // Draws the text below `top`, and returns its height.
   int draw_text(const std::string& text, int x, int top, int width, const SvgFont& font) {
@@ -125,15 +126,13 @@ class SequenceSvg {
 
   void draw_run(const RunReport& report) {
     const PlainStory& story = report.plain_story;
-    std::vector<StoryLine> lines = drawn_lines(report);
-    lines.resize(std::min(lines.size(), kMaxSvgMessages - drawn_));
-    drawn_ += std::max<std::size_t>(lines.size(), 1);
-    lanes_ = lanes_of(lines);
+    layout_ = lay_out_sequence({&report, 1}, {.rows = kMaxSvgMessages - drawn_});
+    drawn_ += std::max<std::size_t>(layout_.rows.size(), 1);
     width_ = std::max(width_, end_of_lanes() + kSvgSentenceWidth + kSvgMargin);
     draw_paragraph(report.question.empty() ? report.scenario : report.question, {.size = 20, .is_bold = true});
     draw_paragraph(story.given, {.colour = kSvgSoft});
-    if (!lines.empty()) draw_diagram(story, lines);
-    if (const std::size_t rest = story.sentences.size() - lines.size(); rest > 0)
+    if (!layout_.rows.empty()) draw_diagram(story);
+    if (const std::size_t rest = story.sentences.size() - layout_.rows.size(); rest > 0)
       draw_paragraph(fmt::format("{} more messages are left out; --report html=FILE shows them all.", rest), {});
     draw_paragraph(story.ending, {.colour = kSvgSoft});
     // The answer is the author's claim, which only a run that has passed supports.
@@ -142,24 +141,24 @@ class SequenceSvg {
     draw_paragraph(report.message, {.colour = kSvgBad});
   }
 
-  void draw_diagram(const PlainStory& story, const std::vector<StoryLine>& lines) {
+  void draw_diagram(const PlainStory& story) {
     draw_heads();
     const int top = y_;
     const std::size_t below_rows = out_.size();
     std::string last_clock;
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-      const Sentence& sentence = story.sentences[i];
+    for (const SequenceRow& row : layout_.rows) {
+      const Sentence& sentence = *row.sentence;
       y_ += kSvgRowGap;
       const std::string clock = story_clock(sentence.time - story.origin);
       if (std::exchange(last_clock, clock) != clock)
         draw_text(clock, kSvgMargin, y_ + 1, kSvgClockWidth, {.size = 13, .colour = kSvgSoft});
-      draw_message(lines[i], y_ + 9);
+      for (const LaneMark& mark : row.marks | std::views::reverse) draw_mark(mark, sentence, y_ + 9);
       y_ += draw_text(drawn_text(sentence), end_of_lanes(), y_, kSvgSentenceWidth,
                       {.colour = sentence.tone == Tone::kTrouble ? kSvgBad : kSvgInk});
     }
     y_ += kSvgRowGap;
     std::string lifelines;
-    for (std::size_t lane = 0; lane < lanes_.lanes.size(); ++lane)
+    for (std::size_t lane = 0; lane < layout_.lanes.size(); ++lane)
       lifelines += fmt::format("<path d=\"M{} {}V{}\" stroke=\"#d3cdbf\"/>\n", middle_of(lane), top, y_);
     out_.insert(below_rows, lifelines);
     y_ += kSvgRowGap;
@@ -167,8 +166,8 @@ class SequenceSvg {
 
   void draw_heads() {
     int height = 0;
-    for (std::size_t i = 0; i < lanes_.lanes.size(); ++i) {
-      const Lane& lane = lanes_.lanes[i];
+    for (std::size_t i = 0; i < layout_.lanes.size(); ++i) {
+      const Lane& lane = layout_.lanes[i];
       const bool is_part = lane.family == "kubelet" || lane.family == "controller";
       const SvgFont font{.size = 11, .colour = colour_of_lane(lane), .is_bold = true, .is_centred = true};
       const int name = draw_text(lane.name, middle_of(i), y_ + font.line_height(), kSvgLaneWidth, font);
@@ -176,24 +175,23 @@ class SequenceSvg {
       height = std::max(height, font.line_height() + name);
     }
     y_ += height + 6;
-    for (std::size_t i = 0; i < lanes_.lanes.size(); ++i) {
+    for (std::size_t i = 0; i < layout_.lanes.size(); ++i) {
       out_ += fmt::format("<path d=\"M{} {}h{}\" stroke=\"{}\" stroke-width=\"3\"/>\n",
-                          middle_of(i) - kSvgLaneWidth / 2 + 4, y_, kSvgLaneWidth - 8, colour_of_lane(lanes_.lanes[i]));
+                          middle_of(i) - kSvgLaneWidth / 2 + 4, y_, kSvgLaneWidth - 8,
+                          colour_of_lane(layout_.lanes[i]));
     }
   }
 
   // A request is a solid arrow, a watch event a dashed one, and an actor's own work a diamond.
-  void draw_message(const StoryLine& line, int y) {
-    const std::size_t hub = lanes_.hub_of(line);
-    std::size_t lane = lanes_.lane_of_actor.at(line.actor);
-    if (lane == lanes_.hub) lane = hub;
-    const std::string_view colour = line.code == 0 ? colour_of_lane(lanes_.lanes[lane]) : kSvgBad;
-    if (line.reaches_etcd && lanes_.etcd) draw_arrow(hub, *lanes_.etcd, y + 5, kSvgSoft, "");
-    const Direction direction = direction_of(line);
-    if (direction == Direction::kToHub) return draw_arrow(lane, hub, y, colour, "", line.code != 0);
-    if (direction == Direction::kFromHub) return draw_arrow(hub, lane, y, colour, " stroke-dasharray=\"5 4\"");
+  void draw_mark(const LaneMark& mark, const Sentence& sentence, int y) {
+    using enum LaneMark::Kind;
+    if (mark.kind == kStore) return draw_arrow(mark.from, mark.to, y + 5, kSvgSoft, "");
+    const Lane& own = layout_.lanes[mark.kind == kEvent ? mark.to : mark.from];
+    const std::string_view colour = sentence.arrow == Arrow::kRefused ? kSvgBad : colour_of_lane(own);
+    if (mark.kind == kEvent) return draw_arrow(mark.from, mark.to, y, colour, " stroke-dasharray=\"5 4\"");
+    if (mark.kind != kWork) return draw_arrow(mark.from, mark.to, y, colour, "", mark.kind == kRejected);
     out_ += fmt::format("<path d=\"M{} {}l7 7l-7 7l-7 -7z\" fill=\"#ffffff\" stroke=\"{}\" stroke-width=\"2\"/>\n",
-                        middle_of(lane), y - 7, colour);
+                        middle_of(mark.from), y - 7, colour);
   }
 
   void draw_arrow(std::size_t from, std::size_t to, int y, std::string_view colour, std::string_view dashes,
@@ -213,7 +211,7 @@ class SequenceSvg {
 
   const std::vector<RunReport>& reports_;
   const TextFilter& filter_;
-  Lanes lanes_;  // of the run that is being drawn
+  SequenceLayout layout_;  // of the run that is being drawn
   std::string out_;
   int width_ = kSvgSentenceWidth;
   int y_ = kSvgMargin;

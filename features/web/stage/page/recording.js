@@ -1,4 +1,4 @@
-// Where the page of a report begins: it puts a recorded run on the stage. report/page/90_page.js calls it.
+// Puts a recorded run on the stage.
 /** @import {ScenarioStep, Source, Step} from './model/types.js' */
 import {Player} from './model/player.js';
 import {entriesOf, recordedProblems} from './model/problems.js';

@@ -50,7 +50,7 @@ function savedForm(element, description, layOut) {
  * @param {string} description
  * @param {() => void} layOut
  */
-export function saveElement(name, element, description, layOut) {
+export function saveElement(name, element, description, layOut = () => {}) {
   download(name + '.svg', new Blob([savedForm(element, description, layOut).text], {type: 'image/svg+xml'}));
 }
 
