@@ -16,7 +16,8 @@ export function withArrows(text) {
 export function titleOf(line) {
   if (line.marks) return [h('span', {class: line.isTrouble && 'refused'}, line.object)];
   return [
-    h('span.who', {'data-family': line.family}, line.who + ' '),
+    h('span.who', {'data-family': line.family}, line.who),
+    ' ',
     h('b.verb', {'data-verb': line.code ? 'refused' : line.action}, line.action + ' '),
     h('span.object', null, line.object),
     Boolean(line.rev) && h('span.rev', null, ` → rev ${line.rev}`),
