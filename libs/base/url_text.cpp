@@ -79,7 +79,7 @@ UrlPart parse_url_host(std::string_view text) {
 }
 
 // Returns the error, if there is one.
-std::optional<std::string> read_authority(std::string_view text, ParsedUrl& url) {
+std::optional<std::string> read_url_authority(std::string_view text, ParsedUrl& url) {
   const std::size_t at = text.rfind('@');
   const bool has_user = at != std::string_view::npos;
   const UrlPart host = parse_url_host(has_user ? text.substr(at + 1) : text);
@@ -134,7 +134,7 @@ std::optional<std::string> read_url(std::string_view text, bool is_request, Pars
   const bool may_have_host = has_scheme || (!is_request && !text.starts_with("///"));
   if (may_have_host && skip(text, "//")) {
     const std::string_view authority = text.substr(0, text.find('/'));
-    if (auto error = read_authority(authority, url)) return error;
+    if (auto error = read_url_authority(authority, url)) return error;
     text.remove_prefix(authority.size());
   } else {
     url.omits_host = has_scheme;
