@@ -12,36 +12,36 @@ namespace {
 constexpr std::string_view kIpType = "net.IP";
 constexpr std::string_view kCidrType = "net.CIDR";
 
-bool is_same_address(const api::IpAddress& a, const api::IpAddress& b) {
+bool is_same_address(const IpAddress& a, const IpAddress& b) {
   return a.is_v4 == b.is_v4 && a.bytes == b.bytes;
 }
 
 struct IpValue final : Opaque {
-  explicit IpValue(api::IpAddress value) : ip(value) {}
+  explicit IpValue(IpAddress value) : ip(value) {}
   std::string_view type_name() const override { return kIpType; }
   bool equals(const Opaque& other) const override { return is_same_address(ip, static_cast<const IpValue&>(other).ip); }
   std::uint64_t cost_size() const override { return ip.is_v4 ? 4 : 16; }
 
-  api::IpAddress ip;
+  IpAddress ip;
 };
 
 struct CidrValue final : Opaque {
-  explicit CidrValue(api::IpNetwork value) : network(value) {}
+  explicit CidrValue(IpNetwork value) : network(value) {}
   std::string_view type_name() const override { return kCidrType; }
   bool equals(const Opaque& other) const override {
-    const api::IpNetwork& theirs = static_cast<const CidrValue&>(other).network;
+    const IpNetwork& theirs = static_cast<const CidrValue&>(other).network;
     return network.bits == theirs.bits && is_same_address(network.ip, theirs.ip);
   }
   std::uint64_t cost_size() const override { return static_cast<std::uint64_t>(network.bits + 7) / 8; }
 
-  api::IpNetwork network;
+  IpNetwork network;
 };
 
-const api::IpAddress& ip_in(const Value& value) {
+const IpAddress& ip_in(const Value& value) {
   return value.as<IpValue>()->ip;
 }
 
-const api::IpNetwork& network_in(const Value& value) {
+const IpNetwork& network_in(const Value& value) {
   return value.as<CidrValue>()->network;
 }
 
@@ -92,7 +92,7 @@ Value is_link_local_unicast_ip(const Call& call) {
 
 // In IPv6 the flags between prefix and scope do not count.
 Value is_link_local_multicast_ip(const Call& call) {
-  const api::IpAddress& ip = ip_in(call[0]);
+  const IpAddress& ip = ip_in(call[0]);
   return Value::boolean(is_within(call[0], "224.0.0.0/24", "ff00::/8") && (ip.is_v4 || (ip.bytes[1] & 0x0f) == 2));
 }
 
@@ -118,12 +118,12 @@ Value contains_ip(const Call& call) {
 Value contains_cidr(const Call& call) {
   Value other = to_cidr(call[1]);
   if (other.is_error()) return other;
-  const api::IpNetwork& network = network_in(call[0]);
+  const IpNetwork& network = network_in(call[0]);
   return Value::boolean(network.bits <= network_in(other).bits && network.contains(network_in(other).ip));
 }
 
 Value masked_cidr(const Call& call) {
-  api::IpNetwork network = network_in(call[0]);
+  IpNetwork network = network_in(call[0]);
   for (auto bit = static_cast<std::size_t>(network.bits); bit < 8 * network.ip.bytes.size(); ++bit) {
     network.ip.bytes[bit / 8] &= static_cast<std::uint8_t>(~(0x80 >> bit % 8));
   }
