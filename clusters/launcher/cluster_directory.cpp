@@ -15,7 +15,7 @@
 
 #include "clusters/launcher/moved_state.hpp"
 #include "features/toolbox/control-plane/local_daemons.hpp"
-#include "features/toolbox/control-plane/release_mark.hpp"
+#include "kubelet-sim/runtime/release_mark.hpp"
 #include "libs/base/printable.hpp"
 
 namespace kubeloop::simulator {

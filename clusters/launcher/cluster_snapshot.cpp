@@ -20,7 +20,7 @@
 #include "clusters/launcher/restore_journal.hpp"
 #include "clusters/launcher/snapshot_files.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
-#include "features/toolbox/control-plane/release_mark.hpp"
+#include "kubelet-sim/runtime/release_mark.hpp"
 #include "kubelet-sim/runtime/saved_records.hpp"
 #include "libs/api/flags/given_flags.hpp"
 #include "libs/base/text.hpp"

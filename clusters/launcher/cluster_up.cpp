@@ -14,7 +14,6 @@
 #include "clusters/launcher/cluster_snapshot.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/etcd_members.hpp"
-#include "clusters/launcher/kubeadm_up.hpp"
 #include "clusters/launcher/moved_state.hpp"
 #include "clusters/launcher/release_change.hpp"
 #include "clusters/launcher/running_cluster.hpp"
@@ -23,7 +22,8 @@
 #include "clusters/spec/program_launch.hpp"
 #include "clusters/spec/scaling_pools.hpp"
 #include "clusters/spec/start_state.hpp"
-#include "features/toolbox/control-plane/release_mark.hpp"
+#include "features/toolbox/clusters/kubeadm_up.hpp"
+#include "kubelet-sim/runtime/release_mark.hpp"
 
 namespace kubeloop::simulator {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/etcd_members.hpp"
-#include "clusters/launcher/kubeadm_up.hpp"
+#include "features/toolbox/clusters/kubeadm_up.hpp"
 #include "libs/client/component_main.hpp"
 
 namespace kubeloop::simulator {

@@ -8,7 +8,7 @@
 #include "clusters/launcher/cluster_snapshot.hpp"
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/snapshot_files.hpp"
-#include "features/toolbox/control-plane/release_mark.hpp"
+#include "kubelet-sim/runtime/release_mark.hpp"
 #include "libs/api/flags/feature_gates.hpp"
 
 namespace kubeloop::simulator {

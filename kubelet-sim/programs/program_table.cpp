@@ -9,7 +9,7 @@
 #include "features/toolbox/control-plane/etcdctl.hpp"
 #include "features/toolbox/control-plane/server_tls.hpp"
 #include "features/toolbox/kubeadm/node_programs.hpp"
-#include "kubelet-sim/programs/node_support.hpp"
+#include "features/toolbox/node_support.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/base/text.hpp"
 

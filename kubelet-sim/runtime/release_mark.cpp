@@ -1,5 +1,5 @@
 // Reads and writes the file that names the release of a data directory.
-#include "features/toolbox/control-plane/release_mark.hpp"
+#include "kubelet-sim/runtime/release_mark.hpp"
 
 #include <filesystem>
 

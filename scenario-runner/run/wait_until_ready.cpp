@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "clusters/spec/component_options.hpp"
-#include "clusters/spec/kubeadm_objects.hpp"
 #include "controller-manager/framework/controller.hpp"
+#include "features/toolbox/clusters/kubeadm_objects.hpp"
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 

@@ -1,7 +1,7 @@
 // Tests what users see of simulated servers: their processes, their programs and files, and their pages.
-#include "tests/kubelet-sim/node_shell.hpp"
 #include "tests/kubelet-sim/pod_bench.hpp"
 #include "tests/kubelet-sim/workload_world.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

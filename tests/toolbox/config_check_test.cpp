@@ -5,9 +5,9 @@
 
 #include "features/toolbox/console/config_containerd.hpp"
 #include "features/toolbox/console/kubelet_settings.hpp"
-#include "tests/kubelet-sim/node_shell.hpp"
-#include "tests/kubelet-sim/setup_world.hpp"
 #include "tests/support/command.hpp"
+#include "tests/toolbox/node_shell.hpp"
+#include "tests/toolbox/setup_world.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -2,8 +2,8 @@
 
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
-#include "tests/kubelet-sim/node_shell.hpp"
 #include "tests/support/command.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

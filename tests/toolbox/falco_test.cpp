@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "libs/base/text.hpp"
-#include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,5 +1,5 @@
 // What kubeadm, apt, dpkg and openssl do on a node without an API server. The rest is in tests/e2e/use_kubeadm.
-#include "tests/kubelet-sim/setup_world.hpp"
+#include "tests/toolbox/setup_world.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,7 +1,7 @@
 // Replays tests/golden/node-kubectl/*.txt with the simulated kubectl. The README there describes the recordings.
 #include "libs/base/text.hpp"
-#include "tests/kubelet-sim/node_shell.hpp"
 #include "tests/support/command.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,7 +1,7 @@
 // The kubelet's ports and settings, and the TLS of simulated servers, as curl and openssl see them.
 #include "libs/base/crypto/encoding.hpp"
-#include "tests/kubelet-sim/node_shell.hpp"
-#include "tests/kubelet-sim/setup_world.hpp"
+#include "tests/toolbox/node_shell.hpp"
+#include "tests/toolbox/setup_world.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

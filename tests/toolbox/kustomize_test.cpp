@@ -1,5 +1,5 @@
 // What the simulated Kustomize refuses, and its limits. tests/e2e/kustomize_test.py compares its output with kubectl's.
-#include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

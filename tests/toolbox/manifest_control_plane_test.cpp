@@ -2,9 +2,9 @@
 // The messages that are expected are those of docs/guides/kubeadm.md.
 #include <doctest/doctest.h>
 
+#include "clusters/cluster/manifest_control_plane.hpp"
 #include "clusters/cluster/virtual_cluster.hpp"
 #include "clusters/sim_loop.hpp"
-#include "features/toolbox/static-pods/manifest_control_plane.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/crypto/seeded_randomness.hpp"
 #include "libs/base/node_mode.hpp"

@@ -1,8 +1,8 @@
 // What the tasks of kubernetes.io do on a node: the kubelet's configuration and certificates, /proc, logs, iptables.
 #include "features/toolbox/console/kubelet_settings.hpp"
 #include "libs/base/crypto/encoding.hpp"
-#include "tests/kubelet-sim/node_shell.hpp"
-#include "tests/kubelet-sim/setup_world.hpp"
+#include "tests/toolbox/node_shell.hpp"
+#include "tests/toolbox/setup_world.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

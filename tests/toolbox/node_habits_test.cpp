@@ -1,6 +1,6 @@
 // What people type on a node without thinking: port-forward, visudo, help, man and small tools, and what they are told
 // when something is missing.
-#include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,5 +1,5 @@
 // kubectl on a node: its kubeconfig, and the commands that exams ask for there.
-#include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,5 +1,5 @@
 // The options of a node's tools that no program of the testing machine can judge.
-#include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

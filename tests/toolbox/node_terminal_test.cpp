@@ -1,6 +1,6 @@
 // The terminal of a node: line editing, Tab, aliases, the pager, and the way to the user's editor.
 #include "libs/os/shell/history_expansion.hpp"
-#include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

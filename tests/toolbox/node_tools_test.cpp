@@ -1,5 +1,5 @@
 // The tools of a node: logins, accounts, the network, the kernel, and units.
-#include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,6 +1,6 @@
 // AppArmor and seccomp profiles of a node, as the programs in a container meet them.
 #include "libs/os/kernel/apparmor_profile.hpp"
-#include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -1,5 +1,5 @@
 // kube-bench, Trivy, bom and dockerd on a node, the releases of images, and what a node says instead of misleading.
-#include "tests/kubelet-sim/node_shell.hpp"
+#include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {

@@ -10,8 +10,8 @@
 #include <span>
 
 #include "features/labs/mutants/script_steps.hpp"
-#include "kubelet-sim/programs/addon_manifests.hpp"
-#include "kubelet-sim/programs/node_support.hpp"
+#include "features/toolbox/addon_manifests.hpp"
+#include "features/toolbox/node_support.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
 

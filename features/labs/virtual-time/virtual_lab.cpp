@@ -6,13 +6,13 @@
 
 #include <ranges>
 
+#include "clusters/cluster/manifest_control_plane.hpp"
 #include "clusters/sim_loop.hpp"
 #include "features/labs/node_console.hpp"
 #include "features/labs/steps.hpp"
 #include "features/labs/virtual-time/kubeloop_program.hpp"
 #include "features/labs/virtual-time/lab_credentials.hpp"
 #include "features/labs/virtual-time/server_flags.hpp"
-#include "features/toolbox/static-pods/manifest_control_plane.hpp"
 #include "kubelet-sim/persistence.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/invariant.hpp"

@@ -9,7 +9,7 @@
 
 #include "clusters/launcher/cluster_directory.hpp"
 #include "controller-manager/framework/controller.hpp"
-#include "features/toolbox/control-plane/release_mark.hpp"
+#include "kubelet-sim/runtime/release_mark.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/text.hpp"
 

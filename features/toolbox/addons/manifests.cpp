@@ -1,7 +1,7 @@
 // Finds an embedded manifest by its name, or by the URL for which it stands in.
 #include <algorithm>
 
-#include "kubelet-sim/programs/addon_manifests.hpp"
+#include "features/toolbox/addon_manifests.hpp"
 #include "libs/base/invariant.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/text_format.hpp"

@@ -1,5 +1,5 @@
 // Creates the objects of features/toolbox/kubeadm/, and asks whether their pods are ready.
-#include "clusters/spec/kubeadm_objects.hpp"
+#include "features/toolbox/clusters/kubeadm_objects.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,12 +1,12 @@
 // Chooses the port, starts kubelet-sim, creates the objects of a new cluster, and waits until all of it is ready.
-#include "clusters/launcher/kubeadm_up.hpp"
+#include "features/toolbox/clusters/kubeadm_up.hpp"
 
 #include <fmt/format.h>
 
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/running_cluster.hpp"
-#include "clusters/spec/kubeadm_objects.hpp"
+#include "features/toolbox/clusters/kubeadm_objects.hpp"
 #include "features/toolbox/control-plane/local_daemons.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 

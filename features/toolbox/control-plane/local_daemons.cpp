@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "features/toolbox/control-plane/daemon_rules.hpp"
-#include "features/toolbox/control-plane/release_mark.hpp"
+#include "kubelet-sim/runtime/release_mark.hpp"
 #include "libs/base/node_mode.hpp"
 #include "libs/base/processes.hpp"
 #include "libs/base/text.hpp"

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "features/toolbox/kubectl/go-template/template.hpp"
-#include "kubelet-sim/programs/node_support.hpp"
+#include "features/toolbox/node_support.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 

@@ -5,7 +5,7 @@
 #include "features/toolbox/helm/commands.hpp"
 #include "features/toolbox/kubectl/go_format.hpp"
 #include "features/toolbox/kubectl/tab_writer.hpp"
-#include "kubelet-sim/programs/node_support.hpp"
+#include "features/toolbox/node_support.hpp"
 #include "libs/api/codec/yaml.hpp"
 
 namespace kubeloop::kubelet_sim::helm {

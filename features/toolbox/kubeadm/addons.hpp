@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "features/toolbox/addon_manifests.hpp"
 #include "features/toolbox/kubeadm/install.hpp"
-#include "kubelet-sim/programs/addon_manifests.hpp"
 
 namespace kubeloop::kubelet_sim::kubeadm {
 

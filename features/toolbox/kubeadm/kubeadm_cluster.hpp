@@ -5,7 +5,7 @@
 #include <string>
 
 #include "features/toolbox/console/machine.hpp"
-#include "features/toolbox/control-plane/patient_transport.hpp"
+#include "kubelet-sim/patient_transport.hpp"
 
 namespace kubeloop::kubelet_sim {
 

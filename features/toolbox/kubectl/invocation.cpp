@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
+#include "features/toolbox/addon_manifests.hpp"
 #include "features/toolbox/kubectl/kustomize/kustomize.hpp"
 #include "features/toolbox/kubectl/record_sizes.hpp"
-#include "kubelet-sim/programs/addon_manifests.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"

@@ -11,7 +11,7 @@
 #include "features/toolbox/kubectl/help.hpp"
 #include "features/toolbox/kubectl/printing.hpp"
 #include "features/toolbox/kubectl/verbs.hpp"
-#include "kubelet-sim/programs/node_support.hpp"
+#include "features/toolbox/node_support.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"

@@ -1,5 +1,5 @@
 // Makes the keys of a kubeadm cluster in virtual time, connects its clients, and waits for its start.
-#include "features/toolbox/static-pods/manifest_control_plane.hpp"
+#include "clusters/cluster/manifest_control_plane.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <array>
 
 #include "apiserver/request/flow_log.hpp"
-#include "clusters/spec/kubeadm_objects.hpp"
+#include "features/toolbox/clusters/kubeadm_objects.hpp"
 #include "features/toolbox/control-plane/daemon_rules.hpp"
 #include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "features/toolbox/static-pods/api_port.hpp"

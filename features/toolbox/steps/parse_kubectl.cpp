@@ -7,7 +7,7 @@
 
 #include "clusters/spec/program_launch.hpp"
 #include "features/toolbox/kubectl/command_line.hpp"
-#include "kubelet-sim/programs/node_support.hpp"
+#include "features/toolbox/node_support.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"
