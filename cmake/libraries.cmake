@@ -101,14 +101,6 @@ endfunction()
 # code with the precompiled header of the first. Where several objects have a copy of a template, the linker takes the
 # first, so the hot objects come before all others. kubeloop_mistakes replaces the units with planted mistakes.
 function(kubeloop_link program kind)
-  # TEMPORARY
-  kubeloop_libraries_below(libraries ${ARGN})
-  if(kubeloop_kubelet_sim IN_LIST libraries)
-    list(APPEND ARGN kubeloop_toolbox)
-  endif()
-  if(kubeloop_clusters IN_LIST libraries)
-    list(APPEND ARGN kubeloop_static_pods)
-  endif()
   target_link_libraries(${program} PRIVATE ${ARGN})
   kubeloop_compile(${program} ${kind} ${ARGV2})
   kubeloop_libraries_below(libraries ${ARGN})

@@ -1,5 +1,8 @@
 # The libraries of the features. The commands of all of them form one more library, which the playground does not need.
-kubeloop_library(kubeloop_static_pods features/toolbox/static-pods kubeloop_clusters kubeloop_toolbox)
+# kubelet-sim links only kubeloop_toolbox; these parts of it need the rest of the core.
+set(above_nodes static-pods clusters steps register.cpp)
+list(TRANSFORM above_nodes PREPEND features/toolbox/)
+kubeloop_library(kubeloop_toolbox_clusters "${above_nodes}" kubeloop_scenario_runner kubeloop_toolbox)
 kubeloop_library(kubeloop_python features/toolbox/python kubeloop_os)
 # Alone, because the macros that configure toml++ must not reach other files.
 kubeloop_library(kubeloop_toml features/toolbox/console/config_toml.cpp kubeloop_base)
@@ -9,7 +12,7 @@ if(TOML_LIBRARY)
 endif()
 kubeloop_library(kubeloop_toolbox features/toolbox kubeloop_kubelet_sim kubeloop_python kubeloop_toml)
 kubeloop_library(kubeloop_web features/web kubeloop_scenario_runner)
-kubeloop_library(kubeloop_manifests features/manifests kubeloop_web kubeloop_static_pods)
+kubeloop_library(kubeloop_manifests features/manifests kubeloop_web kubeloop_toolbox_clusters)
 kubeloop_library(kubeloop_scheduling features/scheduling kubeloop_manifests)
 kubeloop_library(kubeloop_labs features/labs kubeloop_scheduling ${ZIP_LIBRARY} ZLIB::ZLIB)
 kubeloop_library(kubeloop_features features/register.cpp kubeloop_labs)
@@ -29,7 +32,7 @@ if(EMSCRIPTEN)
   return()
 endif()
 
-kubeloop_library(kubeloop_operators features/operators kubeloop_scenario_runner kubeloop_static_pods)
+kubeloop_library(kubeloop_operators features/operators kubeloop_scenario_runner kubeloop_toolbox_clusters)
 set(features toolbox web manifests scheduling labs operators)
 list(TRANSFORM features REPLACE "(.+)" "features/\\1/commands" OUTPUT_VARIABLE command_directories)
 kubeloop_library(kubeloop_feature_commands "${command_directories};features/register_commands.cpp" kubeloop_cli

@@ -9,30 +9,27 @@
 #include <nlohmann/json.hpp>
 #include <unordered_map>
 
-#include "features/toolbox/console/machine.hpp"
-#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/kubelet/metrics/node_pages.hpp"
 #include "kubelet-sim/kubelet/node/node_agent.hpp"
 #include "kubelet-sim/kubelet/node/pod_certificates.hpp"
 #include "kubelet-sim/kubelet/node/pods_by_node.hpp"
 #include "kubelet-sim/kubelet/node/token_request.hpp"
+#include "kubelet-sim/kubelet/requests/kubelet_server.hpp"
+#include "kubelet-sim/node_machine.hpp"
 #include "kubelet-sim/object_watch.hpp"
+#include "kubelet-sim/patient_transport.hpp"
 #include "kubelet-sim/persistence.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/traffic/api_gateway.hpp"
 #include "kubelet-sim/traffic/cluster_network.hpp"
 #include "kubelet-sim/traffic/cluster_watch.hpp"
+#include "libs/base/invariant.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/health_service.hpp"
 #include "libs/client/informer.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-// The identity of the process itself, used for its two watches.
-client::ClientIdentity process_identity() {
-  return {.actor = "kubelet-sim"};
-}
 
 client::ListOptions bound_pods() {
   client::ListOptions options;
@@ -53,12 +50,12 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     NodeProfile profile;
     NodePods::LastSeen last_seen;
     WallTime stopped_at{};
-    std::shared_ptr<NodeAgent> agent;  // null while stopped
-    std::shared_ptr<Machine> machine;  // null until somebody needs the files of the node
-    std::shared_ptr<NodeAgent> alone;  // in place of `agent`, while its kubelet does not reach the API server
-    NodeProfile bare;                  // `profile` without the settings of its kubelet, once it has a machine
-    int kubelet_pid = 0;               // of the service to which `agent` or `alone` belongs
-    int lives = 0;                     // how often it was started
+    std::shared_ptr<NodeAgent> agent;      // null while stopped
+    std::shared_ptr<NodeMachine> machine;  // null until somebody needs the files of the node
+    std::shared_ptr<NodeAgent> alone;      // in place of `agent`, while its kubelet does not reach the API server
+    NodeProfile bare;                      // `profile` without the settings of its kubelet, once it has a machine
+    int kubelet_pid = 0;                   // of the service to which `agent` or `alone` belongs
+    int lives = 0;                         // how often it was started
 
     bool is_plain() const { return profile.role == NodeProfile::Role::kPlain; }
     NodeAgent* kubelet() const { return agent ? agent.get() : alone.get(); }
@@ -67,8 +64,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   State(Env e, http::Transport& transport, Options o)
       : env(std::move(e)),
         timings(o.is_start_instant ? with_instant_start(o.timings) : o.timings),
-        cluster(o.kubeadm ? std::make_unique<KubeadmCluster>(env, transport, *o.kubeadm) : nullptr),
-        client(cluster && o.kubeadm->host ? cluster->transport : transport, process_identity()),
+        cluster(o.kubeadm ? std::make_unique<KubeadmCluster>(env.release, transport, *o.kubeadm) : nullptr),
+        client(cluster && o.kubeadm->host ? cluster->transport : transport, {.actor = "kubelet-sim"}),
         objects(env, client),
         runtime(env.clock, kAllPrograms, env.rng.fork("runtime"), timings, std::move(o.image_rules), runtime_links()),
         persistence(env, runtime, o.persistence ? std::move(*o.persistence) : PersistenceOptions()),
@@ -85,7 +82,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     write_slots->free = o.max_pod_writes;
     network.api_server = traffic::api_gateway(env, transport, tasks);
     network.machine_network = [this](const std::string& name) {
-      const Machine* machine = find_machine(name);
+      const NodeMachine* machine = find_machine(name);
       return machine ? machine->system->network : nullptr;
     };
     if (cluster) {
@@ -132,7 +129,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   }
 
   // Boots it, if it has a machine at all.
-  Machine* find_machine(const std::string& name_or_address) {
+  NodeMachine* find_machine(const std::string& name_or_address) {
     const auto found = std::ranges::find_if(all_nodes, [&](const auto& one) {
       return one.first == name_or_address || one.second->profile.address == name_or_address;
     });
@@ -141,13 +138,13 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     return found->second->machine.get();
   }
   std::shared_ptr<NetworkNamespace> host_network(const std::string& name_or_address) {
-    const Machine* machine = cluster ? find_machine(name_or_address) : nullptr;
+    const NodeMachine* machine = cluster ? find_machine(name_or_address) : nullptr;
     return machine && machine->node.role != NodeProfile::Role::kPlain ? machine->system->network : nullptr;
   }
 
   // The kubelet of a node that kubeadm has set up, or whose files were saved, begins only when its service does.
   void power_on(Node& node) {
-    if (!node.is_plain() || !persistence.saved_machine(node.profile.name).is_null())
+    if (!node.is_plain() || (node_machines().make && !persistence.saved_machine(node.profile.name).is_null()))
       return void(runtime.machine(node.profile.name));
     if (!silent.contains(node.profile.name)) start(node);
   }
@@ -207,25 +204,24 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     });
   }
   void boot(Node& node) {
-    node.machine = std::make_shared<Machine>(node.profile, runtime, [this, &node] { follow_machine(node); });
-    node.machine->find_machine = [this](const std::string& host) { return find_machine(host); };
-    node.machine->kubelet_server = kubelet_server.get();
+    const NodeMachines& machines = node_machines();
+    must_hold(machines.make || node.is_plain(), "a node of kubeadm has a machine");
+    if (!machines.make) return persistence.follow_disk(node.profile.name, runtime.machine(node.profile.name));
+    node.machine = machines.make(node.profile, runtime, [this, &node] { follow_machine(node); });
     node.bare = node.profile;
     const nlohmann::json& saved = persistence.saved_machine(node.profile.name);
     const bool is_stopped = node.is_plain() && saved.is_null() ? !node.agent : silent.contains(node.profile.name);
-    std::function<void()> install;
-    if (!node.is_plain()) install = [&] { cluster->install(*node.machine); };
     const auto stopped_at = is_stopped ? std::optional(std::max(node.stopped_at, began)) : std::nullopt;
-    node.machine->boot(began, stopped_at, add_node_programs, install, saved);
-    if (!node.is_plain() && !saved.contains("images")) KubeadmCluster::add_images(*node.machine);
-    node.kubelet_pid = node.machine->kubelet().pid;
+    const auto find_other = std::bind_front(&State::find_machine, this);
+    machines.boot(*node.machine, {env, began, stopped_at, saved, find_other, kubelet_server.get()});
+    node.kubelet_pid = node.machine->kubelet_pid();
     if (saved.is_null() || is_synced) node.machine->copy_manifests(objects.manifests(node.profile.name));
     persistence.follow(*node.machine);
   }
   // Makes the node's kubelet what its service is.
   void follow_machine(Node& node) {
-    Machine& machine = *node.machine;
-    if (std::exchange(node.kubelet_pid, machine.kubelet().pid) != node.kubelet_pid) stop(node);
+    NodeMachine& machine = *node.machine;
+    if (std::exchange(node.kubelet_pid, machine.kubelet_pid()) != node.kubelet_pid) stop(node);
     if (!is_running || !machine.does_kubelet_run() || (node.is_plain() && !machine.does_kubelet_work()))
       return stop(node);
     if (machine.does_kubelet_work() ? node.alone : node.agent) stop(node);  // a certificate has changed or expired
@@ -393,7 +389,7 @@ awaitable<void> KubeletSim::stop() {
 Result<void> KubeletSim::stop_node(std::string_view name) {
   auto* node = state_->find(name);
   if (!node) return failure(404, "NotFound", fmt::format("node \"{}\" is not simulated here", name));
-  if (node->machine) node->machine->stop(node->machine->kubelet());
+  if (node->machine) node->machine->stop_kubelet();
   state_->stop(*node);
   return {};
 }
@@ -402,7 +398,7 @@ Result<void> KubeletSim::start_node(std::string_view name) {
   auto* node = state_->find(name);
   if (!node) return failure(404, "NotFound", fmt::format("node \"{}\" is not simulated here", name));
   if (node->machine) {
-    node->machine->start(node->machine->kubelet());
+    node->machine->start_kubelet();
   } else if (state_->is_running) {
     state_->start(*node);
   }
@@ -442,11 +438,11 @@ const NodeProfile* KubeletSim::find_node(std::string_view name) const {
 }
 
 std::shared_ptr<Container> KubeletSim::system_of(std::string_view name) {
-  const Machine* found = machine(name);
+  const NodeMachine* found = machine(name);
   return found ? found->system : nullptr;
 }
 
-Machine* KubeletSim::machine(std::string_view name) {
+NodeMachine* KubeletSim::machine(std::string_view name) {
   auto* node = state_->find(name);
   if (!node) return nullptr;
   state_->runtime.machine(node->profile.name);  // boots it

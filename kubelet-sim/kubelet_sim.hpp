@@ -26,7 +26,7 @@ namespace traffic {
 struct Cluster;
 }
 
-class Machine;
+class NodeMachine;
 class Persistence;
 struct KubeadmOptions;
 struct PersistenceOptions;
@@ -84,8 +84,9 @@ class KubeletSim {
   // Whether its kubelet waits for the certificate that serverTLSBootstrap has asked for.
   bool lacks_serving_certificate(std::string_view name) const;
   const NodeProfile* find_node(std::string_view name) const;  // null when it is not simulated here
-  // The operating system of the node, which is made at the first call. Null for an unknown node.
-  Machine* machine(std::string_view name);
+  // The operating system of the node, which is made at the first call. Null for an unknown node, and in a build
+  // without the toolbox.
+  NodeMachine* machine(std::string_view name);
   std::shared_ptr<Container> system_of(std::string_view name);  // the processes and files of that machine
   std::vector<std::string> node_names() const;
 

@@ -4,15 +4,21 @@
 #include <filesystem>
 #include <memory>
 
-#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
+#include "kubelet-sim/kubeadm_options.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/persistence.hpp"
 #include "kubelet-sim/rotating_transport.hpp"
 #include "kubelet-sim/runtime/snapshot.hpp"
+#include "libs/base/missing_feature.hpp"
 #include "libs/base/processes.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/client/component_main.hpp"
+
+#ifdef KUBELOOP_FEATURES
+#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
+#include "features/toolbox/register.hpp"
+#endif
 
 using namespace kubeloop;
 
@@ -33,6 +39,7 @@ struct KubeadmFlags {
   }
   Result<void> read(int own_port, bool is_lab) {
     if (folder.empty()) return {};
+#ifdef KUBELOOP_FEATURES
     std::error_code ignored;
     const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
     auto found = kubelet_sim::local_kubeadm_options(std::filesystem::absolute(folder, ignored), programs, api_port,
@@ -40,6 +47,9 @@ struct KubeadmFlags {
     if (!found) return failure(400, "BadRequest", "--kubeadm: " + found.error().message());
     options = std::move(*found);
     return {};
+#else
+    return missing_feature("--kubeadm", "toolbox");
+#endif
   }
   // Adds the control plane to `chosen`, which then owns the returned transport.
   http::Transport& add_control_plane(kubelet_sim::Options& chosen, const Env& env, http::Transport& hub,
@@ -76,7 +86,7 @@ Result<void> read_saved_state(kubelet_sim::PersistenceOptions& saved, const Kube
   if (!records->damaged.empty())
     return failure(500, "InternalError", kubelet_sim::damage_message(saved.directory, records->damaged));
   saved.records = std::move(records->sound);
-  return {};
+  return kubelet_sim::check_saved_machines(saved.records);
 }
 
 Result<kubelet_sim::Options> read_config_file(const std::string& path) {
@@ -100,6 +110,9 @@ client::Component as_component(const std::shared_ptr<kubelet_sim::KubeletSim>& s
 }  // namespace
 
 int main(int argc, char** argv) {
+#ifdef KUBELOOP_FEATURES
+  register_toolbox_programs();
+#endif
   client::ComponentOptions options;
   options.program = "kubelet-sim";
   options.secure_port = 10250;

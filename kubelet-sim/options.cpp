@@ -1,7 +1,7 @@
 // The nodes that kubelet-sim begins with (Options in kubelet_sim.hpp).
 #include <fmt/format.h>
 
-#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
+#include "kubelet-sim/kubeadm_options.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 
 namespace kubeloop::kubelet_sim {

@@ -1,7 +1,7 @@
 // The way from the kubelets of a kubeadm cluster to the hub, which they start themselves. While there is none, reads
 // and registrations wait for it. If they failed, their back-off would keep the nodes away long after it is back.
 #pragma once
-#include "kubelet-sim/runtime/control_plane.hpp"
+#include "kubelet-sim/kubeadm_options.hpp"
 #include "libs/http/transport.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -20,6 +20,20 @@ class PatientTransport final : public http::Transport {
  private:
   http::Transport& hub_;
   ControlPlane& plane_;
+};
+
+// What kubelet-sim has in addition in a kubeadm cluster.
+struct KubeadmCluster {
+  KubeadmCluster(KubernetesRelease release, http::Transport& hub, KubeadmOptions options) : transport(hub, plane) {
+    plane.plan = std::move(options.plan);
+    plane.plan.release = release;
+    plane.host = std::move(options.host);
+    plane.follow_trust = std::move(options.follow_trust);
+    plane.is_serving = !plane.host;
+  }
+
+  ControlPlane plane;
+  PatientTransport transport;
 };
 
 }  // namespace kubeloop::kubelet_sim

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "libs/base/missing_feature.hpp"
 #include "libs/base/whole_files.hpp"
 #include "libs/os/kernel/call_record.hpp"
 #include "libs/os/kernel/saved_files.hpp"
@@ -93,11 +94,26 @@ const nlohmann::json& Persistence::saved_machine(const std::string& node) const 
   return found == options_.records.end() ? kNone : found->second;
 }
 
-void Persistence::follow(const Machine& machine) {
+void Persistence::follow(const NodeMachine& machine) {
   const std::string name = record_name(kNodeRecord, machine.node.name);
   machines_[name] = &machine;
   if (options_.records.erase(name) > 0 && !options_.is_lab)
     stored_[name].version.files = machine.hash_of_state(false, visited_);
+}
+
+void Persistence::follow_disk(const std::string& node, const FilePointer& root) {
+  const std::string name = record_name(kNodeRecord, node);
+  node_disks_[name] = root;
+  mark_original(*root);
+  if (const auto saved = options_.records.extract(name)) restore_file(*root, saved.mapped().at("root"));
+}
+
+Result<void> check_saved_machines(const SavedRecords& records) {
+  if (node_machines().make) return {};
+  for (const auto& [name, record] : records) {
+    if (name.starts_with(kNodeRecord) && record.size() > 1) return missing_feature("the saved " + name, "toolbox");
+  }
+  return {};
 }
 
 Persistence::Version Persistence::version_of(const PodRuntime& pod) {
@@ -153,15 +169,17 @@ SavedRecords Persistence::find_changes(Urgency urgency) {
   }
   for (const auto& one : options_.records) offer(one.first, {kAsLoaded}, [&one] { return one.second; });
   for (const auto& one : machines_) {
-    const Machine& machine = *one.second;
+    const NodeMachine& machine = *one.second;
     const Version version{machine.hash_of_state(options_.is_lab, visited_),
-                          options_.is_lab && !machine.journal.empty() ? machine.journal.back().number : 0};
+                          options_.is_lab ? machine.last_journal_number() : 0};
     if (version.files != 0) offer(one.first, version, [&] { return machine.saved(options_.is_lab); });
   }
-  for (const auto& one : runtime_.volumes().disks()) {
-    File& root = *one.second;
-    if (root.entries().empty()) continue;
-    offer(one.first, {hash_of_changes(root, visited_)}, [&root] { return nlohmann::json{{"root", saved_file(root)}}; });
+  const auto offer_disk = [&](const std::string& name, File& root) {
+    offer(name, {hash_of_changes(root, visited_)}, [&root] { return nlohmann::json{{"root", saved_file(root)}}; });
+  };
+  for (const auto& [name, root] : node_disks_) offer_disk(name, *root);
+  for (const auto& [name, root] : runtime_.volumes().disks()) {
+    if (!root->entries().empty()) offer_disk(name, *root);
   }
   for (const auto& [name, stored] : stored_) {
     if (stored.round != round_) changes[name] = nullptr;

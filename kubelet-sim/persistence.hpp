@@ -4,7 +4,7 @@
 #pragma once
 #include <future>
 
-#include "features/toolbox/console/machine.hpp"
+#include "kubelet-sim/node_machine.hpp"
 #include "kubelet-sim/runtime/saved_records.hpp"
 #include "libs/base/env.hpp"
 
@@ -32,7 +32,9 @@ class Persistence {
   // Null if there is nothing to restore.
   const nlohmann::json& saved_machine(const std::string& node) const;
   // Saves the machine from now on. It must outlive the last save.
-  void follow(const Machine& machine);
+  void follow(const NodeMachine& machine);
+  // For a node without a machine: restores its new disk, and saves that from now on. The record has only "root".
+  void follow_disk(const std::string& node, const FilePointer& root);
 
   enum class Phase : std::uint8_t {
     kWaitingForPods,  // the API server has not listed them yet, so their records stay as they are
@@ -78,7 +80,8 @@ class Persistence {
   Runtime& runtime_;
   PersistenceOptions options_;  // its records: those that have not been restored yet
   nlohmann::json kubelets_, index_;
-  std::map<std::string, const Machine*> machines_;  // by record
+  std::map<std::string, const NodeMachine*> machines_;  // by record
+  std::map<std::string, FilePointer> node_disks_;       // the same, of nodes without a machine
   std::map<std::string, Stored> stored_;
   std::uint64_t round_ = 0;
   std::size_t visited_ = 0;  // files and pods, in this round
@@ -88,5 +91,8 @@ class Persistence {
   bool has_unsaved_work_ = false;  // more than logs and the time
   bool has_finished_ = false;
 };
+
+// 501 if this build lacks the toolbox, and one of the records is that of a node's machine.
+Result<void> check_saved_machines(const SavedRecords& records);
 
 }  // namespace kubeloop::kubelet_sim

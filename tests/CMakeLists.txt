@@ -108,6 +108,7 @@ set(product kubeloop_feature_commands with_features)
 foreach(feature labs operators scheduling web)
   kubeloop_test(${feature} ${product})
 endforeach()
+kubeloop_long_test(toolbox ${product})
 kubeloop_test(kubeloop ${product})
 target_sources(test_kubeloop PRIVATE scenario-runner/json_schema.cpp)
 kubeloop_long_test(simulation ${product} kubeloop_malloc kubeloop_mistakes)
@@ -145,7 +146,7 @@ add_dependencies(fuzz_apiserver apiserver)
 
 # The fuzzer of the simulated shell; .ci/run builds it, and .ci/nightly with the sanitizers.
 add_executable(fuzz_shell EXCLUDE_FROM_ALL fuzz-shell/main.cpp)
-kubeloop_link(fuzz_shell cold kubeloop_kubelet_sim kubeloop_sim_loop)
+kubeloop_link(fuzz_shell cold kubeloop_toolbox kubeloop_sim_loop)
 
 # The fuzzer of the schemas of custom kinds; .ci/nightly builds it with the sanitizers.
 add_executable(fuzz_schemas EXCLUDE_FROM_ALL fuzz-schemas/main.cpp fuzz/change_json.cpp apiserver/random_schemas.cpp)

@@ -52,7 +52,7 @@ INNER_ORDER = {
     "clusters": "spec flow launcher balancer faults observe cluster programs",
     "scenario-runner": "language lint checks diagnosis steps views run sweep",
     "features/toolbox": "python console kubectl helm docker security addons test-images control-plane kubeadm "
-                        "static-pods commands",
+                        "programs clusters static-pods steps commands",
     "features/manifests": "provided find render references install report check commands",
 }
 

@@ -8,10 +8,12 @@
 #include "clusters/faults/planted_decorators.hpp"
 #include "clusters/observe/observed_transport.hpp"
 #include "clusters/spec/component_options.hpp"
+#include "clusters/spec/kubeadm_support.hpp"
 #include "clusters/spec/scaling_pools.hpp"
 #include "controller-manager/controller_manager.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "kubelet-sim/persistence.hpp"
+#include "libs/base/invariant.hpp"
 #include "libs/http/wire_transport.hpp"
 #include "scheduler/scheduler.hpp"
 
@@ -67,8 +69,9 @@ VirtualCluster::State::State(SimLoop& l, Env e, VirtualClusterOptions o)
 
 void VirtualCluster::State::hand_over_to_manifests() {
   auto on_defect = [this](const std::string& text) { record_defect(text); };
-  ManifestControlPlane::Options chosen{std::exchange(options.objects, {}), options.latency, on_defect};
-  manifests = std::make_unique<ManifestControlPlane>(loop, env, kubelet_link, std::move(chosen));
+  must_hold(kubeadm_support().make_control_plane != nullptr, "a cluster that manifests drive has the toolbox");
+  ManifestControlPlaneOptions chosen{std::exchange(options.objects, {}), options.latency, on_defect};
+  manifests = kubeadm_support().make_control_plane(loop, env, kubelet_link, std::move(chosen));
   if (!options.machines) options.machines = kubelet_sim::Options::with_nodes(options.nodes);
   manifests->add_to(*options.machines);
 }

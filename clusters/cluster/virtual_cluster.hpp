@@ -65,7 +65,7 @@ struct VirtualClusterOptions {
   // For tests: "scheduler/before-bind" makes the scheduler throw at that place, also after each restart.
   std::string throws_at;
   // The nodes are a kubeadm cluster whose static pods start the API server, the scheduler and the controller manager
-  // (static-pods/manifest_control_plane.hpp). Then only the options about nodes, `objects` and `latency` apply, only
+  // (manifest_control_plane.hpp). Then only the options about nodes, `objects` and `latency` apply, only
   // kubelet-sim can be killed, and follow_flow(), write_directly() and read_store() find no hub.
   bool is_driven_by_manifests = false;
 

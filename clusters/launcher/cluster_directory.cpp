@@ -14,7 +14,7 @@
 #include <nlohmann/json.hpp>
 
 #include "clusters/launcher/moved_state.hpp"
-#include "features/toolbox/control-plane/local_daemons.hpp"
+#include "kubelet-sim/runtime/daemon_files.hpp"
 #include "kubelet-sim/runtime/release_mark.hpp"
 #include "libs/base/printable.hpp"
 

@@ -245,4 +245,9 @@ bool is_disk_full(const std::string& message) {
                              [&message](const char* cause) { return message.contains(cause); });
 }
 
+std::string kubeadm_advice(const ClusterRecord& record) {
+  return fmt::format("The control plane runs in static pods: see `kubeloop ssh --name {} controlplane -- crictl ps -a`",
+                     record.name);
+}
+
 }  // namespace kubeloop::simulator

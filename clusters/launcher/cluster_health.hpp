@@ -62,4 +62,7 @@ inline NodeGoal node_goal(bool is_new, bool may_be_broken) {
   return is_new ? NodeGoal::kReady : may_be_broken ? NodeGoal::kReported : NodeGoal::kReportedAndReady;
 }
 
+// Where to look when a daemon of a kubeadm cluster does not run, which `kubeloop up` cannot start.
+std::string kubeadm_advice(const ClusterRecord& record);
+
 }  // namespace kubeloop::simulator

@@ -19,10 +19,10 @@
 #include "clusters/launcher/running_cluster.hpp"
 #include "clusters/launcher/several_hubs.hpp"
 #include "clusters/spec/component_options.hpp"
+#include "clusters/spec/kubeadm_support.hpp"
 #include "clusters/spec/program_launch.hpp"
 #include "clusters/spec/scaling_pools.hpp"
 #include "clusters/spec/start_state.hpp"
-#include "features/toolbox/clusters/kubeadm_up.hpp"
 #include "kubelet-sim/runtime/release_mark.hpp"
 
 namespace kubeloop::simulator {
@@ -53,7 +53,7 @@ class ClusterStarter {
     if (!undone) co_return undone;
     if (auto prepared = prepare(); !prepared) co_return prepared;
     const ClusterStart job{env_, context_, directory_, options_, progress_, is_new_};
-    if (record.is_kubeadm) co_return co_await start_kubeadm_cluster(job, record, started);
+    if (record.is_kubeadm) co_return co_await kubeadm_support().start_cluster(job, record, started);
     if (options_.starts_only_etcd) co_return co_await start_etcd();
     auto configured = co_await load_imported_objects_into_etcd();
     if (configured && needs_release_change(job, record)) {
@@ -151,7 +151,7 @@ class ClusterStarter {
       record = std::move(*read);
       if (auto same = check_options(); !same) return same;
     }
-    if (auto fits = record.is_kubeadm ? check_kubeadm_options(options_, record) : Result<void>(); !fits) return fits;
+    if (auto fits = record.is_kubeadm ? check_kubeadm_start(options_, record) : Result<void>(); !fits) return fits;
     if (auto made = directory_.create(); !made) return made;
     if (is_disposable()) {
       if (auto marked = write_file(directory_.file(kUnfinishedMark), "", 0600, Durability::kNone); !marked)

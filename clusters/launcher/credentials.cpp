@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "clusters/launcher/cluster_directory.hpp"
+#include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/user_kubeconfig.hpp"
-#include "features/toolbox/clusters/kubeadm_up.hpp"
 #include "libs/api/kubeconfig.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/crypto/certificates.hpp"

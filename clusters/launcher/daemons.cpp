@@ -5,9 +5,9 @@
 
 #include <ranges>
 
+#include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/cluster_up.hpp"
 #include "clusters/launcher/etcd_members.hpp"
-#include "features/toolbox/clusters/kubeadm_up.hpp"
 #include "libs/client/component_main.hpp"
 
 namespace kubeloop::simulator {

@@ -8,7 +8,7 @@
 
 #include "apiserver/system/store_tool.hpp"
 #include "clusters/launcher/node_disks.hpp"
-#include "features/toolbox/control-plane/local_daemons.hpp"
+#include "kubelet-sim/runtime/daemon_files.hpp"
 #include "kubelet-sim/runtime/saved_records.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"

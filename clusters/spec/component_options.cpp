@@ -8,7 +8,7 @@
 #include "apiserver/admission/options.hpp"
 #include "clusters/spec/scaling_pools.hpp"
 #include "controller-manager/framework/options.hpp"
-#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
+#include "kubelet-sim/kubeadm_options.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
 #include "libs/base/user_file.hpp"

@@ -9,7 +9,8 @@ list(TRANSFORM completed_pages REPLACE ".+" "docs/reference/\\0.md")
 cmake_path(SET SOURCES NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../..)
 set(flag_table ${SOURCES}/libs/api/flags/real_flag_table.hpp)
 set(gate_table ${SOURCES}/libs/api/flags/feature_gates.table)
-set(program_table ${SOURCES}/kubelet-sim/programs/programs.inc)
+file(GLOB toolbox_table ${SOURCES}/features/toolbox/programs/programs.inc)  # the core has a manual without it too
+set(program_tables ${SOURCES}/kubelet-sim/programs/programs.inc ${toolbox_table})
 set(image_tables ${SOURCES}/libs/os/images/tables/*.images)
 
 if(NOT CMAKE_SCRIPT_MODE_FILE)
@@ -19,7 +20,7 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
   file(GLOB page_inputs CONFIGURE_DEPENDS ${image_tables} ${CMAKE_CURRENT_LIST_DIR}/*.cmake)
   add_custom_command(OUTPUT ${page_outputs}
                      COMMAND ${CMAKE_COMMAND} -DOUTPUT=${completed_manual} -P ${CMAKE_CURRENT_LIST_FILE}
-                     DEPENDS ${page_sources} ${page_inputs} ${flag_table} ${gate_table} ${program_table}
+                     DEPENDS ${page_sources} ${page_inputs} ${flag_table} ${gate_table} ${program_tables}
                              ${SOURCES}/CHANGELOG.md
                      COMMENT "Generating the tables of the manual" VERBATIM)
   return()

@@ -4,9 +4,6 @@
 #include <algorithm>
 #include <array>
 
-#include "features/toolbox/addons/network_addons.hpp"
-#include "features/toolbox/control-plane/pod_scheduler.hpp"
-#include "features/toolbox/control-plane/programs.hpp"
 #include "kubelet-sim/programs/clients/databases.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
@@ -64,7 +61,23 @@ int run_busybox_httpd(Shell& shell, const Words& line) {
   return run_site(shell, port_in({"", "-p", options.value('p')}, 80), site, plan);
 }
 
+std::optional<int> try_command(ToolboxPrograms::TryCommand* command, Shell& shell, const Words& line) {
+  return command ? command(shell, line) : std::nullopt;
+}
+
+bool is_interpreter(std::string_view name) {
+  static constexpr std::array<std::string_view, 10> kInterpreters = {"node", "nodejs", "ruby", "perl", "php",
+                                                                     "java", "go",     "npm",  "yarn", "dotnet"};
+  return name.starts_with("python") || is_listed(name, kInterpreters);
+}
+
 }  // namespace
+
+int as_fact(Shell& shell, int code) {
+  shell.process().after_body = nullptr;
+  shell.process().guess = nullptr;
+  return code;
+}
 
 // stress and its relatives: "--vm 2 --vm-bytes 150M", "-mem-total 950Mi".
 int run_stress(Shell& shell, const Words& line) {
@@ -106,14 +119,9 @@ int play_program(Shell& shell, const Words& line) {
   const auto name = base_name(line[0]);
   const auto* image = shell.container().image;
   const bool is_own = image && (image->servers.contains(name) || image->servers.contains(line[0]));
+  const ToolboxPrograms& toolbox = toolbox_programs();
   // A component of the cluster that cannot run must not seem to.
-  const auto as_fact = [&](int code) {
-    shell.process().after_body = nullptr;
-    shell.process().guess = nullptr;
-    return code;
-  };
-  if (const auto code = play_control_plane(shell, line)) return as_fact(*code);
-  if (const auto code = play_pod_scheduler(shell, line)) return as_fact(*code);
+  if (const auto code = try_command(toolbox.play_component, shell, line)) return as_fact(shell, *code);
   if (const auto program = find_image_program(name)) return program(shell, line);
   for (const auto& guarded : kGuardedPrograms) {
     if (name == guarded.name && !shell.container().credentials.can(guarded.needed))
@@ -122,9 +130,10 @@ int play_program(Shell& shell, const Words& line) {
   if (name == "httpd" && !is_own && shell.has_busybox()) return run_busybox_httpd(shell, line);
   const bool is_question = line.size() > 1 && is_listed(line[1], kQuestions);
   if (is_question && !(is_own && image->name.ends_with("nginx"))) return unsimulated_program(shell);
-  if (const auto code = run_network_addon(shell, line)) return as_fact(*code);
+  if (const auto code = try_command(toolbox.play_network_addon, shell, line)) return as_fact(shell, *code);
   if (is_own) return run_image_server(shell, *image, line);
-  if (const auto code = run_as_language(shell, line)) return *code;
+  if (!toolbox.play_interpreter && is_interpreter(name)) return refuse_without_toolbox(shell, line);
+  if (const auto code = try_command(toolbox.play_interpreter, shell, line)) return *code;
   if (name == "service" && line.size() > 2 && line[2] == "start") {
     shell.fork([server = line[1]](Shell& child) { return run_installed_server(child, {server}); });
     shell.process().sleep(200ms);

@@ -15,7 +15,6 @@
 #include "clusters/launcher/node_disks.hpp"
 #include "clusters/launcher/restore_journal.hpp"
 #include "clusters/spec/component_options.hpp"
-#include "features/toolbox/clusters/kubeadm_up.hpp"
 #include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"

@@ -4,9 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "features/toolbox/kubectl/command_line.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
-#include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/kubectl_step.hpp"
@@ -124,33 +122,6 @@ class KubectlFileReader {
 };
 
 }  // namespace
-
-std::vector<KubectlPath> paths_of_kubectl(const std::vector<std::string>& command) {
-  using enum KubectlPath::Use;
-  std::vector<KubectlPath> paths;
-  const auto line = kubelet_sim::kubectl::read_command_line(command);
-  if (!line) return paths;
-  const auto& flags = line->flags;
-  const auto add = [&paths](std::string_view name, KubectlPath::Use use) {
-    if (!name.empty() && name != "-" && !name.contains("://")) paths.push_back({std::string(name), use});
-  };
-  const bool is_recursive = flags.has("recursive") && flags.value("recursive") != "false";
-  for (const auto& list : flags.all("filename")) {
-    for (const auto name : split(list, ',')) add(name, is_recursive ? kManifestTree : kManifests);
-  }
-  for (const char* flag : {"from-file", "from-env-file"}) {
-    for (const auto& list : flags.all(flag)) {
-      for (const auto source : split(list, ',')) add(source.substr(source.find('=') + 1), kData);
-    }
-  }
-  for (const char* flag : {"patch-file", "cert", "key", "custom"}) add(flags.value(flag), kManifests);
-  const std::string output = flags.value("output");
-  if (output.contains("-file=")) add(std::string_view(output).substr(output.find('=') + 1), kManifests);
-  if (output.ends_with("-file")) add(flags.value("template"), kManifests);
-  add(flags.value("kustomize"), kKustomization);
-  if (line->command == "kustomize") add(flags.operands.size() > 1 ? flags.operands[1] : ".", kKustomization);
-  return paths;
-}
 
 Result<std::map<std::string, std::string>> read_kubectl_files(const std::string& scenario_path,
                                                               const std::vector<KubectlPath>& paths) {

@@ -1,5 +1,6 @@
-// The step `kubectl` for those who make, rewrite or confine one (parse_kubectl.cpp), and the files that its command
-// names (kubectl_files.cpp). The files are read when the step is parsed, so the run itself opens none on the host.
+// The step `kubectl` for those who make, rewrite or confine one, and the files that its command names
+// (kubectl_files.cpp). The files are read when the step is parsed, so the run itself opens none on the host. The
+// toolbox has the simulated kubectl; a build without it rejects the step when it is parsed.
 #pragma once
 #include <nlohmann/json_fwd.hpp>
 
@@ -9,10 +10,15 @@
 #include <string>
 #include <vector>
 
+#include "libs/base/env.hpp"
 #include "libs/base/result.hpp"
 #include "scenario-runner/language/scenario.hpp"
 
 namespace kubeloop::simulator {
+
+class Source;
+struct KubectlOutcome;
+struct KubectlSession;
 
 // For one step: files and directories that are looked at, and the bytes of those that are read.
 inline constexpr std::size_t kMaxKubectlEntries = 10'000;
@@ -30,9 +36,8 @@ struct KubectlPath {
   Use use = Use::kData;
 };
 
-// `command` begins with "kubectl". Leaves out "-" and URLs. None if kubectl would reject the line. Pure.
-std::vector<KubectlPath> paths_of_kubectl(const std::vector<std::string>& command);
-// The same for the value of a step, as it is written. None if it is malformed, or brings its own files. Pure.
+// Those that the value of a step names, as it is written, without "-" and URLs. None if it is malformed, brings its own
+// files, or cannot run. Pure.
 std::vector<KubectlPath> paths_of_written_kubectl(const nlohmann::json& value);
 
 // Reads them beside the scenario, for KubectlStep::files; a directory is an entry that ends with "/". Errors: those of
@@ -53,5 +58,15 @@ nlohmann::json with_own_files(const nlohmann::json& written, const KubectlStep& 
 // For a command that the user has typed: the step, and in `written` its value for a scenario file. Paths are relative
 // to the current directory, and "-f -" reads the standard input. 400 for a command that cannot run.
 Result<Step> kubectl_step_of(const std::vector<std::string>& command, nlohmann::json& written);
+
+// What the toolbox does for parse_kubectl(), paths_of_written_kubectl(), kubectl_step_of() and KubectlRunner::run().
+// All members are null in a build without it.
+struct KubectlSteps {
+  Step (*parse)(Source& source, const nlohmann::json& value, const std::string& pointer) = nullptr;
+  std::vector<KubectlPath> (*paths_of)(const nlohmann::json& value) = nullptr;
+  Result<Step> (*step_of)(const std::vector<std::string>& command, nlohmann::json& written) = nullptr;
+  awaitable<KubectlOutcome> (*run)(KubectlSession& session, const KubectlStep& step) = nullptr;
+};
+KubectlSteps& kubectl_steps();
 
 }  // namespace kubeloop::simulator

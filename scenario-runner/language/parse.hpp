@@ -64,7 +64,7 @@ Step apply_step_of(ApplyStep apply, const std::string& space);
 // Reads the key `deployedBy`.
 std::optional<Deployer> parse_deployed_by(Source& source, Fields& fields);
 
-// parse_kubectl.cpp
+// kubectl_step.cpp
 Step parse_kubectl(Source& source, const nlohmann::json& value, const std::string& pointer);
 
 // parse_check_steps.cpp: steps that check the cluster.

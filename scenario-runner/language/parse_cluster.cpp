@@ -6,11 +6,13 @@
 #include <filesystem>
 
 #include "clusters/spec/component_options.hpp"
+#include "clusters/spec/kubeadm_support.hpp"
 #include "clusters/spec/program_launch.hpp"
 #include "kubelet-sim/kubelet/webhooks/rules.hpp"
 #include "kubelet-sim/runtime/behaviour.hpp"
 #include "kubelet-sim/traffic/stale_endpoints.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/base/missing_feature.hpp"
 #include "libs/base/user_file.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/language/release_key.hpp"
@@ -224,6 +226,8 @@ void parse_cluster(Source& source, const json& value, const std::string& pointer
   parse_state_file(source, cluster, scenario.state);
   // With node pools or imported nodes the default is to have no plain nodes.
   scenario.is_kubeadm = cluster.boolean("kubeadm");
+  if (scenario.is_kubeadm && !kubeadm_support().complete_cluster)
+    source.fail("KL100", cluster.pointer("kubeadm"), missing_feature("\"kubeadm\"", "toolbox").error().message());
   const int usual_nodes = scenario.is_kubeadm ? 2 : 3;
   scenario.nodes = static_cast<int>(
       cluster.integer("nodes", 0, kMaxNodes).value_or(pools || cluster.has("state") ? 0 : usual_nodes));

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "clusters/spec/component_options.hpp"
+#include "clusters/spec/kubeadm_support.hpp"
 #include "controller-manager/framework/controller.hpp"
-#include "features/toolbox/clusters/kubeadm_objects.hpp"
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 
@@ -34,15 +34,6 @@ bool runs_controller(const Scenario& scenario, const std::string& name) {
   return !manager.is_off && controller_manager::is_enabled(name + "-controller", options.controllers);
 }
 
-// A real cluster has them already.
-awaitable<Result<void>> create_kubeadm_objects_once(client::ApiClient client, KubernetesRelease release) {
-  const auto found = co_await client.get(api::kConfigMaps, "kube-system", "kubeadm-config", client::Cause());
-  if (found) co_return Result<void>();
-  kubelet_sim::kubeadm::ClusterPlan plan;
-  plan.release = release;
-  co_return co_await create_kubeadm_objects(client, plan);
-}
-
 // What the cluster still lacks; "" = nothing.
 awaitable<std::string> find_lack(client::ApiClient client, const Scenario& scenario) {
   api::Resource kind = api::kNamespaces;
@@ -64,9 +55,7 @@ awaitable<std::string> find_lack(client::ApiClient client, const Scenario& scena
   }
   if (missing.empty() && scenario.is_kubeadm) {
     const KubernetesRelease release = scenario.release.value_or(KubernetesRelease());
-    const auto created = co_await create_kubeadm_objects_once(client, release);
-    if (!created) co_return created.error().message();
-    co_return co_await find_missing_addon(client);
+    co_return co_await kubeadm_support().complete_cluster(client, release);
   }
   co_return missing.empty() ? "" : fmt::format("{} nodes are not Ready, such as {}", missing.size(), *missing.begin());
 }

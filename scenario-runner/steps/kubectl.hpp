@@ -1,11 +1,13 @@
-// Runs the step `kubectl`: the simulated kubectl of kubelet-sim, as a simulated process inside this one. It sees only
+// Runs the step `kubectl`: the simulated kubectl of the toolbox, as a simulated process inside this one. It sees only
 // the files of its step, and reaches only the scenario's cluster. It works in real and in virtual time.
 #pragma once
 #include <nlohmann/json.hpp>
 
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "scenario-runner/language/kubectl_step.hpp"
 #include "scenario-runner/steps/engine.hpp"
 
 namespace kubeloop::simulator {
@@ -29,20 +31,25 @@ struct KubectlOutcome {
   KubectlEffects effects;
 };
 
+// What lasts from one kubectl step to the next.
+struct KubectlSession {
+  const StepContext& context;
+  std::string actor;
+  std::optional<std::string> kubeconfig;  // as the last step has left it: `kubectl config` changes it
+  int commands = 0;
+};
+
 class KubectlRunner {
  public:
   // `context` must outlive it. `actor` names the requests in the flow log.
-  KubectlRunner(const StepContext& context, std::string actor);
+  KubectlRunner(const StepContext& context, std::string actor) : session_{context, std::move(actor)} {}
 
   // The verdict is kError if kubectl fails, kAssertion if it ends otherwise than the step expects, and kTimeout after
   // `step.within`. Cancelling the call ends the process.
-  awaitable<KubectlOutcome> run(const KubectlStep& step);
+  awaitable<KubectlOutcome> run(const KubectlStep& step) { return kubectl_steps().run(session_, step); }
 
  private:
-  const StepContext& context_;
-  std::string actor_;
-  std::string kubeconfig_;  // `kubectl config` changes it for the later steps
-  int commands_ = 0;
+  KubectlSession session_;
 };
 
 }  // namespace kubeloop::simulator

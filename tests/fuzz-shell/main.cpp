@@ -13,6 +13,7 @@
 #include <ctime>
 
 #include "clusters/sim_loop.hpp"
+#include "features/toolbox/register.hpp"
 #include "kubelet-sim/kubelet/requests/session.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/runtime/volumes.hpp"
@@ -143,6 +144,7 @@ std::string run_seed(const Examples& examples, bool shows_scripts) {
 
 int main(int argc, char** argv) {
   using namespace kubeloop::kubelet_sim;
+  kubeloop::register_toolbox_programs();
   const std::string path = argc == 4 ? argv[1] : "";
   const auto text = kubeloop::read_text_file(path);
   const auto for_bash = kubeloop::read_text_file(path.substr(0, path.rfind('/') + 1) + "bash.txt");

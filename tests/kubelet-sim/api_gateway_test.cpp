@@ -2,6 +2,7 @@
 #include "apiserver/authentication/authentication.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/crypto/key_proof.hpp"
+#include "tests/kubelet-sim/api_script.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 
 using namespace kubeloop;
@@ -25,28 +26,6 @@ std::string user_of_request(apiserver::HubFixture& hub, const std::string& prefi
       hub.request("POST", prefix + "/apis/authentication.k8s.io/v1/selfsubjectreviews", "{}", {{header, value}});
   return answer.code == 201 ? answer.json()["status"]["userInfo"]["username"].get<std::string>()
                             : std::to_string(answer.code);
-}
-
-// Runs a script in a pod. In it, `ask PATH [OPTION...]` prints the code of the answer, and $own is the pod's token.
-void start_api_script(KubeletWorld& world, const std::string& script) {
-  world.run_for(2s);
-  world.give_network();
-  const nlohmann::json ca{{"metadata", {{"name", "kube-root-ca.crt"}}}, {"data", {{"ca.crt", "x"}}}};
-  world.hub.post("/api/v1/namespaces/default/configmaps", ca);
-  auto pod = world.pod_body("asker", "bitnami/kubectl:1.33", "node-1");
-  pod["spec"]["restartPolicy"] = "Never";
-  pod["spec"]["containers"][0]["command"] = {"sh", "-c", R"sh(
-    own="Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)"
-    ask() { p=$1; shift; curl -sk -o /tmp/answer -w '%{http_code} ' "$@" "https://$KUBERNETES_SERVICE_HOST$p"; }
-  )sh" + script};
-  world.create_pod(pod);
-}
-
-void allow_pods_everything(KubeletWorld& world) {
-  const auto binding = nlohmann::json::parse(R"({"metadata": {"name": "all"},
-    "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin"},
-    "subjects": [{"kind": "ServiceAccount", "namespace": "default", "name": "default"}]})");
-  REQUIRE(world.hub.post("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", binding).code == 201);
 }
 
 std::string log_of_api_script(KubeletWorld& world, const std::string& script) {
@@ -82,19 +61,6 @@ TEST_CASE("the watch of a container is returned after a while") {
     echo $((($(date +%s) - began) / 10))
     for i in $(seq 20); do ask /api/v1/nodes -H "$own" >>/tmp/codes & done; wait; grep -o 200 /tmp/codes | wc -l)sh");
   CHECK(log == "200 1\n3\n20\n");
-}
-
-TEST_CASE("a container without a record of its calls ends before it repeats a write") {
-  KubeletWorld world;
-  allow_pods_everything(world);
-  start_api_script(world, "kubectl create configmap early; sleep 3600");
-  const std::string maps = "/api/v1/namespaces/default/configmaps/";
-  world.run_for(30s);
-  REQUIRE(world.hub.request("DELETE", maps + "early").code == 200);
-  world.stop_sim();
-  world.start_sim();
-  CHECK(world.run_until(1min, [&] { return world.has_phase("asker", "Failed"); }));
-  CHECK(world.hub.get(maps + "early").code == 404);
 }
 
 TEST_CASE("an unsigned token counts only for a container, within the process, in a hub without a key") {

@@ -107,8 +107,6 @@ TEST_CASE("what is only assumed about an image fails no script") {
     CHECK(fate_with("team/app", of_bash) == "exit 0 after 0s");
     CHECK(fate_with("debian", of_bash) == "exit 2 after 0s");
   }
-  CHECK(fate_with("'node:22'", "npm install left-pad").starts_with("exit 0"));
-  CHECK(fate_with("'node:22'", "npm start").starts_with("exit 254"));
   CHECK(fate_with("team/app", "if true; then") == "exit 2 after 0s");
   for (const KnownImage& image : known_images())
     CHECK_MESSAGE((!image.servers.contains("sh") && !image.servers.contains("bash")), image.name);

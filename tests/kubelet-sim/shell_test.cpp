@@ -80,14 +80,6 @@ TEST_CASE("each line of a followed file passes all filters at once") {
         "c1\n");
 }
 
-TEST_CASE("programs that only print, sleep and exit are run") {
-  CHECK(script_output("perl", "perl -Mbignum=bpi -wle 'print bpi(12)'") == "3.14159265359\n");
-  CHECK(script_output("node", "node -e 'console.log(\"a; b\"); process.exit(3)'; echo $?") == "a; b\n3\n");
-  CHECK(script_output("python", "import time\nwhile True:\n  print('hi', flush=True)\n  time.sleep(40)", "python") ==
-        "hi\nhi\n");
-  CHECK(script_output("node", "node -e 'console.log(1 + 2)'").contains("not simulated"));
-}
-
 TEST_CASE("commands show the users, mounts and processes of their container") {
   PodBench bench(
       pod_of("{image: nginx, command: [sleep, '99'], env: [{name: A, value: b}]}, {image: busybox, command: [sleep, "

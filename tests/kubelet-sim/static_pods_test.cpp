@@ -1,7 +1,6 @@
 // Tests static pods: the mirror at the API server, and that the containers belong to the manifest on the node.
 #include <doctest/doctest.h>
 
-#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "kubelet-sim/kubelet/node/static_pods.hpp"
 #include "tests/kubelet-sim/kubelet_world.hpp"
 
@@ -87,23 +86,6 @@ TEST_CASE("a static pod ends when its mirror and its manifest are both gone") {
   REQUIRE(world.sim->start_node("node-1"));
   world.run_for(30s);
   CHECK(world.sim->runtime().pods_on("node-1").empty());
-}
-
-TEST_CASE("on a node of kubeadm, the name of a deleted mirror stays free until kubectl can have seen that") {
-  KubeletWorld world;
-  world.stop_sim();
-  world.options.add_control_plane({});
-  world.start_sim();
-  const std::string mirror = "/api/v1/namespaces/kube-system/pods/kube-scheduler-controlplane";
-  const auto exists = [&] { return world.hub.get(mirror).code == 200; };
-  REQUIRE(world.run_until(60s, exists));
-  world.run_for(30s);
-
-  REQUIRE(world.hub.remove(mirror).code == 200);
-  world.run_for(400ms);
-  CHECK_FALSE(exists());
-  world.run_for(200ms);
-  CHECK(exists());
 }
 
 TEST_CASE("a changed manifest gives new containers, and without a manifest the pod ends") {

@@ -102,7 +102,6 @@ TEST_CASE("flags say where a server listens") {
   };
   CHECK(answers("image: traefik, args: ['--entryPoints.web.address=:8000/tcp']", "8000") == "404 404 ");
   CHECK(answers("image: hashicorp/http-echo, args: [-text=a, '-listen=127.0.0.1:81']", "81") == "200 000 ");
-  CHECK(answers("image: python, command: [python, -m, http.server, --bind, 127.0.0.1, '81']", "81") == "200 000 ");
   CHECK(answers("image: team/app, args: ['--metrics-bind-address=127.0.0.1:81']", "81") == "200 000 ");
   CHECK(answers("image: jboss/keycloak, args: [start], ports: [{containerPort: 81}], env: [{name: KC_HTTP_PORT, value: "
                 "'81'}]",

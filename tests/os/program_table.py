@@ -39,10 +39,11 @@ def option(word: str) -> Option:
 
 
 def table_rows() -> list[tuple[str, list[str], str]]:
-    """(heading, names, options) for each row of programs.inc. The options are C++ literals, or empty."""
+    """(heading, names, options) for each row of both tables. The options are C++ literals, or empty."""
     rows, heading = [], ""
-    pattern = rf"^// ([^\n]*)|^\w*PROGRAM\(({STRINGS}), \w+(?:, \w+,\s*(?:({STRINGS})|own_syntax))?\)"
-    for comment, names, text in re.findall(pattern, (ROOT / "kubelet-sim/programs/programs.inc").read_text(), re.MULTILINE):
+    pattern = rf"^// ([^\n]*)|^\w*PROGRAM\(({STRINGS}),[\w,\s]+({STRINGS})?\)"
+    tables = "".join((ROOT / top / "programs/programs.inc").read_text() for top in ("kubelet-sim", "features/toolbox"))
+    for comment, names, text in re.findall(pattern, tables, re.MULTILINE):
         if names:
             rows.append((heading, joined(names).split(), text))
         else:

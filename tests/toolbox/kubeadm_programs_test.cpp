@@ -107,4 +107,21 @@ TEST_CASE("in virtual time openssl makes nothing that needs random numbers") {
 }
 
 }  // namespace
+TEST_CASE("on a node of kubeadm, the name of a deleted mirror stays free until kubectl can have seen that") {
+  KubeletWorld world;
+  world.stop_sim();
+  world.options.add_control_plane({});
+  world.start_sim();
+  const std::string mirror = "/api/v1/namespaces/kube-system/pods/kube-scheduler-controlplane";
+  const auto exists = [&] { return world.hub.get(mirror).code == 200; };
+  REQUIRE(world.run_until(60s, exists));
+  world.run_for(30s);
+
+  REQUIRE(world.hub.remove(mirror).code == 200);
+  world.run_for(400ms);
+  CHECK_FALSE(exists());
+  world.run_for(200ms);
+  CHECK(exists());
+}
+
 }  // namespace kubeloop::kubelet_sim

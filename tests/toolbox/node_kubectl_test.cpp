@@ -1,4 +1,5 @@
 // kubectl on a node: its kubeconfig, and the commands that exams ask for there.
+#include "tests/kubelet-sim/api_script.hpp"
 #include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -131,4 +132,17 @@ TEST_CASE("kubectl has stand-ins for the manifests of a few add-ons, and says so
 }
 
 }  // namespace
+TEST_CASE("a container without a record of its calls ends before it repeats a write") {
+  KubeletWorld world;
+  allow_pods_everything(world);
+  start_api_script(world, "kubectl create configmap early; sleep 3600");
+  const std::string maps = "/api/v1/namespaces/default/configmaps/";
+  world.run_for(30s);
+  REQUIRE(world.hub.request("DELETE", maps + "early").code == 200);
+  world.stop_sim();
+  world.start_sim();
+  CHECK(world.run_until(1min, [&] { return world.has_phase("asker", "Failed"); }));
+  CHECK(world.hub.get(maps + "early").code == 404);
+}
+
 }  // namespace kubeloop::kubelet_sim

@@ -199,4 +199,24 @@ TEST_CASE("a line of prose in a script is no gap of the simulation") {
 }
 
 }  // namespace
+TEST_CASE("kube-proxy answers on each node, and tells a load balancer whether the node has an endpoint") {
+  NodeShell node;
+  const auto create = [&](const std::string& path, const std::string& yaml) {
+    REQUIRE(node.hub.post(path, api::parse_yaml(yaml, "object")->front().value).code == 201);
+  };
+  create("/api/v1/namespaces/default/services",
+         "{metadata: {name: web}, spec: {type: LoadBalancer, externalTrafficPolicy: Local, healthCheckNodePort: 32122, "
+         "ports: [{port: 80}]}}");
+  create("/apis/discovery.k8s.io/v1/namespaces/default/endpointslices",
+         "{metadata: {name: web, labels: {kubernetes.io/service-name: web}}, addressType: IPv4, ports: [{port: 80}], "
+         "endpoints: [{addresses: [10.128.1.9], nodeName: node-1}]}");
+  node.run_for(1s);
+  const std::string other = "$(ssh node-2 hostname -I | tr -d ' ')";
+  CHECK(node.run("curl -s localhost:10249/proxyMode") == "iptables");
+  CHECK(node.run("curl -s " + other + ":10249/proxyMode; echo $?") == "7\n");
+  CHECK(node.run("curl -s " + other + ":10256/healthz | jq .healthy") == "true\n");
+  CHECK(node.run("curl -sf localhost:32122/healthz | jq -c '[.service.name, .localEndpoints]'") == "[\"web\",1]\n");
+  CHECK(node.run("curl -so /dev/null -w '%{http_code}' " + other + ":32122/healthz") == "503");
+}
+
 }  // namespace kubeloop::kubelet_sim

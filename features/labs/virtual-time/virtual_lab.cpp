@@ -90,7 +90,7 @@ VirtualLab::VirtualLab(simulator::SimLoop& loop, Env env, const LabStart& start)
       machine_(
           env_, directory(), *link_, tasks_,
           [this](const std::string& node) {
-            return cluster_.kubelet_sim() ? cluster_.kubelet_sim()->machine(node) : nullptr;
+            return cluster_.kubelet_sim() ? kubelet_sim::as_machine(cluster_.kubelet_sim()->machine(node)) : nullptr;
           },
           [this] { return cluster_.is_alive("apiserver"); }) {
   machine_.add_program("kubeloop", std::bind_front(run_kubeloop_program, std::ref(*this)));

@@ -63,4 +63,16 @@ awaitable<std::string> find_missing_addon(client::ApiClient client) {
   co_return "";
 }
 
+awaitable<std::string> complete_kubeadm_cluster(client::ApiClient client, KubernetesRelease release) {
+  // A real cluster has the objects already.
+  const auto found = co_await client.get(api::kConfigMaps, "kube-system", "kubeadm-config", client::Cause());
+  if (!found) {
+    kubelet_sim::kubeadm::ClusterPlan plan;
+    plan.release = release;
+    const auto created = co_await create_kubeadm_objects(client, plan);
+    if (!created) co_return created.error().message();
+  }
+  co_return co_await find_missing_addon(client);
+}
+
 }  // namespace kubeloop::simulator

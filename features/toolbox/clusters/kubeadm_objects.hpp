@@ -13,5 +13,7 @@ awaitable<Result<void>> create_kubeadm_objects(client::ApiClient client, kubelet
 awaitable<Result<void>> renew_cluster_info(client::ApiClient client, kubelet_sim::kubeadm::ClusterPlan plan);
 // The add-on that is not ready yet; "" if all are.
 awaitable<std::string> find_missing_addon(client::ApiClient client);
+// KubeadmSupport::complete_cluster.
+awaitable<std::string> complete_kubeadm_cluster(client::ApiClient client, KubernetesRelease release);
 
 }  // namespace kubeloop::simulator

@@ -7,8 +7,8 @@
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/running_cluster.hpp"
 #include "features/toolbox/clusters/kubeadm_objects.hpp"
-#include "features/toolbox/control-plane/local_daemons.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/runtime/daemon_files.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -137,11 +137,6 @@ class KubeadmStarter {
 };
 
 }  // namespace
-
-std::string kubeadm_advice(const ClusterRecord& record) {
-  return fmt::format("The control plane runs in static pods: see `kubeloop ssh --name {} controlplane -- crictl ps -a`",
-                     record.name);
-}
 
 Result<void> check_kubeadm_options(const UpOptions& options, const ClusterRecord& record) {
   const auto refuse = [](const char* option) {

@@ -42,9 +42,8 @@ Process::Body idle_daemon(Words line) {
 }  // namespace
 
 Machine::Machine(const NodeProfile& profile, Runtime& shared, std::function<void()> on_change)
-    : node(profile),
+    : NodeMachine(profile, std::make_shared<Container>(shared.kernel(), Rng(1).fork(profile.name))),
       runtime(shared),
-      system(std::make_shared<Container>(shared.kernel(), Rng(1).fork(profile.name))),
       clock_(shared.kernel().clock),
       on_change_(std::move(on_change)) {
   containerd().name = "containerd";

@@ -10,6 +10,7 @@
 
 #include "features/toolbox/console/node_files.hpp"
 #include "features/toolbox/console/service_setup.hpp"
+#include "kubelet-sim/node_machine.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -56,10 +57,9 @@ struct LocalContainer {
   std::shared_ptr<Container> inside;
 };
 
-class Machine final : public Waiter, public std::enable_shared_from_this<Machine> {
+class Machine final : public Waiter, public NodeMachine, public std::enable_shared_from_this<Machine> {
  public:
-  // `node` and `runtime` must outlive it. `on_change` is called from a timer, never from a simulated process, when
-  // does_kubelet_work() or manifests() may have changed.
+  // The arguments are those of NodeMachines::make.
   Machine(const NodeProfile& node, Runtime& runtime, std::function<void()> on_change);
   ~Machine() override;
   // Adds the node's files and programs, and starts the services as if that had happened at `at`. With `install`, which
@@ -67,30 +67,28 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   // files are not installed again; but if that has its services, they go on as they were.
   void boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, void (*add_programs)(File& root, Machine&),
             const std::function<void()>& install, const nlohmann::json& saved);
+  void power_off() override;
   // ---- saved_machine.cpp
-  nlohmann::json saved(bool with_services) const;
-  // A hash of saved(), without the journal; 0 if there is nothing to save.
-  std::uint64_t hash_of_state(bool with_services, std::size_t& visited) const;
-  // Ends all its processes and timers for good.
-  void power_off();
+  nlohmann::json saved(bool with_services) const override;
+  std::uint64_t hash_of_state(bool with_services, std::size_t& visited) const override;
+  std::uint64_t last_journal_number() const override { return journal.empty() ? 0 : journal.back().number; }
 
   // ---- For the node's kubelet.
-  bool does_kubelet_work() const;
-  bool does_kubelet_run() const;  // even if it does not reach the API server
+  void start_kubelet() override { start(kubelet()); }
+  void stop_kubelet() override { stop(kubelet()); }
+  int kubelet_pid() const override { return services[1].pid; }
+  bool does_kubelet_work() const override;
+  bool does_kubelet_run() const override;
   const KubeletSetup& setup() const { return setup_; }
   // What the installed kubelet would run with if it started now with that command line, or its error.
   std::expected<KubeletSetup, std::string> next_kubelet_setup(const Words& command) const;
-  // The node as its kubelet presents it, by the settings and the version with which that has started.
-  NodeProfile as_set_up(NodeProfile machine) const;
-  // Whether /etc/cni/net.d has a configuration. Watches it until the next change.
-  bool has_network_plugin();
-  // The files in staticPodPath by path, and that of --manifest-url by its URL. Watches them until the next change.
-  api::StringMap manifests();
-  // Writes what has changed in the node's ConfigMap (node/static_pods.hpp) to /etc/kubernetes/manifests.
-  void copy_manifests(const api::StringMap& files);
+  NodeProfile as_set_up(NodeProfile machine) const override;
+  bool has_network_plugin() override;
+  api::StringMap manifests() override;
+  void copy_manifests(const api::StringMap& files) override;
   void set_downloaded_manifest(std::string text);
   void use_client_certificate(std::string pem);
-  void log_kubelet_error(std::string_view what, std::string_view error);
+  void log_kubelet_error(std::string_view what, std::string_view error) override;
 
   // ---- For the console. Starting and stopping take effect with the next turn of the event loop.
   void start(SystemService& service);
@@ -100,12 +98,9 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   SystemService& kubelet() { return services[1]; }
   std::vector<std::shared_ptr<LocalContainer>>& local_containers() { return local_containers_; }  // oldest first
 
-  const NodeProfile& node;
   std::function<Machine*(const std::string& name_or_address)> find_machine;  // among all nodes; null: there is none
   KubeletServer* kubelet_server = nullptr;                                   // must be set before boot()
-  bool lacks_serving_certificate = false;  // its kubelet waits for one, so nobody gets logs or runs commands
   Runtime& runtime;
-  const std::shared_ptr<Container> system;  // the processes and files of the node itself
   std::array<SystemService, 2> services;
   std::map<std::string, SystemService> other_services;  // other_units.hpp
   std::deque<JournalEntry> journal;                     // the newest entries
@@ -140,5 +135,10 @@ class Machine final : public Waiter, public std::enable_shared_from_this<Machine
   Instant timer_at_{};
   std::vector<std::shared_ptr<LocalContainer>> local_containers_;
 };
+
+// Every NodeMachine is a Machine. Null stays null.
+inline Machine* as_machine(NodeMachine* machine) {
+  return static_cast<Machine*>(machine);
+}
 
 }  // namespace kubeloop::kubelet_sim

@@ -14,6 +14,8 @@ namespace kubeloop::kubelet_sim {
 
 // `line` begins with the program's name. Returns the exit code.
 using NodeProgram = int(Machine& machine, Shell& shell, const Words& line);
+// Adds all of them to the root folder of the machine (features/toolbox/programs/toolbox_table.cpp).
+void add_node_programs(File& root, Machine& machine);
 // systemctl.cpp
 NodeProgram run_systemctl;
 // features/toolbox/docker/engine.cpp: also podman

@@ -273,14 +273,4 @@ std::shared_ptr<DaemonHost> make_local_daemons(LocalDaemonOptions options) {
   return std::make_shared<LocalDaemons>(std::move(options));
 }
 
-std::string store_directory(const std::string& data, int store) {
-  return store == 1 ? data : fmt::format("{}/stores/{}", data, store);
-}
-
-int newest_store_in(const std::string& data) {
-  int store = 1;
-  while (path_exists(store_directory(data, store + 1))) ++store;
-  return store;
-}
-
 }  // namespace kubeloop::kubelet_sim

@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 
+#include "kubelet-sim/runtime/daemon_files.hpp"
 #include "kubelet-sim/runtime/daemon_host.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -19,13 +20,5 @@ struct LocalDaemonOptions {
 };
 
 std::shared_ptr<DaemonHost> make_local_daemons(LocalDaemonOptions options);
-
-inline constexpr const char* kRunningDaemonsFile = "daemons.json";
-
-// The directory of the store with that number, below the data directory of its cluster.
-std::string store_directory(const std::string& data, int store);
-// The number of the store that is in use.
-int newest_store_in(const std::string& data);
-inline constexpr int kMaxStores = 64;
 
 }  // namespace kubeloop::kubelet_sim

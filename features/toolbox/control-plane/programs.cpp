@@ -74,7 +74,7 @@ std::optional<int> play_control_plane(Shell& shell, const Words& line) {
   }
   if (!shell.is_in_main_session()) return std::nullopt;
   Process& self = shell.process();
-  self.line = line;  // not shortened, since tls_of_server() reads it
+  self.line = line;  // not shortened, since tls_of_control_plane() reads it
   self.handled.set(SIGTERM);
   self.on_signal = [&self](int) { self.exit_after(Duration(0), 0); };
   record_loaded_files(shell, line);

@@ -1,4 +1,4 @@
-// The TLS settings of the control plane's programs and of nginx, from their flags and files.
+// The TLS settings of the control plane's programs, from their flags and files.
 #pragma once
 #include <memory>
 
@@ -7,8 +7,8 @@
 
 namespace kubeloop::kubelet_sim {
 
-// For Programs::find_tls.
-std::shared_ptr<const TlsSettings> tls_of_server(Process& server, std::int64_t port);
+// For ToolboxPrograms::find_tls. `server` must have a command line.
+std::shared_ptr<const TlsSettings> tls_of_control_plane(Process& server, std::int64_t port);
 
 // Tells the cluster with which certificates this API server starts. Does nothing if they are unreadable.
 void publish_api_server_trust(Shell& shell, const Words& line);

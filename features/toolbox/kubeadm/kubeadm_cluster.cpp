@@ -38,20 +38,12 @@ Result<KubeadmOptions> local_kubeadm_options(const std::string& folder, const st
   return options;
 }
 
-KubeadmCluster::KubeadmCluster(const Env& env, http::Transport& hub, KubeadmOptions options)
-    : transport(hub, plane), env_(env) {
-  plane.plan = std::move(options.plan);
-  plane.plan.release = env.release;
-  plane.host = std::move(options.host);
-  plane.follow_trust = std::move(options.follow_trust);
-  plane.is_serving = !plane.host;
-}
-
-void KubeadmCluster::install(Machine& machine) {
+void install_kubeadm_node(Machine& machine, const Env& env) {
+  const ControlPlane& plane = *machine.system->kernel.control_plane;
   const NodeProfile& node = machine.node;
   FileSystem& files = *machine.system->files;
-  const auto installed = kubeadm::install_node(files, node, plane.plan, env_.clock.wall());
-  if (!installed) env_.log.error("node {}: {}", node.name, installed.error().message());
+  const auto installed = kubeadm::install_node(files, node, plane.plan, env.clock.wall());
+  if (!installed) env.log.error("node {}: {}", node.name, installed.error().message());
   File& root = *files.find("/");
   if (node.role == NodeProfile::Role::kControlPlane) {
     const std::string store = plane.host ? plane.host->newest_store() : "1";
@@ -60,7 +52,7 @@ void KubeadmCluster::install(Machine& machine) {
   }
 }
 
-void KubeadmCluster::add_images(Machine& machine) {
+void add_kubeadm_images(Machine& machine) {
   const NodeProfile& node = machine.node;
   if (node.role == NodeProfile::Role::kControlPlane) add_manifest_images(machine);
   const KubernetesRelease release = machine.system->kernel.control_plane->plan.release;

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "features/toolbox/console/programs.hpp"
 #include "features/toolbox/kubeadm/node_programs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"

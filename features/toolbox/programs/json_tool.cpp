@@ -1,7 +1,7 @@
 // `python3 -m json.tool`: checks a JSON text, and prints it with indentation.
 #include <fmt/format.h>
 
-#include "kubelet-sim/programs/program_table.hpp"
+#include "features/toolbox/programs/programs.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/base/text.hpp"
 

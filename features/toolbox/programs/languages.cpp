@@ -5,9 +5,9 @@
 #include <array>
 #include <charconv>
 
+#include "features/toolbox/programs/programs.hpp"
 #include "features/toolbox/python/python.hpp"
 #include "kubelet-sim/programs/clients/databases.hpp"
-#include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/programs/servers/servers.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/commands/guessed_code.hpp"
@@ -73,6 +73,7 @@ struct Language {
   std::string_view missing;  // {}: the file
   std::string_view project_file = "";  // with it, the first argument is a command, as in `go build`
 };
+// is_interpreter() in kubelet-sim/programs/programs.cpp has the same names.
 constexpr std::array kLanguages = {
     Language{"python", 'c', 2, "python: can't open file '/{}': [Errno 2] No such file or directory\n"},
     Language{"node", 'e', 1, "Error: Cannot find module '/{}'\n"},

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "features/toolbox/kubectl/completion.hpp"
+#include "features/toolbox/programs/programs.hpp"
 #include "kubelet-sim/programs/clients/clients.hpp"
-#include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/prompt.hpp"
 

@@ -1,5 +1,5 @@
 // Makes the keys of a kubeadm cluster in virtual time, connects its clients, and waits for its start.
-#include "clusters/cluster/manifest_control_plane.hpp"
+#include "features/toolbox/static-pods/manifest_control_plane.hpp"
 
 #include <fmt/format.h>
 
@@ -9,10 +9,10 @@
 #include "apiserver/request/flow_log.hpp"
 #include "features/toolbox/clusters/kubeadm_objects.hpp"
 #include "features/toolbox/control-plane/daemon_rules.hpp"
-#include "features/toolbox/kubeadm/kubeadm_cluster.hpp"
 #include "features/toolbox/static-pods/api_port.hpp"
 #include "features/toolbox/static-pods/memory_daemons.hpp"
 #include "features/toolbox/static-pods/memory_stores.hpp"
+#include "kubelet-sim/kubeadm_options.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "libs/base/crypto/certificate_facts.hpp"
 #include "libs/base/crypto/encoding.hpp"
@@ -53,10 +53,8 @@ std::string refusal_of_new_ca(const api::KubeConfig& own, const kubelet_sim::Api
   return "";
 }
 
-}  // namespace
-
-struct ManifestControlPlane::State {
-  State(SimLoop& loop, const Env& env, http::Transport& kubelets, Options options)
+struct ControlPlaneParts {
+  ControlPlaneParts(SimLoop& loop, const Env& env, http::Transport& kubelets, ManifestControlPlaneOptions options)
       : randomness(env.rng.fork("cryptography")),
         plan(plan_with_seeded_keys(env.clock.wall(), env.release)),
         is_new(options.objects.empty()),
@@ -110,74 +108,86 @@ struct ManifestControlPlane::State {
   api::KubeConfig admin, of_kubelets;
 };
 
-ManifestControlPlane::ManifestControlPlane(SimLoop& loop, const Env& env, http::Transport& kubelets, Options options)
-    : state_(std::make_unique<State>(loop, env, kubelets, std::move(options))) {}
+class MemoryControlPlane final : public ManifestControlPlane {
+ public:
+  MemoryControlPlane(SimLoop& loop, const Env& env, http::Transport& kubelets, ManifestControlPlaneOptions options)
+      : state_(loop, env, kubelets, std::move(options)) {}
 
-ManifestControlPlane::~ManifestControlPlane() = default;
-
-void ManifestControlPlane::add_to(kubelet_sim::Options& machines) const {
-  // It does not own the daemons, because they must end before their stores, wherever a copy of `machines` is kept.
-  const std::shared_ptr<kubelet_sim::DaemonHost> host(std::shared_ptr<void>(), state_->daemons.get());
-  const Clock* clock = &state_->around.env.clock;
-  const kubelet_sim::FollowTrust follow = [own = state_->of_kubelets, clock](const kubelet_sim::ApiServerTrust& trust,
-                                                                             const std::vector<std::string>& /*keys*/) {
-    return refusal_of_new_ca(own, trust, clock->wall());
-  };
-  machines.add_control_plane({state_->plan, host, follow});
-}
-
-awaitable<Result<void>> ManifestControlPlane::wait_until_serving(const kubelet_sim::KubeletSim& kubelets) {
-  const Env& env = state_->around.env;
-  const Instant deadline = env.clock.now() + kManifestStartTimeout;
-  for (;;) {
-    const std::string missing = state_->first_missing_part(kubelets);
-    if (missing.empty()) break;
-    if (env.clock.now() >= deadline) co_return failure(504, "Timeout", missing);
-    co_await sleep_for(env, kManifestStartPoll);
+  void add_to(kubelet_sim::Options& machines) const override {
+    // It does not own the daemons, because they must end before their stores, wherever a copy of `machines` is kept.
+    const std::shared_ptr<kubelet_sim::DaemonHost> host(std::shared_ptr<void>(), state_.daemons.get());
+    const Clock* clock = &state_.around.env.clock;
+    const auto follow = [own = state_.of_kubelets, clock](const kubelet_sim::ApiServerTrust& trust,
+                                                          const std::vector<std::string>& /*keys*/) {
+      return refusal_of_new_ca(own, trust, clock->wall());
+    };
+    machines.add_control_plane({state_.plan, host, follow});
   }
-  const auto transport = connect_as("admin");
-  const client::ApiClient client(*transport, client::ClientIdentity{"kubeadm"});
-  if (state_->is_new) co_return co_await create_kubeadm_objects(client, state_->plan);
-  co_return co_await renew_cluster_info(client, state_->plan);
-}
 
-awaitable<void> ManifestControlPlane::stop() {
-  co_await state_->daemons->stop();
-}
+  awaitable<Result<void>> wait_until_serving(const kubelet_sim::KubeletSim& kubelets) override {
+    const Env& env = state_.around.env;
+    const Instant deadline = env.clock.now() + kManifestStartTimeout;
+    for (;;) {
+      const std::string missing = state_.first_missing_part(kubelets);
+      if (missing.empty()) break;
+      if (env.clock.now() >= deadline) co_return failure(504, "Timeout", missing);
+      co_await sleep_for(env, kManifestStartPoll);
+    }
+    const auto transport = connect_as("admin");
+    const client::ApiClient client(*transport, client::ClientIdentity{"kubeadm"});
+    if (state_.is_new) co_return co_await create_kubeadm_objects(client, state_.plan);
+    co_return co_await renew_cluster_info(client, state_.plan);
+  }
 
-const api::KubeConfig& ManifestControlPlane::admin_kubeconfig() const {
-  return state_->admin;
-}
+  awaitable<void> stop() override {
+    co_await state_.daemons->stop();
+  }
 
-Result<std::unique_ptr<http::CuttableTransport>> ManifestControlPlane::connect(const api::KubeConfig& config) const {
-  return state_->connect("client", config, Duration::zero());
-}
+  const api::KubeConfig& admin_kubeconfig() const override {
+    return state_.admin;
+  }
 
-std::unique_ptr<http::CuttableTransport> ManifestControlPlane::connect_as(const std::string& name) const {
-  if (name == "admin") return state_->connect(name, state_->admin, Duration::zero()).value();
-  return state_->connect(name, state_->of_kubelets, state_->around.latency).value();
-}
+  Result<std::unique_ptr<http::CuttableTransport>> connect(const api::KubeConfig& config) const override {
+    return state_.connect("client", config, Duration::zero());
+  }
 
-bool ManifestControlPlane::runs(const std::string& program) const {
-  return std::ranges::any_of(kManifestComponents, [&](kubelet_sim::Component component) {
-    const MemoryProcess* process = state_->daemons->find(component);
-    return program == daemon_program(component) && process && !process->exit_code();
-  });
-}
+  std::unique_ptr<http::CuttableTransport> connect_as(const std::string& name) const override {
+    if (name == "admin") return state_.connect(name, state_.admin, Duration::zero()).value();
+    return state_.connect(name, state_.of_kubelets, state_.around.latency).value();
+  }
 
-scheduler::Scheduler* ManifestControlPlane::scheduler() const {
-  const MemoryProcess* process = state_->daemons->find(kubelet_sim::Component::kScheduler);
-  return process ? static_cast<scheduler::Scheduler*>(process->component()) : nullptr;
-}
+  bool runs(const std::string& program) const override {
+    return std::ranges::any_of(kManifestComponents, [&](kubelet_sim::Component component) {
+      const MemoryProcess* process = state_.daemons->find(component);
+      return program == daemon_program(component) && process && !process->exit_code();
+    });
+  }
 
-std::uint64_t ManifestControlPlane::flow_events() const {
-  const auto log = state_->flow_log();
-  return state_->around.flow_events + (log ? log->next_number() - 1 : 0);
-}
+  scheduler::Scheduler* scheduler() const override {
+    const MemoryProcess* process = state_.daemons->find(kubelet_sim::Component::kScheduler);
+    return process ? static_cast<scheduler::Scheduler*>(process->component()) : nullptr;
+  }
 
-std::string ManifestControlPlane::history_hash() const {
-  const auto log = state_->flow_log();
-  return log ? crypto::sha256_hex(state_->around.history_hash + log->digest()) : state_->around.history_hash;
+  std::uint64_t flow_events() const override {
+    const auto log = state_.flow_log();
+    return state_.around.flow_events + (log ? log->next_number() - 1 : 0);
+  }
+
+  std::string history_hash() const override {
+    const auto log = state_.flow_log();
+    return log ? crypto::sha256_hex(state_.around.history_hash + log->digest()) : state_.around.history_hash;
+  }
+
+ private:
+  ControlPlaneParts state_;
+};
+
+}  // namespace
+
+std::unique_ptr<ManifestControlPlane> make_memory_control_plane(SimLoop& loop, const Env& env,
+                                                                http::Transport& kubelets,
+                                                                ManifestControlPlaneOptions options) {
+  return std::make_unique<MemoryControlPlane>(loop, env, kubelets, std::move(options));
 }
 
 }  // namespace kubeloop::simulator

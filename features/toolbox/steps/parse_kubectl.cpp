@@ -1,5 +1,5 @@
 // Parses the step `kubectl`, and rejects before the run what the simulated kubectl cannot do in a step. Declared in
-// parse.hpp and kubectl_step.hpp.
+// kubectl_step.hpp.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -8,13 +8,13 @@
 #include "clusters/spec/program_launch.hpp"
 #include "features/toolbox/kubectl/command_line.hpp"
 #include "features/toolbox/node_support.hpp"
+#include "features/toolbox/steps/kubectl_step.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"
 #include "libs/os/shell/quoting.hpp"
 #include "scenario-runner/language/confidential_files.hpp"
 #include "scenario-runner/language/input_files.hpp"
-#include "scenario-runner/language/kubectl_step.hpp"
 #include "scenario-runner/language/parse.hpp"
 #include "scenario-runner/language/parse_check.hpp"
 
@@ -139,9 +139,37 @@ void take_written_files(Source& source, const json& files, const std::string& po
   }
 }
 
+// `command` begins with "kubectl".
+std::vector<KubectlPath> paths_of_kubectl(const std::vector<std::string>& command) {
+  using enum KubectlPath::Use;
+  std::vector<KubectlPath> paths;
+  const auto line = kubelet_sim::kubectl::read_command_line(command);
+  if (!line) return paths;
+  const auto& flags = line->flags;
+  const auto add = [&paths](std::string_view name, KubectlPath::Use use) {
+    if (!name.empty() && name != "-" && !name.contains("://")) paths.push_back({std::string(name), use});
+  };
+  const bool is_recursive = flags.has("recursive") && flags.value("recursive") != "false";
+  for (const auto& list : flags.all("filename")) {
+    for (const auto name : split(list, ',')) add(name, is_recursive ? kManifestTree : kManifests);
+  }
+  for (const char* flag : {"from-file", "from-env-file"}) {
+    for (const auto& list : flags.all(flag)) {
+      for (const auto source : split(list, ',')) add(source.substr(source.find('=') + 1), kData);
+    }
+  }
+  for (const char* flag : {"patch-file", "cert", "key", "custom"}) add(flags.value(flag), kManifests);
+  const std::string output = flags.value("output");
+  if (output.contains("-file=")) add(std::string_view(output).substr(output.find('=') + 1), kManifests);
+  if (output.ends_with("-file")) add(flags.value("template"), kManifests);
+  add(flags.value("kustomize"), kKustomization);
+  if (line->command == "kustomize") add(flags.operands.size() > 1 ? flags.operands[1] : ".", kKustomization);
+  return paths;
+}
+
 }  // namespace
 
-Step parse_kubectl(Source& source, const json& value, const std::string& pointer) {
+Step parse_kubectl_step(Source& source, const json& value, const std::string& pointer) {
   KubectlStep kubectl;
   kubectl.within = kDefaultKubectlTime;
   if (value.is_object()) {
@@ -160,7 +188,7 @@ Step parse_kubectl(Source& source, const json& value, const std::string& pointer
   } else {
     source.fail("KL103", at, words.error().message());
   }
-  if (auto files = read_kubectl_files(source.path, paths_of_written_kubectl(value))) {
+  if (auto files = read_kubectl_files(source.path, paths_of_kubectl_step(value))) {
     kubectl.files.merge(*files);
   } else {
     source.fail("KL401", at, files.error().message());
@@ -171,21 +199,13 @@ Step parse_kubectl(Source& source, const json& value, const std::string& pointer
   return step;
 }
 
-std::vector<KubectlPath> paths_of_written_kubectl(const json& value) {
+std::vector<KubectlPath> paths_of_kubectl_step(const json& value) {
   if (value.contains("files")) return {};
   const auto words = kubectl_words(value.is_object() ? api::member_of(value, "command") : value);
   return words ? paths_of_kubectl(*words) : std::vector<KubectlPath>();
 }
 
-json with_own_files(const json& written, const KubectlStep& step) {
-  const auto is_text = [](const auto& file) { return is_valid_utf8(file.first) && is_valid_utf8(file.second); };
-  if (step.files.empty() || !std::ranges::all_of(step.files, is_text)) return written;
-  json changed = written.is_object() ? written : json{{"command", written}};
-  changed["files"] = step.files;
-  return changed;
-}
-
-Result<Step> kubectl_step_of(const Words& command, json& written) {
+Result<Step> step_of_typed_kubectl(const Words& command, json& written) {
   if (!std::ranges::all_of(command, is_valid_utf8)) return failure(400, "BadRequest", "the command is not UTF-8");
   written = Words(command.begin() + 1, command.end());
   const auto line = kubelet_sim::kubectl::read_command_line(command);
@@ -197,7 +217,7 @@ Result<Step> kubectl_step_of(const Words& command, json& written) {
   }
   const api::YamlDocument document{written};
   Source source("", document);
-  Step step = parse_kubectl(source, written, "");
+  Step step = parse_kubectl_step(source, written, "");
   if (source.has_error()) return failure(400, "BadRequest", source.findings().front().message);
   written = with_own_files(written, std::get<KubectlStep>(step.action));
   return step;

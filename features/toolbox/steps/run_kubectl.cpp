@@ -1,13 +1,12 @@
 // Gives kubectl a simulated container of its own, in which a server at 127.0.0.1 takes its requests. The coroutine of
 // the step sends them on as the administrator, and notes what they have done.
-#include "scenario-runner/steps/kubectl.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <deque>
 
 #include "features/toolbox/kubectl/command_line.hpp"
+#include "features/toolbox/steps/kubectl_step.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
 #include "libs/api/codec/json.hpp"
@@ -109,7 +108,7 @@ class KubectlProcess {
     process_ = container_.spawn([line = step.command](Process& self) {
       self.line = line;
       kubelet_sim::Shell shell(self, "kubectl");
-      return kubelet_sim::play_kubectl(shell, line);
+      return kubelet_sim::kAllPrograms.find_command("kubectl")(shell, line);
     });
     const kubelet_sim::Pipe input;
     if (!step.stdin_text.empty()) input.writer->put(step.stdin_text, now);
@@ -227,13 +226,11 @@ void judge_kubectl(const KubectlStep& step, const KubectlProcess& process, Kubec
 
 }  // namespace
 
-KubectlRunner::KubectlRunner(const StepContext& context, std::string actor)
-    : context_(context), actor_(std::move(actor)), kubeconfig_(kFirstKubectlConfig) {}
-
-awaitable<KubectlOutcome> KubectlRunner::run(const KubectlStep& step) {
-  const Env& env = context_.env;
-  const Instant deadline = context_.wait_policy.deadline(env.clock.now(), step.within);
-  KubectlProcess process(env.clock, env.rng.fork(fmt::format("kubectl {}", ++commands_)), step, kubeconfig_);
+awaitable<KubectlOutcome> run_kubectl_step(KubectlSession& session, const KubectlStep& step) {
+  const Env& env = session.context.env;
+  const Instant deadline = session.context.wait_policy.deadline(env.clock.now(), step.within);
+  const Rng rng = env.rng.fork(fmt::format("kubectl {}", ++session.commands));
+  KubectlProcess process(env.clock, rng, step, session.kubeconfig.value_or(kFirstKubectlConfig));
   KubectlOutcome outcome;
   while (!process.exit_code() && env.clock.now() < deadline && process.both.size() <= kMaxKubectlOutputBytes) {
     if (process.calls.empty()) {
@@ -242,15 +239,15 @@ awaitable<KubectlOutcome> KubectlRunner::run(const KubectlStep& step) {
     }
     const auto call = process.calls.front();
     process.calls.pop_front();
-    call->request.headers.add("Kubeloop-Actor", actor_);
-    auto sending = whole_response_to(&context_.cluster.admin(), call->request);
+    call->request.headers.add("Kubeloop-Actor", session.actor);
+    auto sending = whole_response_to(&session.context.cluster.admin(), call->request);
     const Duration limit = std::min(kKubectlResponseTime, deadline - env.clock.now());
     call->response = co_await with_deadline(env, limit, std::move(sending));
     if (!call->response) call->response = http::status_response(504, "Timeout", "the API server does not respond");
     note_kubectl_effect(call->request.method, call->request.target, *call->response, outcome.effects);
     call->responded.notify();
   }
-  kubeconfig_ = process.kubeconfig();
+  session.kubeconfig = process.kubeconfig();
   judge_kubectl(step, process, outcome);
   co_return outcome;
 }

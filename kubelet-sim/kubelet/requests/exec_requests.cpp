@@ -5,6 +5,8 @@
 
 #include "kubelet-sim/kubelet/requests/session.hpp"
 #include "kubelet-sim/kubelet_sim.hpp"
+#include "kubelet-sim/node_machine.hpp"
+#include "libs/base/missing_feature.hpp"
 #include "libs/http/query_switch.hpp"
 #include "libs/http/url.hpp"
 
@@ -67,6 +69,10 @@ http::Response serve_command(KubeletSim& sim, const http::Request& request) {
 }
 
 http::Response serve_console(KubeletSim& sim, const std::string& node, const http::Request& request) {
+  if (!node_machines().make) {
+    const Status lack = missing_feature("the console of a node", "toolbox").error();
+    return http::status_response(lack.code(), lack.reason(), lack.message());
+  }
   const auto url = http::parse_url(request.target);
   const auto system = sim.system_of(node);
   if (!system) {
