@@ -44,6 +44,7 @@ class Core(unittest.TestCase):
         cases = [("manifests", POD),
                  ("manifests", scenario({"apply": {"inline": POD}}, {"diagnose": {}})),
                  ("toolbox", scenario({"kubectl": "get pods"})),
+                 ("toolbox", scenario({"sleep": "1s"}, cluster={"kubeadm": True})),
                  ("scheduling", scenario({"sleep": "1s"}, cluster={"state": "dump.yaml"}))]
         for feature, document in cases:
             with self.subTest(feature):

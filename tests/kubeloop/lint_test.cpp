@@ -71,6 +71,19 @@ TEST_CASE("each broken file has exactly the findings that its first lines announ
   for (const auto& code : codes) CHECK_MESSAGE(find_lint_code(code), code);
 }
 
+TEST_CASE("every scenario that comes with kubeloop can be parsed") {
+  int count = 0;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(source_folder() + "/scenarios")) {
+    std::string text = entry.path().string();
+    if (!text.ends_with(".yaml") || text.ends_with("/web.yaml")) continue;  // web.yaml is a manifest
+    auto scenario = load_scenario(text);
+    CHECK_MESSAGE(scenario.has_value(), text, ": ", scenario ? "" : scenario.error().message());
+    if (scenario) CHECK(entry.path().stem() == scenario->name);
+    ++count;
+  }
+  CHECK(count >= 12);
+}
+
 TEST_CASE("the scenarios that come with kubeloop have no findings") {
   int count = 0;
   for (const auto& entry : fs::recursive_directory_iterator(kSourceFolder / "scenarios")) {

@@ -146,19 +146,6 @@ TEST_CASE("invalid refusals, evictions, times and unchanged fields") {
         std::string::npos);
 }
 
-TEST_CASE("every scenario that comes with kubeloop can be parsed") {
-  int count = 0;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(source_folder() + "/scenarios")) {
-    std::string text = entry.path().string();
-    if (!text.ends_with(".yaml") || text.ends_with("/web.yaml")) continue;  // web.yaml is a manifest
-    auto scenario = load_scenario(text);
-    CHECK_MESSAGE(scenario.has_value(), text, ": ", scenario ? "" : scenario.error().message());
-    if (scenario) CHECK(entry.path().stem() == scenario->name);
-    ++count;
-  }
-  CHECK(count >= 12);
-}
-
 TEST_CASE("no mutation of a scenario crashes the parser") {
   std::ifstream in(source_folder() + "/scenarios/pod-pending.yaml");
   std::string text((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
