@@ -10,8 +10,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr int kFormat = 1;
-constexpr int kFormatWithPodStart = 2;  // so that a release that does not know the key refuses the file
+constexpr int kFormat = 2;  // 1 has no "podStart"
 
 json to_json(const api::Taint& taint) {
   json one = json::object();
@@ -74,7 +73,7 @@ std::string config_text(const Options& options) {
     rules.push_back(std::move(one));
   }
   json config = json::object();
-  config["format"] = options.is_start_instant ? kFormatWithPodStart : kFormat;
+  config["format"] = kFormat;
   config["nodes"] = std::move(nodes);
   config["behaviours"] = std::move(rules);
   if (options.kube_proxy_delay) config["kubeProxyDelay"] = format_duration(*options.kube_proxy_delay);
@@ -85,10 +84,8 @@ std::string config_text(const Options& options) {
 Result<Options> parse_config(std::string_view text) {
   auto config = json::parse(text, nullptr, false);
   const json format = config.is_object() ? config.value("format", json()) : json();
-  if (format != kFormat && format != kFormatWithPodStart) {
-    return failure(400, "BadRequest",
-                   fmt::format("not a configuration of format {} or {}", kFormat, kFormatWithPodStart));
-  }
+  if (format != 1 && format != kFormat)
+    return failure(400, "BadRequest", fmt::format("not a configuration of format 1 or {}", kFormat));
   Options options;
   try {
     const auto& nodes = config.at("nodes");

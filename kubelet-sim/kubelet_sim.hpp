@@ -133,9 +133,8 @@ inline constexpr std::size_t kMaxConfiguredNodes = 10'000;
 inline constexpr int kMaxKubeadmWorkers = 100;  // each has all its files from the start
 
 // Returns nodes and image behaviours as the JSON file for kubelet-sim's --config:
-// {"format":1,"nodes":[{"name","capacity","labels","taints"}],"behaviours":[{"image","run",...}]}. Timings are not
-// included. Format 2 adds "podStart", and is written only with it. The launcher writes the file, so that the nodes are
-// the same after every restart of the process.
+// {"format":2,"nodes":[{"name","capacity","labels","taints"}],"behaviours":[{"image","run",...}],"podStart"}. Timings
+// are not included. The launcher writes the file, so that the nodes are the same after every restart of the process.
 std::string config_text(const Options& options);
 
 // Parses such a file. Returns 400 with the problem when it is invalid.

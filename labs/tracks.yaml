@@ -15,7 +15,6 @@ exams:
           nodes:
             title: Find out why a node fails or pods do not run
             docs: https://kubernetes.io/docs/tasks/debug/debug-cluster/
-            formerly: [pods]
           components:
             title: Troubleshoot control plane components
             docs: https://kubernetes.io/docs/tasks/debug/debug-cluster/
@@ -58,7 +57,6 @@ exams:
           extensions:
             title: Work with the API and extend it with custom resources and operators
             docs: https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/
-            formerly: [api]
       networking:
         title: Services and Networking
         weight: 20
@@ -174,7 +172,6 @@ exams:
           helm:
             title: Install applications with Helm
             docs: https://helm.sh/docs/intro/using_helm/
-            formerly: [packages]
           kustomize:
             title: Adapt manifests with Kustomize
             docs: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
@@ -355,7 +352,6 @@ exams:
           ecosystem:
             title: Know the principles of cloud native systems and the projects around them
             partly: The principles can be seen at work, but no other project runs here.
-            formerly: [resilience]
           community:
             title: Know how the projects are run, and how to take part
             unavailable: It is about people and processes, not about a cluster.

@@ -43,7 +43,7 @@ client::ParsedProgram parse_program(int argc, char** argv, const std::string& id
 
   CommandLine line("kubeloop's scheduler: assigns pods to nodes");
   line.add("--config", path, "a KubeSchedulerConfiguration (v1); the flags of leader election take precedence");
-  line.add("--node-pools", pools_text, "the pools of the node autoscaler, in JSON; `kubeloop up --config` sets this");
+  line.add("--node-pools", pools_text, "the pools of the node autoscaler, in JSON, as `kubeloop up` sets them");
   client::add_component_flags(line, options);
   client::add_election_flags(line, config.election, config.is_elected, options);
   client::add_drop_in_flags(line, options);

@@ -24,12 +24,8 @@ namespace {
 namespace fs = std::filesystem;
 using nlohmann::json;
 
-constexpr int kFormat = 1;
-// A kubeloop that knows only the first format would leave etcd and further API servers running.
-constexpr int kFormatWithEtcd = 2;
-constexpr int kFormatWithKubeadm = 3;
-// One that knows only the default release of Kubernetes would drop the fields of another.
-constexpr int kFormatWithRelease = 4;
+// Format 2 adds etcd. Format 3 means a kubeadm cluster. Format 4 adds "kubeadm", and other releases of Kubernetes.
+constexpr int kFormat = 4;
 constexpr const char* kRecordCopy = "cluster.json.copy";
 
 bool is_dns_label(const std::string& name) {
@@ -51,9 +47,10 @@ json record_json(const ClusterRecord& record) {
                      {"argv", daemon.argv},
                      {"port", daemon.port}};
   }
-  json value = {{"format", record.plane.has_etcd ? kFormatWithEtcd : kFormat},
+  json value = {{"format", kFormat},
                 {"name", record.name},
                 {"version", record.version},
+                {"kubeadm", record.is_kubeadm},
                 {"store", record.store},
                 {"data", record.data_dir},
                 {"dataIsOurs", record.is_data_ours},
@@ -67,11 +64,6 @@ json record_json(const ClusterRecord& record) {
                 {"previousContext", record.previous_contexts.empty() ? "" : record.previous_contexts.front()},
                 {"previousContexts", record.previous_contexts},
                 {"daemons", daemons}};
-  if (record.is_kubeadm) value["format"] = kFormatWithKubeadm;
-  if (release_of(record) != KubernetesRelease()) {
-    value["format"] = kFormatWithRelease;
-    value["kubeadm"] = record.is_kubeadm;
-  }
   if (!record.plane.has_etcd) return value;
   value["apiservers"] = record.plane.apiservers;
   value["etcd"] = {{"members", record.plane.etcd_members}, {"servers", record.etcd.servers},
@@ -120,8 +112,8 @@ ClusterRecord record_from(const json& value) {
   const std::string latest_context = value.value("previousContext", "");
   if (!latest_context.empty()) record.previous_contexts = {latest_context};
   record.previous_contexts = value.value("previousContexts", record.previous_contexts);
-  record.is_kubeadm = value.value("kubeadm", value.at("format") == kFormatWithKubeadm);
-  if (value.at("format") != kFormatWithRelease) record.version = KubernetesRelease().build();
+  record.is_kubeadm = value.value("kubeadm", value.at("format") == 3);
+  if (value.at("format") < 4) record.version = KubernetesRelease().build();
   add_daemons(value.at("daemons"), record);
   return record;
 }
@@ -187,10 +179,10 @@ Result<ClusterRecord> ClusterDirectory::read() const {
   std::string path = file("cluster.json");
   if (!value.is_object()) return damaged_record(*this, "");
   if (!value["format"].is_number()) return damaged_record(*this, "");
-  if (const int format = value["format"]; format < kFormat || format > kFormatWithRelease) {
+  if (const int format = value["format"]; format < 1 || format > kFormat) {
     return failure(500, "InternalError",
-                   path + " has format " + value.value("format", json()).dump() + "; this kubeloop reads " +
-                       std::to_string(kFormat) + " to " + std::to_string(kFormatWithRelease));
+                   path + " has format " + value["format"].dump() + "; this kubeloop reads 1 to " +
+                       std::to_string(kFormat));
   }
   try {
     ClusterRecord record = record_from(value);

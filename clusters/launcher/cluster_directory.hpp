@@ -41,7 +41,7 @@ struct ClusterRecord {
   ControlPlane plane;
   EtcdAccess etcd;
   std::string data_dir;
-  bool is_data_ours = true;  // false: the user has given data_dir with --data, so it is never removed
+  bool is_data_ours = true;  // false: the user has given --data-dir, so it is never removed
   bool is_insecure = false;
   // kubelet-sim starts the other daemons, as static pods of a node that `nodes` does not count. read() knows them too.
   bool is_kubeadm = false;

@@ -324,10 +324,6 @@ awaitable<Result<std::size_t>> save_cluster(SnapshotJob job) {
   // After the objects, so that the volume of a Job that has completed has its output.
   job.progress("Saving the files of nodes and volumes");
   auto done = co_await save_disks(job.env, job.context, job.directory, *record);
-  if (!done && done.error().code() == 404) {
-    if (!record->is_kubeadm) job.progress("Leaving them out: the kubelets run an older release, which keeps none");
-    done = {};
-  }
   if (done) done = add_disk_files(*record, files);
   if (release_of(*record) != KubernetesRelease()) files[kubelet_sim::kReleaseMark] = release_of(*record).version();
   if (done) done = apiserver::write_snapshot(job.file, packed->bytes, files, *keys);
@@ -348,7 +344,7 @@ awaitable<Result<std::size_t>> restore_cluster(SnapshotJob job) {
   if (auto fits = restorer.check(); !fits) co_return failure(fits.error());
   // If the restore fails, the cluster goes on with these files.
   const auto saved = co_await save_disks_before_stop(job.env, job.context, job.directory, *record);
-  if (!saved && saved.error().code() != 404) co_return failure(saved.error());
+  if (!saved) co_return failure(saved.error());
 
   co_await asio::this_coro::reset_cancellation_state(asio::disable_cancellation());
   const bool has_run = !living_daemons(*record).empty();

@@ -171,7 +171,8 @@ Result<void> change_apiserver_flags(std::vector<std::string>& flags, const UpOpt
     wanted.push_back(complete_flag(flag, options.flags_folder));
     for (const char* own : {"--secure-port=", "--store=", "--data-dir=", "--insecure="}) {
       if (!wanted.back().starts_with(own)) continue;
-      return failure(400, "BadRequest", flag + ": use --port, --store, --data or --insecure of `kubeloop up` instead");
+      return failure(400, "BadRequest",
+                     flag + ": use --port, --store, --data-dir or --insecure of `kubeloop up` instead");
     }
     for (const char* own : {"--etcd-servers=", "--etcd-cafile=", "--etcd-certfile=", "--etcd-keyfile=",
                             "--etcd-prefix=", "--kubernetes-version="}) {

@@ -99,7 +99,7 @@ Result<void> check_data_is_reachable(const ClusterRecord& record, const ClusterD
   }
   return failure(409, "Conflict",
                  fmt::format("the data of cluster \"{0}\" is missing: {1} does not exist. If you have moved it, run "
-                             "`kubeloop down --name {0}`, and then `kubeloop up --name {0} --data NEW-PATH`",
+                             "`kubeloop down --name {0}`, and then `kubeloop up --name {0} --data-dir NEW-PATH`",
                              record.name, record.data_dir));
 }
 

@@ -11,7 +11,7 @@ namespace kubeloop::simulator {
 // kubeconfig files and the --data-dir of its original, so that it can neither stop, redirect nor change that.
 void adapt_to_directory(ClusterRecord& record, const ClusterDirectory& directory);
 
-// 409 if the cluster would not start with its data: it was moved while it ran, or its directory of --data is gone.
+// 409 if the cluster would not start with its data: it was moved while it ran, or its --data-dir is gone.
 Result<void> check_data_is_reachable(const ClusterRecord& record, const ClusterDirectory& directory);
 
 // For a lab that was unpacked into a state directory: its path in the present one. Other paths stay as they are.

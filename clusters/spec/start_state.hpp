@@ -18,18 +18,18 @@ namespace kubeloop::simulator {
 
 // Marks the pods of DaemonSets and static pods, which are never scheduled again.
 inline constexpr const char* kPinnedAnnotation = "kubeloop.dev/pinned";
+// "Job/backup": the pod's controller, if that does not run here. The stand-in controller replaces such a pod.
+// On a PDB: its owner, if that is a custom object.
+inline constexpr const char* kStandInAnnotation = "kubeloop.dev/stand-in-for";
 
 // What state.json says besides its objects.
 struct StateHeader {
   int format = 0;  // 0: a dump as kubectl has written it
   bool is_redacted = false;
-  bool is_one_by_one = false;              // a replay decides about each pod before the next one arrives
   std::set<std::string> kept_annotations;  // besides those that are always kept
   std::vector<std::string> gaps;           // what the dump has lacked, as "not tested" says it
   // Reading raises it to that of the newest node. To choose another, set it before the dump is settled.
   KubernetesRelease release;
-
-  bool is_by_arrival() const { return format >= 2; }
 };
 
 struct TimedChange {
@@ -41,6 +41,7 @@ struct StartState {
   std::vector<apiserver::Change> objects;
   WallTime taken_at{};                // no time in the objects is later
   std::vector<TimedChange> timeline;  // in order
+  bool is_one_by_one = false;         // pods are rescheduled, each before the next one arrives
 };
 struct StateOptions {
   std::set<std::string> rescheduled;  // the pods of these schedulers begin without a node

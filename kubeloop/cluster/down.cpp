@@ -135,8 +135,6 @@ awaitable<int> stop_cluster(const Env& env, boost::asio::io_context& context, St
     co_return terminal.fail(saved.error());
   }
   co_await stop_daemons(env, record);
-  // After `kubeadm upgrade`, the file gets the format that an older kubeloop refuses.
-  if (record.is_kubeadm && release_of(record) != KubernetesRelease()) std::ignore = cluster->directory.write(record);
   std::string problem = RestoreJournal(record.data_dir).is_open() ? "" : find_disk_problem(record);
   if (problem.empty() && has_kubelets && !are_disks_closed(record))
     problem =

@@ -1,4 +1,4 @@
-// The file of `kubeloop up --config`: the keys of a scenario's `cluster`, and `podPorts`. parse.cpp reads it.
+// The file of `up --cluster-config`: the keys of a scenario's `cluster`, and `podPorts`. parse.cpp reads it.
 #pragma once
 #include "scenario-runner/language/scenario.hpp"
 #include "scenario-runner/language/source.hpp"

@@ -102,7 +102,6 @@ Result<StartState> start_state_of(const Scenario& scenario, const StartState* gi
   if (given) {
     StartState own = *given;  // a store packs its objects, so only their texts are shared
     for (auto& one : own.objects) one.object = std::make_shared<api::Object>(one.object->stored(), one.revision);
-    own.header.is_one_by_one = false;
     return own;
   }
   if (scenario.state.path.empty()) return StartState();
@@ -110,14 +109,15 @@ Result<StartState> start_state_of(const Scenario& scenario, const StartState* gi
   if (!rescheduled) return failure(rescheduled.error());
   auto start = state_reader().load(scenario.state, {.rescheduled = *rescheduled, .release = release});
   if (start && rescheduled->empty()) start->timeline.clear();
-  if (start && rescheduled->empty()) start->header.is_one_by_one = false;
   return start;
 }
 
 void start_from(StartState& start, const Spectator& spectator, VirtualClusterOptions& cluster) {
+  const bool is_imported = !start.objects.empty();
   cluster.objects = std::move(start.objects);
-  cluster.orders_by_creation = start.header.is_by_arrival();
-  cluster.steering.ends_victims = start.header.is_by_arrival() && cluster.is_off("kubelet-sim");
+  cluster.orders_by_creation = is_imported;
+  cluster.is_one_by_one = start.is_one_by_one;
+  cluster.steering.ends_victims = is_imported && cluster.is_off("kubelet-sim");
   if (spectator.on_progress && cluster.steering.review) count_decisions(cluster, spectator.on_progress);
 }
 
@@ -190,7 +190,6 @@ struct PausableRun::Running {
     }
     auto chosen = cluster_options(scenario, options);
     start_from(start, options.spectator, chosen);
-    chosen.is_one_by_one = start.header.is_one_by_one && !options.keeps_old_order;
     if (may_skip_heartbeats(scenario, options, chosen))
       chosen.skipped_heartbeats = std::make_shared<client::SkippedHeartbeats>();
     chosen.observer = &observers;

@@ -63,7 +63,6 @@ struct VirtualRunOptions {
   // Used instead of the scenario's and the drawn faults.
   std::optional<std::vector<PlannedFault>> faults;
   const StartState* start = nullptr;  // used instead of the scenario's state file; runs may share it
-  bool keeps_old_order = false;       // of rescheduled pods, in spite of StateHeader::is_one_by_one
   Spectator spectator;
   scheduler::Steering steering;
   Observer* commit_observer = nullptr;               // like `observer`, but cheaper: it gets only the changes

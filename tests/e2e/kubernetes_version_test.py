@@ -64,7 +64,7 @@ class Clusters(WithHome):
         home.request("one", CLASSES + "/gpu", method="DELETE")
         home.kubeloop("up", "--name=one", OLD)
         self.assert_version("one", "1.35")
-        self.assertEqual(home.read("state/one/cluster.json")["format"], 1)
+        self.assertEqual(home.read("state/one/cluster.json")["format"], 4)
         for field in ("containerID", "restartCount", "state"):
             self.assertEqual(self.containers_of_web()[field], before[field])
 

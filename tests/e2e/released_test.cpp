@@ -153,7 +153,7 @@ TEST_CASE("a released data folder has all objects in a new cluster") {
   }
 }
 
-TEST_CASE("a released imported state starts, and its recording has today's decisions") {
+TEST_CASE("a released imported state starts, and a diff with it or its recording says what to do again") {
   const Released released("74e0bea");
   released.start_own_cluster("--cluster-config", "imported/cluster.yaml");
   released.wait_for("own", json::parse(R"([{"objects": "nodes", "count": 2},
@@ -161,8 +161,16 @@ TEST_CASE("a released imported state starts, and its recording has today's decis
     {"object": "deployment/shop/web"}, {"object": "service/shop/web"},
     {"objects": "pods", "namespace": "shop", "condition": "Ready", "count": 3}])"));
   const Home& home = released.home;
-  CHECK(contains(released.succeed({"sched", "diff", home.file("recording.json"), home.file("imported/replay.yaml")}),
-                 "imported-replay.* 3 pods"));
+  const std::string replay = home.file("imported/replay.yaml");
+  const auto compared = home.kubeloop({"sched", "diff", home.file("recording.json"), replay});
+  CHECK(compared.code == 1);
+  CHECK(contains(compared.all(), "record again"));
+  const auto recorded = home.kubeloop({"sched", "record", replay});
+  CHECK(recorded.code == 1);
+  CHECK(contains(recorded.all(), "import again"));
+  released.succeed({"import", home.file("imported/state.json"), "--out", home.file("imported")});
+  released.succeed({"sched", "record", replay, "--out", home.file("recording.json")});
+  CHECK(contains(released.succeed({"sched", "diff", home.file("recording.json"), replay}), "imported-replay.* 3 pods"));
 }
 
 TEST_CASE("a released attempt at a lab goes on with its hints, its work and its containers, and its result counts") {

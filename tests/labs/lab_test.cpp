@@ -354,32 +354,6 @@ A lab trains a part of its objective. The real exam can ask for other parts.
   CHECK(coverage_json(coverage_of(catalogue))["exams"][0]["percentWithLab"] == 36.7);
 }
 
-TEST_CASE("the objectives that earlier releases had are still known") {
-  const std::map<std::string, std::string> released = {
-      {"cka troubleshooting", "services pods nodes components evidence"},
-      {"cka architecture", "maintenance api access installation extensions"},
-      {"cka networking", "services policies ingress dns"},
-      {"cka workloads", "rollouts configuration scheduling healing autoscaling"},
-      {"cka storage", "volumes claims classes"},
-      {"ckad environment", "resources configuration security access extensions"},
-      {"ckad design", "containers volumes workloads images"},
-      {"ckad deployment", "rollouts strategies packages"},
-      {"ckad networking", "services policies ingress"},
-      {"ckad observability", "probes debugging evidence versions"},
-      {"kcna fundamentals", "components pods scheduling kubectl"},
-      {"kcna orchestration", "networking troubleshooting storage security"},
-      {"kcna delivery", "releases debugging"},
-      {"kcna architecture", "resilience observability ecosystem"}};
-  std::string text = "title: T\nlevel: beginner\nminutes: 1\npoints: 10\nvariables: {port: [1]}\ntracks:\n";
-  for (const auto& [place, keys] : released) {
-    const auto names = split(place, ' ');
-    for (auto key : split(keys, ' '))
-      text += concatenated({"- {exam: ", names[0], ", domain: ", names[1], ", objective: ", key, "}\n"});
-  }
-  const auto lab = lab_with({{"lab.yaml", text}});
-  CHECK_MESSAGE(lab.has_value(), (lab ? "" : lab.error().message()));
-}
-
 TEST_CASE("each of our labs has another right solution and a wrong one") {
   for (const auto& folder : lab_folders(source_folder() + "/labs")) {
     const auto solutions = load_other_solutions(load_lab(folder, 1).value());

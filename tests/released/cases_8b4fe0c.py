@@ -91,8 +91,15 @@ class Scheduling(Archive):
     def test_import(self):
         self.assert_import(2)
 
-    def test_recording(self):
-        self.assert_recording(1)
+    def test_the_recording_must_be_made_again_and_the_import_gives_the_same_nodes(self):
+        home = self.unpack("imported", "recording.json")
+        released = {pod["pod"]: pod["node"] for pod in home.read("recording.json")["runs"][0]["pods"]}
+        words = ("sched", "diff", "recording.json", "imported/replay.yaml")
+        for mode in ([], ["--lockstep"]):
+            self.assertIn("record again", home.kubeloop(*words, *mode, code=1, with_stderr=True))
+        home.kubeloop("sched", "record", "imported/replay.yaml", "--out", "recording.json")
+        home.kubeloop(*words)
+        self.assertEqual({pod["pod"]: pod["node"] for pod in home.read("recording.json")["runs"][0]["pods"]}, released)
 
 
 @needs_openssl

@@ -35,13 +35,9 @@ class Lockstep(Case):
         self.assertEqual(self.diff(golden, replay, "--lockstep")["ties"], 1)
         self.assertEqual(len(self.diff(golden, replay, code=4)["changed"]), 1)
 
-    def test_unused_plugins_are_listed_only_on_request_and_older_wording_is_no_difference(self):
-        replay = self.replay([node("a"), pod("web")])
-        recording = kubeloop("sched", "record", replay)
-        older, count = re.subn('Filter plugins that rejected no node: ([^"]+)',
-                               r"the filters of \1: they refused no node", recording)
-        self.assertEqual(count, 1)
-        words = ("sched", "diff", self.write("old.json", older), self.write("new.json", recording))
+    def test_unused_plugins_are_listed_only_on_request(self):
+        recording = self.write("golden.json", kubeloop("sched", "record", self.replay([node("a"), pod("web")])))
+        words = ("sched", "diff", recording, recording)
         self.assertIn("not tested:\n    plugins and features that these pods do not use;", kubeloop(*words))
         self.assertNotIn("Filter plugins", kubeloop(*words))
         self.assertIn("\n    Filter plugins that rejected no node: ", kubeloop(*words, "--all"))
@@ -58,14 +54,23 @@ class Lockstep(Case):
         moved = json.dumps(recording).replace(recording["runs"][0]["pods"][0]["node"], "n29")
         self.assertEqual(self.diff(self.write("golden.json", moved), replay, "--lockstep")["ties"], 1)
 
-    def test_a_later_pod_preempts_but_older_recordings_and_imports_keep_their_order(self):
-        objects = [node("a"), pod("batch", "3"), pod("urgent", "3", second=1, priority=9)]
-        replay, state = self.replay(objects), self.folder / "state.json"
-        self.assertEqual(self.recorded(replay)["urgent"]["victims"], ["default/batch"])
-        state.write_text(state.read_text().replace('"oneByOne":true,', ""))
-        self.assertEqual(self.nodes(replay), {"urgent": "a", "batch": None})
-        golden = self.write("golden.json", kubeloop("sched", "record", replay))
-        self.assertIn("no pod has preempted", " ".join(self.diff(golden, self.replay(objects))["notTested"]))
+    def test_a_later_pod_preempts_also_in_an_import_of_format_2(self):
+        replay = self.replay([node("a"), pod("batch", "3"), pod("urgent", "3", second=1, priority=9)])
+        state = self.folder / "state.json"
+        for text in (state.read_text(), re.sub('"format":.,"oneByOne":true,', '"format":2,', state.read_text())):
+            state.write_text(text)
+            self.assertEqual(self.recorded(replay)["urgent"]["victims"], ["default/batch"])
+
+    def test_a_recording_that_was_made_in_another_way_is_not_compared(self):
+        replay = self.replay([node("a"), passing(pod("web"), "11:00")])
+        recording = kubeloop("sched", "record", replay)
+        present = self.write("present.json", recording)
+        for part, other in (('"oneByOne":true', '"oneByOne":false'), ('"period":true,', ""),
+                            ('"scheduler":"kubeloop",', "")):
+            golden = self.write("golden.json", recording.replace(part, other))
+            for sides in ([golden, replay], [golden, replay, "--lockstep"], [golden, present], [present, golden]):
+                with self.subTest(part, sides=sides):
+                    self.assertIn("record again", kubeloop("sched", "diff", *sides, codes=(1,)))
 
     def test_crowded_clusters_agree_with_their_own_recordings(self):
         for seed in range(40):

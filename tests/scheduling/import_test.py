@@ -38,12 +38,14 @@ class WhatDecides(Case):
         self.assertEqual(self.nodes(self.replay([*nodes, pod("web")])), {"web": "c"})
         self.assertEqual(self.nodes(self.scenario({"state": "state.json"}, {"sleep": "1s"})), {"web": "c"})
 
-    def test_a_state_of_format_1_keeps_the_order_of_names(self):
+    def test_a_state_of_format_1_runs_and_must_be_imported_again_for_a_recording(self):
         replay = self.replay([node("a"), pod("early", "3", second=9), pod("late", "3", second=1)])
-        state = (self.folder / "state.json").read_text()
-        self.assertIn('"format":2', state)
-        self.write("state.json", state.replace('"format":2', '"format":1'))
-        self.assertEqual(self.nodes(replay), {"early": "a", "late": None})
+        state = json.loads((self.folder / "state.json").read_text())
+        older = self.write("state.json", {**state, "format": 1})
+        kubeloop("run", replay)
+        self.assertIn("import again", kubeloop("sched", "record", replay, codes=(1,)))
+        kubeloop("import", older, "--out", self.folder)
+        self.assertEqual(self.nodes(replay), {"early": None, "late": "a"})
 
     def test_the_pods_of_every_profile_are_replayed_and_others_are_named(self):
         replay = self.replay([node("a"), pod("web", nodeName="a"), pod("job", nodeName="a", schedulerName="batch")])

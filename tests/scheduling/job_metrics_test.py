@@ -4,7 +4,7 @@ import random
 import re
 import statistics
 
-from clusters import GPU, kubeloop, thing
+from clusters import CHECKOUT, GPU, kubeloop, thing
 from program_test import GANGS
 from small_cases import Case, main, node, pod
 
@@ -164,11 +164,20 @@ class Gangs(Case):
             replay = self.replay([*self.NODES, *pod_group(minimum), *map(member, range(3))])
             found = self.diff(replay, "--scheduler-config", self.config({}))["outcomes"]["b"]
             self.assertEqual((found["partial-groups"], found["stranded-gpus"], found["gpu"]), expected)
-        # An earlier release has not counted these GPUs, which must not look like a change.
-        earlier = json.loads(kubeloop("sched", "record", replay))
-        for name in ("partial-groups", "stranded-gpus-with-groups", "gpu"):
-            del earlier["runs"][0]["outcome"][name]
-        self.diff(self.write("earlier.json", earlier), replay, "--fail-if", "stranded-gpus>+0")
+
+    def test_the_stranded_gpus_of_a_recording_include_those_of_its_groups_or_are_not_compared(self):
+        replay = self.replay([*self.NODES, *pod_group(3), *map(member, range(3))])
+        released = (CHECKOUT / "tests/released/groups-recording-1.json").read_text()
+        released = released.replace("imported-replay", f"{self.folder.name}-replay")
+        limit = "--fail-if=stranded-gpus>+0"
+        for text in (released, kubeloop("sched", "record", replay)):
+            outcomes = self.diff(self.write("golden.json", text), replay, limit)["outcomes"]
+            self.assertEqual([outcomes[side]["stranded-gpus"] for side in "ab"], [16, 16])
+        uncounted = json.loads(released)
+        for name in ("partial-groups", "stranded-gpus-with-groups"):
+            del uncounted["runs"][0]["outcome"][name]
+        self.assertIn("record again",
+                      kubeloop("sched", "diff", self.write("golden.json", uncounted), replay, limit, codes=(1,)))
 
     def test_members_may_swap_their_nodes_unless_they_request_other_amounts(self):
         for gpus, code in (("8", 0), ("7", 4)):

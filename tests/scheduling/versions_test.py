@@ -115,15 +115,15 @@ class Imports(Case):
         return json.loads((self.folder / "state.json").read_text())
 
     def test_an_import_takes_the_version_of_its_newest_node(self):
-        for version, options, header, place in (("v1.35.2", [], (2, None), "even"), ("v1.33.0", [], (2, None), "even"),
-                                                ("v1.36.4-eks-1", [], (3, "1.36"), "uneven"),
-                                                ("v1.37.0", [], (3, "1.37"), "uneven"),
-                                                ("v1.38.0", [], (3, "1.37"), "uneven"),
-                                                ("v1.35.2", [NEW], (3, "1.36"), "uneven"),
-                                                ("v1.36.4", [OLD], (2, None), "even")):
+        for version, options, named, place in (("v1.35.2", [], None, "even"), ("v1.33.0", [], None, "even"),
+                                               ("v1.36.4-eks-1", [], "1.36", "uneven"),
+                                               ("v1.37.0", [], "1.37", "uneven"),
+                                               ("v1.38.0", [], "1.37", "uneven"),
+                                               ("v1.35.2", [NEW], "1.36", "uneven"),
+                                               ("v1.36.4", [OLD], None, "even")):
             with self.subTest(version=version, options=options):
                 replay = self.replay([*unbalanced(version), of_version(node("old", "0"), "v1.33.0")], *options)
-                self.assertEqual((self.state()["format"], self.state().get("kubernetesVersion")), header)
+                self.assertEqual(self.state().get("kubernetesVersion"), named)
                 self.assertEqual(self.nodes(replay), {"cache": place})
                 self.assertEqual(self.nodes(self.scenario({"state": "state.json"}, {"sleep": "1s"})), {"cache": place})
 
@@ -227,7 +227,7 @@ class Diffs(Case):
         replay = self.replay(unbalanced("v1.35.2"))
         old = self.write("old.json", kubeloop("sched", "record", replay))
         new = self.write("new.json", kubeloop("sched", "record", replay, NEW))
-        self.assertEqual([json.loads(one.read_text())["format"] for one in (old, new)], [1, 2])
+        self.assertEqual([json.loads(one.read_text())["format"] for one in (old, new)], [3, 3])
         self.expect_move(self.diff(old, new, code=4))
         for mode in ([], ["--lockstep"]):
             for sides in ([NEW], [OLD, NEW], [old, NEW]):

@@ -56,6 +56,18 @@ class Releases(Asking):
         self.web = deployment("web", 2, "3")
         self.objects = [node("a"), node("b"), *running(self.web, "a", "b")]
 
+    def test_an_import_that_lacks_the_image_volumes_of_a_workload_cannot_tell(self):
+        pod_spec(self.web)["volumes"] = [{"name": "model", "image": {"reference": "example.com/model:1"}}]
+        self.replay([node("a"), node("b"), *running(self.web, "a", "b")])
+        words = ("whatif", self.folder, "--apply", self.write("web.json", self.web), "--runs=1")
+        kubeloop(*words)
+        state = json.loads((self.folder / "state.json").read_text())
+        for item in state["items"]:
+            spec = item.get("spec", {})
+            spec.get("template", {}).get("spec", spec).pop("volumes", None)
+        self.write("state.json", state)
+        self.assertIn("import again", kubeloop(*words, codes=(4,)))
+
     def test_only_a_changed_manifest_rolls_out_even_if_the_field_is_not_imported(self):
         for kind, code in (("Deployment", 4), ("StatefulSet", 0)):
             manifest = {**deployment("web", 2, "3"), "kind": kind}

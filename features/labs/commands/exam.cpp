@@ -17,7 +17,7 @@
 namespace kubeloop::cli {
 namespace {
 
-// Format 2 adds the weights, and format 3 the review. An exam has the oldest format that holds its members.
+// Format 2 adds the weights, and format 3 the review.
 constexpr int kExamFormat = 3;
 constexpr std::int64_t kSecondsToHandIn = 60;
 constexpr Duration kTimeToRestart = 10s;  // for an API server whose manifest was changed at the last moment
@@ -48,7 +48,7 @@ struct Exam {
   std::vector<ExamTask> tasks;
   std::vector<double> weights;  // of a full exam: for each task, its percentage of the score
   std::optional<KubernetesRelease> release;  // for the labs that name none
-  std::optional<ExamReview> review;          // none if an earlier release began the exam
+  std::optional<ExamReview> review;          // none if the exam was begun in format 1 or 2
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Exam, track, title, pass_percent, seed, started, ends, tasks)
 
@@ -60,8 +60,8 @@ Result<void> save_exam(const Exam& exam) {
   std::error_code ignored;
   std::filesystem::create_directories(lab::state_folder(), ignored);
   nlohmann::json file = exam;
-  file["format"] = exam.weights.empty() ? 1 : 2;
-  if (exam.review) file.update({{"format", kExamFormat}, {"review", *exam.review}});
+  file["format"] = kExamFormat;
+  if (exam.review) file["review"] = *exam.review;
   if (!exam.weights.empty()) file["weights"] = exam.weights;
   if (exam.release) file["kubernetesVersion"] = exam.release->text();
   return simulator::write_file(exam_file(), file.dump(2) + "\n");

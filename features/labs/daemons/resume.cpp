@@ -69,7 +69,7 @@ awaitable<Result<void>> recover_attempt(Host host, const Attempt& attempt) {
                          path_exists(directory.file("data/containers"));
   if (const auto repaired = repair_disks(directory, *record); !repaired) co_return failure(repaired.error());
   if (has_state || !needs_unindexed_state(attempt)) co_return Result<void>();
-  co_return note_losses(directory, {"its nodes and volumes were not saved, as in all attempts of older releases"});
+  co_return note_losses(directory, {"its nodes and volumes were not saved"});
 }
 
 awaitable<Result<void>> revive_attempt(Host host, Attempt& attempt) {

@@ -1,4 +1,4 @@
-// Records what an envtest suite does with its API server, and writes the HTML report of `kubeloop envtest --report`.
+// Records what an envtest suite does with its API server, and writes the HTML report of `envtest --report-dir`.
 #pragma once
 #include <memory>
 #include <string>

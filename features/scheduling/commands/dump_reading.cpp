@@ -93,7 +93,6 @@ Result<void> read_dumps(DumpSource source, bool follows_watch, std::optional<Kub
   }
   history.move_into(dump);
   dump.header.format = simulator::kStateFormat;
-  dump.header.is_one_by_one = true;
   dump.header.release = release.value_or(dump.header.release);
   begin_dump_phase(dump, terminal, "Checking", 1, "objects");
   if (auto settled = simulator::settle_dump(dump); !settled) return settled;

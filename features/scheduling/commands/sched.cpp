@@ -178,8 +178,8 @@ class Comparison {
     if (done) done = obtain(side_b, a_, b_);
     // Only now is it known which other nodes A should rate. A program might decide otherwise a second time.
     const bool can_repeat = side_a.recording.empty() && side_a.program.line.empty();
-    const bool must_adapt = std::ranges::count(b_, DecidedBy::kEarlierRelease, &RecordedRun::decided_by) > 0;
-    if (done && can_repeat && (must_adapt || has_estimates(compare_recordings(a_, b_)))) done = obtain(side_a, b_, a_);
+    if (done) done = check_comparable(a_, b_);
+    if (done && can_repeat && has_estimates(compare_recordings(a_, b_))) done = obtain(side_a, b_, a_);
     if (!done) return failure(done.error());
     auto differences = compare_recordings(a_, b_);
     std::vector<OutcomeLimit> limits;
@@ -207,6 +207,7 @@ class Comparison {
                             : record_here(runs_, side_a, {.follower = &side_b}, terminal_);
     if (!runs) return failure(runs.error());
     b_ = std::move(*runs);
+    if (auto checked = check_comparable(a_, b_); !checked) return failure(checked.error());
     auto differences = compare_in_lockstep(b_);
     for (auto& one : differences) {
       const auto both = is_recorded ? again(side_b, one.scenario, {.leader = &a_})

@@ -19,7 +19,7 @@ using namespace simulator;
 Result<void> generate_pods(const GenerateCommand& command, Terminal& terminal) {
   constexpr int kPodsPerNode = 10;
   const int pods = command.pods > 0 ? command.pods : command.nodes * kPodsPerNode;
-  Dump dump{.header = {.format = kStateFormat, .is_one_by_one = true}};
+  Dump dump{.header = {.format = kStateFormat}};
   auto done = check_has_no_state(command.folder);
   if (done) done = check_result_directory(command.folder);
   if (done) done = parse_dump(nlohmann::json(generate_cluster(command.seed, command.nodes, pods)).dump(), "", dump);

@@ -41,8 +41,7 @@ std::string scheduler_daemon_of(const std::filesystem::path& program, Kubernetes
   std::error_code ignored;
   const auto daemon =
       simulator::daemon_program(std::filesystem::canonical(program, ignored).parent_path(), "scheduler");
-  // An earlier kubeloop does not have the flag.
-  return shell_word(daemon) + (release == KubernetesRelease() ? "" : " --kubernetes-version=" + release.text());
+  return shell_word(daemon) + " --kubernetes-version=" + release.text();
 }
 
 // The command with which another build records. The two recordings lie in `folder`.
@@ -50,9 +49,9 @@ simulator::ProgramCall recording_call(const RunCommand& selection, const Side& s
   simulator::ProgramCall call;
   call.folder = ".";
   call.within = std::chrono::days(1);
-  call.command = {program_of_build(side.build), "sched", "record", "--against", folder + "/other.json", "-o",
+  call.command = {program_of_build(side.build), "sched", "record", "--against", folder + "/other.json", "--out",
                   folder + "/own.json"};
-  if (!side.config.empty()) call.command.push_back("--config=" + side.config);
+  if (!side.config.empty()) call.command.push_back("--scheduler-config=" + side.config);
   if (side.release) call.command.push_back("--kubernetes-version=" + side.release->text());
   if (!selection.selector.empty()) call.command.push_back("--selector=" + selection.selector);
   if (selection.allows_host_access) call.command.emplace_back("--allow-host-access");
@@ -67,8 +66,21 @@ awaitable<int> run_to_end(const Env* env, simulator::ProgramCall call, Result<si
   co_return 0;
 }
 
+// A recording of a state of format 1 has its nodes and pods in the order of their names, and does not say so. The
+// differences from it would not be the scheduler's.
+Result<void> check_state_format(const simulator::StateFile& state) {
+  if (state.path.empty() || simulator::peek_state_header(state).format >= 2) return {};
+  simulator::Dump dump;
+  if (auto read = simulator::read_dump(state.path, dump); !read) return read;
+  return failure(400, "BadRequest",
+                 fmt::format("{0} is a dump, or an import of format 1; import again with "
+                             "`kubeloop import {0} --out DIR`, and record again",
+                             state.path));
+}
+
 Result<simulator::RecordedRun> record_one(simulator::Scenario& scenario, const Side& side,
                                           const Counterpart& counterpart, const simulator::Spectator& spectator) {
+  if (auto checked = check_state_format(scenario.state); !checked) return failure(checked.error());
   simulator::RecordOptions options{.spectator = &spectator, .own_queue = side.own_queue};
   if (counterpart.other != nullptr) options.other = simulator::find_run(*counterpart.other, scenario.name);
   if (counterpart.leader != nullptr) options.leader = simulator::find_run(*counterpart.leader, scenario.name);

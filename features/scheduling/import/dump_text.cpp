@@ -74,8 +74,6 @@ Result<void> take_header_member(const std::string& name, const nlohmann::json& v
     header.release = std::max(header.release, *release);
   } else if (name == "redacted") {
     header.is_redacted = value == true;
-  } else if (name == "oneByOne") {
-    header.is_one_by_one = value == true && header.is_by_arrival();
   } else if (name == "keptAnnotations" && has_texts) {
     header.kept_annotations.merge(value.get<std::set<std::string>>());
   } else if (name == "gaps" && has_texts) {

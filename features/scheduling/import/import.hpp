@@ -20,15 +20,10 @@ namespace kubeloop::simulator {
 
 inline constexpr std::size_t kMaxDumpBytes = 1u << 30;
 inline constexpr std::size_t kMaxDumpObjects = 500'000;
-// Of state.json, which `kubeloop import` writes. From format 2 on, pods are scheduled in the order of their creation,
-// and victims end at once where no kubelets run. Older states keep their ways, so that their recordings stay valid.
-// Format 3 names its release of Kubernetes. A state of the default release needs only format 2, and is written so.
-// Format 4 has the annotations of start_times.hpp, and is likewise written only for a state that has any.
+// Of state.json, which `kubeloop import` writes. Format 2 has the nodes in the order in which they joined, format 3
+// adds the release of Kubernetes, and format 4 the annotations of start_times.hpp.
 inline constexpr int kStateFormat = 4;
 
-// "Job/backup": the pod's controller, if that does not run here. The stand-in controller replaces such a pod.
-// On a PDB: its owner, if that is a custom object.
-inline constexpr const char* kStandInAnnotation = "kubeloop.dev/stand-in-for";
 // The node from which `reschedule` has taken the pod.
 inline constexpr const char* kWasOnAnnotation = "kubeloop.dev/was-on";
 // From a watch: when this version of the object appears, and when it is deleted.
@@ -160,7 +155,7 @@ apiserver::Change make_change(const api::KindInfo& kind, std::string key, nlohma
 std::string state_text(const Dump& dump);
 // Reads only the first line; a header without a format if that is not as state_text() writes it.
 StateHeader peek_state_header(const StateFile& file);
-// The file as a state of an earlier release, whose gaps name the fields that it has lost.
+// The file as a state of an earlier Kubernetes, whose gaps name the fields that it has lost.
 Result<StateFile> lowered_state(StateFile file, KubernetesRelease release);
 // All steps but redaction.
 Result<StartState> load_start_state(const StateFile& file, const StateOptions& options);

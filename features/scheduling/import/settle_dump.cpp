@@ -182,7 +182,7 @@ Result<void> settle_dump(Dump& dump) {
   }
   index.merge(jobs);
   for (auto& [key, object] : index) dump.objects.push_back(std::move(object));
-  if (dump.header.is_by_arrival()) order_nodes_by_arrival(dump.objects);
+  order_nodes_by_arrival(dump.objects);
   return {};
 }
 

@@ -11,7 +11,6 @@
 #include "apiserver/kinds/strategies/strategy.hpp"
 #include "features/scheduling/import/dump_text.hpp"
 #include "features/scheduling/import/kept_fields.hpp"
-#include "features/scheduling/import/start_times.hpp"
 #include "features/scheduling/import/state_maker.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/codec/json_text.hpp"
@@ -87,24 +86,14 @@ Result<void> lower_without_loss(Dump& dump, KubernetesRelease release) {
                              own.text(), release.text(), fmt::join(lost, ", ")));
 }
 
-// The earliest that can hold the state, so that as many releases of kubeloop as possible read it. See kStateFormat.
-int format_needed_by(const Dump& dump) {
-  const auto has_start_time = [](const json& object) {
-    return !annotation_of(object, kProbeDelayAnnotation).empty() ||
-           !annotation_of(object, kReadyAfterAnnotation).empty();
-  };
-  if (std::ranges::any_of(dump.objects, has_start_time)) return kStateFormat;
-  return dump.header.release != KubernetesRelease() ? 3 : 2;
-}
-
 }  // namespace
 
 std::string state_text(const Dump& dump) {
   const StateHeader& header = dump.header;
   const bool names_release = header.release != KubernetesRelease();
-  std::string text = fmt::format("{}{},", kStateBegins, format_needed_by(dump));
+  std::string text = fmt::format("{}{},", kStateBegins, kStateFormat);
   if (names_release) text += fmt::format(R"("kubernetesVersion":"{}",)", header.release.text());
-  if (header.is_one_by_one) text += R"("oneByOne":true,)";
+  text += R"("oneByOne":true,)";  // the only order that the format has
   if (header.is_redacted) text += R"("redacted":true,)";
   if (!header.kept_annotations.empty()) {
     text += fmt::format(R"("keptAnnotations":{},)", api::json_text(json(header.kept_annotations)));
@@ -134,9 +123,7 @@ Result<StateFile> lowered_state(StateFile file, KubernetesRelease release) {
   if (!dump) return failure(dump.error());
   dump->header.release = release;
   if (auto settled = settle_dump(*dump); !settled) return failure(settled.error());
-  std::string text = state_text(*dump);
-  if (!dump->header.is_by_arrival()) text[kStateBegins.size()] = '1';  // the format, so that it keeps its order
-  file.text = std::make_shared<const std::string>(std::move(text));
+  file.text = std::make_shared<const std::string>(state_text(*dump));
   return file;
 }
 
@@ -173,7 +160,7 @@ std::optional<StartState> load_written_state(const StateFile& file, const StateO
     const bool is_node = key.starts_with("Node/");
     if (is_node && !nodes.insert(key).second) return {};
     // Among themselves, the nodes stand in the order in which they joined.
-    const bool is_in_order = key > last || (is_node && header.is_by_arrival() && last.starts_with("Node/"));
+    const bool is_in_order = key > last || (is_node && last.starts_with("Node/"));
     const std::string& phase = apiserver::text_at(apiserver::member(*object, "status"), "phase");
     const bool is_settled = is_in_order && (!key.starts_with("Pod/") || (phase != "Succeeded" && phase != "Failed"));
     if (!is_settled || !maker.add(std::move(*object))) return {};

@@ -151,6 +151,7 @@ void StateMaker::store(const api::KindInfo& kind, std::string key, json object) 
 
 StartState StateMaker::finish(StateHeader header) {
   state_.header = std::move(header);
+  state_.is_one_by_one = !options_.rescheduled.empty();
   if (later_.empty()) return std::move(state_);
   // Within a second, room is freed before it is taken; but nothing leaves before it has arrived.
   const auto order = [](const auto& entry) {

@@ -19,7 +19,7 @@ bool is_rated_best(const scheduler::Verdict& verdict, const std::string& node) {
 bool could_take_node_of(const Choice& a, const Choice& b) {
   if (is_rated_best(*a.verdict, b.verdict->node)) return true;
   if (!a.unrated_ties || a.verdict->tied().empty()) return false;
-  return a.unrated_ties == 0U || !b.tells_scores || a.unrated_ties == digest_of_ties(*b.verdict);
+  return !b.tells_scores || a.unrated_ties == digest_of_ties(*b.verdict);
 }
 
 // Nothing if the verdict does not say how good its candidates are.
@@ -97,14 +97,13 @@ Agreement judge_agreement(const Choice& a, const Choice& b, const scheduler::Sna
   return a.tells_scores && is_rated_best(first, second.node) ? Agreement::kTie : Agreement::kUnknown;
 }
 
-SchedulerAnswer recorded_answer(const PodDecision& recorded, bool counts_attempts, bool is_early,
-                                const scheduler::Attempt& attempt, const scheduler::Verdict& own,
+SchedulerAnswer recorded_answer(const PodDecision& recorded, bool is_early, const scheduler::Attempt& attempt,
                                 const PodNames& names) {
   if (!recorded.victims.empty()) {
     if (auto evicting = remaining_victims(recorded, attempt.snapshot, names); !evicting.victims.empty())
       return evicting;
   }
-  const bool may_have_waited = counts_attempts ? recorded.attempts > 1 : own.node.empty();
+  const bool may_have_waited = recorded.attempts > 1;
   if (recorded.node.empty() || is_early || (may_have_waited && !passes_filters(attempt, recorded.node))) {
     const std::string message = recorded.node.empty() ? recorded.message : "it waits for " + recorded.node;
     return {.message = message, .keeps_nomination = !recorded.victims.empty()};

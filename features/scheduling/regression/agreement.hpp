@@ -17,9 +17,7 @@ Agreement judge_agreement(const Choice& a, const Choice& b, const scheduler::Sna
 
 // A recording has only the last attempt about a pod, and the victims of all. So the pod evicts those that are still
 // there. If it was tried several times, it then waits until our filters let it onto its node, and while `is_early`.
-// `counts_attempts`: the recording is new enough to say how often.
-SchedulerAnswer recorded_answer(const PodDecision& recorded, bool counts_attempts, bool is_early,
-                                const scheduler::Attempt& attempt, const scheduler::Verdict& own,
+SchedulerAnswer recorded_answer(const PodDecision& recorded, bool is_early, const scheduler::Attempt& attempt,
                                 const PodNames& names);
 
 }  // namespace kubeloop::simulator

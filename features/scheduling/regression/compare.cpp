@@ -131,7 +131,6 @@ void remove_permutations(std::vector<PodDifference>& changed, bool compares_wait
     bool operator==(const Places&) const = default;
   };
   const auto peers_in = [](const PodDifference& change) {
-    // The recordings of earlier releases name no gangs.
     return change.a && change.b ? std::max(change.a->peers, change.b->peers) : "";
   };
   std::map<std::string, std::array<Places, 2>> gangs;
@@ -162,9 +161,10 @@ std::string why_figure_is_missing(const RunDifference& run, const OutcomeLimit& 
     const std::string_view name = limit.figure->name;
     const bool counts_jobs = name.ends_with("-gpu-hours") || name.ends_with("-jobs") || name == "fragmented-gpus";
     if (limit.figure->is_job_time || counts_jobs) return "only a replay of jobs has it";
-    if (name == "partial-groups") return "no pod belongs to a group, or an earlier release has recorded it";
-    if (name == "gpu") return "no node has GPUs, or an earlier release has recorded it";
-    return "no time passes in it, or an earlier release has recorded it";
+    if (name == "partial-groups") return "no pod belongs to a group; if one does, record again";
+    if (name == "stranded-gpus") return "only the other side has counted groups of pods; record again";
+    if (name == "gpu") return "no node has GPUs; if one has, record again";
+    return "no time passes in it; if some does, record again";
   }
   if (!limit.queue.empty()) return fmt::format("the jobs' queues are: {}", fmt::join(run.jobs->queues, ", "));
   std::vector<std::string_view> names;
@@ -190,9 +190,8 @@ std::vector<std::string> untested_in(const RecordedRun& a, const RecordedRun& b)
   for (const auto& line : a.untested)
     lines.push_back((std::ranges::count(b.untested, line) > 0 ? "" : "in A, ") + line);
   for (const auto& line : b.untested) {
-    if (std::ranges::count(a.untested, line) == 0) lines.push_back((a.outcome ? "in B, " : "") + line);
+    if (std::ranges::count(a.untested, line) == 0) lines.push_back("in B, " + line);
   }
-  if (!a.outcome && !b.outcome) lines.emplace_back("unknown: the recordings do not contain the reason");
   return lines;
 }
 
@@ -246,15 +245,11 @@ RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {
   for (const auto& [pod, after] : unmatched) difference.changed.push_back(explain_difference(nullptr, after));
   difference.pods = a.pods.size() + unmatched.size();
   remove_permutations(difference.changed, a.is_direct && b.is_direct);
-  const bool are_known = a.decided_by != DecidedBy::kEarlierRelease && b.decided_by != DecidedBy::kEarlierRelease;
   QueueDifference queue;
   if (a.queue || b.queue) queue.untested = "the program's own queue: only one side has run one";
   if (a.queue && b.queue)
     queue = compare_queues(with_interchangeable_members(*a.queue, b), with_interchangeable_members(*b.queue, b));
-  add_queue_and_settings(difference, queue, a.settings, are_known ? &b.settings : nullptr);
-  if (a.is_one_by_one != b.is_one_by_one || (a.outcome && b.outcome && a.outcome->is_period != b.outcome->is_period))
-    difference.untested.emplace_back(
-        "an earlier release has ordered or measured one side in another way; record with --against");
+  add_queue_and_settings(difference, queue, a.settings, &b.settings);
   return difference;
 }
 
@@ -325,10 +320,14 @@ std::array<std::optional<double>, 2> figures_in(const RunDifference& run, const 
       if (in_a.contains(figure.name) && in_b.contains(figure.name)) return {in_a.at(figure.name), in_b.at(figure.name)};
     }
   }
-  std::string key = figure_key(figure.name, queue);
-  if (key == "stranded-gpus" && figure_in(run.a, kStrandedWithGroups) && figure_in(run.b, kStrandedWithGroups))
-    key = kStrandedWithGroups;
-  return {figure_in(run.a, key), figure_in(run.b, key)};
+  const std::string key = figure_key(figure.name, queue);
+  std::array figures{figure_in(run.a, key), figure_in(run.b, key)};
+  if (key == "stranded-gpus" && !run.jobs) {  // it includes the GPUs of groups, so both sides must have counted those
+    const bool a_has_groups = figure_in(run.a, "partial-groups").has_value();
+    const bool b_has_groups = figure_in(run.b, "partial-groups").has_value();
+    if (a_has_groups != b_has_groups) figures.at(a_has_groups ? 1 : 0).reset();
+  }
+  return figures;
 }
 
 QueueTrace with_interchangeable_members(QueueTrace trace, const RecordedRun& run) {
@@ -347,6 +346,21 @@ QueueTrace with_interchangeable_members(QueueTrace trace, const RecordedRun& run
     first = last;
   }
   return trace;
+}
+
+Result<void> check_comparable(const SchedRecording& a, const SchedRecording& b) {
+  for (const RecordedRun& first : a) {
+    const RecordedRun* second = find_run(b, first.scenario);
+    if (second == nullptr || !first.outcome || !second->outcome) continue;
+    if (first.outcome->batch || second->outcome->batch) continue;
+    const auto refuse = [&first](const char* what) {
+      return failure(400, "BadRequest", fmt::format("{}: only one side has {}; record again", first.scenario, what));
+    };
+    if (first.is_one_by_one != second->is_one_by_one)
+      return refuse("rescheduled its pods in the order of their creation");
+    if (first.outcome->is_period != second->outcome->is_period) return refuse("measured peaks and averages");
+  }
+  return {};
 }
 
 std::vector<RunDifference> compare_recordings(const SchedRecording& a, const SchedRecording& b) {

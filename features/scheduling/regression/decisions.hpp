@@ -30,7 +30,7 @@ struct Choice {
   bool is_foreign = false;           // it has no diagnosis
   bool tells_scores = true;          // if several nodes fit, they are all in its table
   bool is_by_program = false;
-  // Of a recording that has only the best two nodes: PodDecision::ties, or 0 if it is too old for that.
+  // Of a recording that has only the best two nodes: PodDecision::ties.
   std::optional<std::uint32_t> unrated_ties{};
 };
 

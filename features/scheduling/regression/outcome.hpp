@@ -27,9 +27,6 @@ std::span<const OutcomeFigure> outcome_figures();
 const OutcomeFigure& outcome_figure(std::string_view name);
 // The name of a figure in RunOutcome::figures. `queue` is empty for the whole run.
 std::string figure_key(std::string_view name, std::string_view queue);
-// The stranded GPUs together with those of groups that are placed in part. It takes the place of "stranded-gpus" if
-// both sides have it; earlier releases did not count these.
-inline constexpr const char* kStrandedWithGroups = "stranded-gpus-with-groups";
 
 inline constexpr double kWholeInPercent = 100;
 double to_tenths(double value);

@@ -240,14 +240,13 @@ void OutcomeMeter::sample(const scheduler::Cache& cache, Instant now) {
   raise("pending-peak", series_.back()[2]);
   raise("cpu-peak", series_.back()[3]);
   raise("memory-peak", percent_of_amount(use_.memory, use_.all_memory));
-  const std::int64_t stranded = use_.stranded + stranded_device_gpus(cache, gpu_pods_);
-  raise("stranded-gpus", static_cast<double>(stranded));
   partial_ = groups_.partial();
   ever_partial_.insert(partial_.groups.begin(), partial_.groups.end());
-  most_stranded_with_groups_ = std::max(most_stranded_with_groups_, stranded + partial_.gpus);
+  stranded_ = use_.stranded + stranded_device_gpus(cache, gpu_pods_) + partial_.gpus;
+  raise("stranded-gpus", static_cast<double>(stranded_));
 }
 
-void OutcomeMeter::add_gpu_and_group_figures(const scheduler::Cache& cache, double length, RunOutcome& outcome) {
+void OutcomeMeter::add_gpu_and_group_figures(double length, RunOutcome& outcome) {
   auto& figures = outcome.figures;
   if (length > 0 && sums_["all gpus"] > 0) {
     figures["gpu"] = to_tenths(kWholeInPercent * sums_["gpus"] / sums_["all gpus"]);
@@ -255,16 +254,13 @@ void OutcomeMeter::add_gpu_and_group_figures(const scheduler::Cache& cache, doub
     figures["gpu"] = percent_of_amount(std::max<std::int64_t>(use_.gpus - partial_.gpus, 0), use_.all_gpus);
   }
   if (groups_.is_empty()) return;
-  const std::int64_t stranded = use_.stranded + stranded_device_gpus(cache, gpu_pods_) + partial_.gpus;
   figures["partial-groups"] = static_cast<double>(length > 0 ? ever_partial_.size() : partial_.groups.size());
-  figures[kStrandedWithGroups] = static_cast<double>(length > 0 ? most_stranded_with_groups_ : stranded);
 }
 
-RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, const std::vector<PodDecision>& pods,
-                                bool is_old_way) {
+RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, const std::vector<PodDecision>& pods) {
   sample(cache, now);
   while (!waiting_.empty()) end_wait(std::string(waiting_.begin()->first), now);
-  RunOutcome outcome{.figures = figures_of_decisions(pods), .is_period = is_period && !is_old_way};
+  RunOutcome outcome{.figures = figures_of_decisions(pods), .is_period = is_period};
   for (const auto& [name, node] : cache.nodes()) {
     if (!node->node) continue;
     outcome.nodes.push_back({name, zone_of_node(*node), std::ssize(node->pods),
@@ -275,17 +271,17 @@ RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, cons
   figures.insert({{"nodes", use_.nodes},
                   {"cpu", percent_of_amount(use_.cpu, use_.all_cpu)},
                   {"memory", percent_of_amount(use_.memory, use_.all_memory)},
-                  {"stranded-gpus", use_.stranded + stranded_device_gpus(cache, gpu_pods_)},
+                  {"stranded-gpus", stranded_},
                   {"skew", 0}});
   for (const auto& [owner, its] : by_owner_) figures["skew"] = std::max(figures["skew"], skew_of(its));
   const double length = series_.back().front();
-  add_gpu_and_group_figures(cache, outcome.is_period ? length : 0, outcome);
+  add_gpu_and_group_figures(outcome.is_period ? length : 0, outcome);
   if (length == 0) {
     figures.merge(figures_of_placement(cache));
     return outcome;
   }
   outcome.series = thinned_series(series_);
-  if (!is_old_way) figures["wait"] = peaks_["wait"];
+  figures["wait"] = peaks_["wait"];
   if (outcome.is_period) {
     for (const auto& [name, peak] : peaks_) figures[name] = peak;
     figures["nodes"] = peaks_["nodes-peak"];

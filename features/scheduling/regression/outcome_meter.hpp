@@ -24,9 +24,7 @@ class OutcomeMeter {
   void end_wait(const std::string& uid, Instant now);
   // This state lasts until the next call. Only the nodes that have changed cost time.
   void sample(const scheduler::Cache& cache, Instant now);
-  // `is_old_way`: for a comparison with an earlier release, which measured only the end, and only waits that ended
-  // well.
-  RunOutcome finish(const scheduler::Cache& cache, Instant now, const std::vector<PodDecision>& pods, bool is_old_way);
+  RunOutcome finish(const scheduler::Cache& cache, Instant now, const std::vector<PodDecision>& pods);
   PodGroups& groups() { return groups_; }
 
  private:
@@ -45,7 +43,7 @@ class OutcomeMeter {
   void look_at(const scheduler::NodeInfo& node, SeenNode& seen);
   [[nodiscard]] double skew_of(const ByZone& pods) const;
   // `length` is that of the period, or 0 to measure the present state.
-  void add_gpu_and_group_figures(const scheduler::Cache& cache, double length, RunOutcome& outcome);
+  void add_gpu_and_group_figures(double length, RunOutcome& outcome);
   void raise(const char* peak, double value) { peaks_[peak] = std::max(peaks_[peak], value); }
 
   std::map<std::string, SeenNode> nodes_;
@@ -58,7 +56,7 @@ class OutcomeMeter {
   PodGroups groups_;
   PodGroups::Partial partial_;  // at the last sample
   std::set<std::string> ever_partial_;
-  std::int64_t most_stranded_with_groups_ = 0;
+  std::int64_t stranded_ = 0;  // GPUs, at the last sample
   std::map<std::string, double> peaks_, sums_;        // the sums are over seconds
   std::unordered_map<std::string, Instant> waiting_;  // since when, by uid
   std::vector<RunOutcome::Point> series_;

@@ -53,12 +53,10 @@ class ScenarioRecording {
 
   Result<RecordedRun> run() {
     if (auto prepared = prepare(); !prepared) return failure(prepared.error());
-    auto is_done = is_direct_replay(scenario_) ? record_directly() : false;
-    if (is_done && !*is_done) is_done = record_on_cluster();
+    const auto done = is_direct_replay(scenario_) ? record_directly() : record_on_cluster();
     if (const Status* error = program_error()) return failure(*error);
-    if (!is_done)
-      return failure(is_done.error().code(), is_done.error().reason(),
-                     scenario_.name + ": " + is_done.error().message());
+    if (!done)
+      return failure(done.error().code(), done.error().reason(), scenario_.name + ": " + done.error().message());
     RecordedRun run = recorder_->finish(served_);
     run.failure = failure_;
     note_sides(run);
@@ -76,7 +74,7 @@ class ScenarioRecording {
 
   void note_sides(RecordedRun& run) {
     run.decided_by = decided_by(program_);
-    run.is_direct = is_direct_replay(scenario_) && header_.is_by_arrival();
+    run.is_direct = is_direct_replay(scenario_);
     // B has no queue in lockstep.
     if (recorder_->coverage().has_gates() &&
         heeds_gates(configurations_.front()) != heeds_gates(configurations_.back()))
@@ -87,8 +85,7 @@ class ScenarioRecording {
     if (options_.leader) run.lockstep_releases[0] = options_.leader->release.value_or(KubernetesRelease());
     run.settings = settings_of(configurations_.front());
     if (follower_) run.rival_settings = settings_of(configurations_.back());
-    if (options_.leader && options_.leader->decided_by != DecidedBy::kEarlierRelease)
-      run.rival_settings = options_.leader->settings;
+    if (options_.leader) run.rival_settings = options_.leader->settings;
     if (!std::ranges::all_of(programs_, &SchedulerProgram::tells_scores))
       run.untested.emplace_back("whether a tie is one for the program too: it does not log its scores");
     std::set<std::string> absent;
@@ -156,7 +153,7 @@ class ScenarioRecording {
     scenario_.release = release_ = release_of(scenario_);
     if (auto read = read_state_header(); !read) return read;
     const bool reschedules = scenario_.state.reschedules_all || !scenario_.state.rescheduled.empty();
-    is_one_by_one_ = header_.is_one_by_one && reschedules && (rival() == nullptr || rival()->is_one_by_one);
+    is_one_by_one_ = reschedules && !scenario_.state.path.empty();
     const ComponentSetup& setup = setup_ = scheduler_setup(scenario_.components);
     if (auto checked = check_names(setup); !checked) return checked;
     served_ = served_names(setup).value();
@@ -211,7 +208,7 @@ class ScenarioRecording {
     return observers;
   }
 
-  Result<bool> record_directly() {
+  Result<void> record_directly() {
     Observers observers = begin();
     ReplayHooks hooks;
     hooks.review = [this](const auto& attempt, auto& verdict) { recorder_->review(attempt, verdict); };
@@ -230,7 +227,7 @@ class ScenarioRecording {
     return replay_directly(scenario_, hooks);
   }
 
-  Result<bool> record_on_cluster() {
+  Result<void> record_on_cluster() {
     Observers observers = begin();
     PodChanges changes(*recorder_);
     observers.add(changes);
@@ -246,7 +243,6 @@ class ScenarioRecording {
     options.commit_observer = &observers;
     options.steering.review = [this](const auto& attempt, auto& verdict) { recorder_->review(attempt, verdict); };
     if (!programs_.empty()) options.steering.pause_after_plans = kPauseAfterPlans;
-    options.keeps_old_order = !is_one_by_one_;
     Instant now, sampled;
     options.before_jump = [&](VirtualCluster& cluster, Instant from, Instant to) {
       now = to;
@@ -259,10 +255,10 @@ class ScenarioRecording {
       if (cluster.scheduler()) recorder_->measure(cluster.scheduler()->cache(), now, configurations_);
     };
     const RunReport report = run_in_virtual_time(scenario_, options);
-    if (report.verdict == Verdict::kPassed) return true;
+    if (report.verdict == Verdict::kPassed) return {};
     if (report.steps.empty()) return failure(400, "BadRequest", report.message);
     failure_ = report.message;
-    return true;
+    return {};
   }
 
   Scenario scenario_;  // with our own scheduler as the driver

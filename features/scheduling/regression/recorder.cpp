@@ -22,12 +22,6 @@ Recorder::Recorder(RecordedRun run, const RecordOptions& options, Decider* progr
     if (from == nullptr) continue;
     for (const auto& decision : from->pods) (*to)[decision.pod] = &decision;
   }
-  if (const RecordedRun* leader = options.leader) {
-    const auto has_scores = [](const PodDecision& one) { return !one.weights.empty(); };
-    leader_tells_scores_ = leader->decided_by == DecidedBy::kEarlierRelease
-                               ? program == nullptr || std::ranges::any_of(leader->pods, has_scores)
-                               : leader->decided_by != DecidedBy::kSilentProgram;
-  }
 }
 
 void Recorder::review(const scheduler::Attempt& attempt, scheduler::Verdict& verdict) {
@@ -66,14 +60,13 @@ Choice Recorder::follow_recording(const scheduler::Attempt& attempt, scheduler::
     return take(verdict, b);
   }
   if (evicts_as_recorded(attempt, *recorded, b)) return take(verdict, b);
-  const auto answer = recorded_answer(*recorded, options_.leader->outcome.has_value(), is_early(attempt, *recorded, b),
-                                      attempt, verdict, names_);
+  const auto answer = recorded_answer(*recorded, is_early(attempt, *recorded, b), attempt, names_);
   scheduler::Verdict first = verdict_of_answer(answer, attempt, plugin_names_);
   const DecidedBy by = options_.leader->decided_by;
-  Choice a{&first, first.node.empty() ? std::vector<std::string>() : recorded->devices, true, leader_tells_scores_};
-  a.is_by_program = by == DecidedBy::kEarlierRelease ? !leader_tells_scores_ : by != DecidedBy::kKubeloop;
-  if (recorded->ties != 0 || (by == DecidedBy::kEarlierRelease && first.node_count > kMaxFullyRated))
-    a.unrated_ties = recorded->ties;
+  const bool tells_scores = by != DecidedBy::kSilentProgram;
+  Choice a{&first, first.node.empty() ? std::vector<std::string>() : recorded->devices, true, tells_scores};
+  a.is_by_program = by != DecidedBy::kKubeloop;
+  if (recorded->ties != 0) a.unrated_ties = recorded->ties;
   if (compare(attempt, a, b, program_, recorded)) return take(verdict, b);
   verdict.state.erase<scheduler::DevicePlan>();  // it is for B's node
   return take(verdict, a);
@@ -150,11 +143,7 @@ void Recorder::note(const scheduler::Attempt& attempt, const Choice& choice, std
 }
 
 void Recorder::measure(const scheduler::Cache& cache, Instant now, const std::vector<nlohmann::json>& configurations) {
-  const RecordedRun* other = options_.other;
-  const bool is_old = other != nullptr && other->decided_by == DecidedBy::kEarlierRelease;
-  if (is_old && meter_.is_period)
-    run_.untested.emplace_back("peaks and averages: an earlier release has recorded only the end; record again");
-  run_.outcome = meter_.finish(cache, now, run_.pods, is_old);
+  run_.outcome = meter_.finish(cache, now, run_.pods);
   for (const auto& configuration : configurations) coverage_.note_configuration(configuration, cache);
 }
 

@@ -50,7 +50,6 @@ class Recorder {
   std::set<std::size_t> homeless_;                 // positions in run_.pods
   std::map<std::size_t, Divergence> divergences_;  // by such a position
   OutcomeMeter meter_;
-  bool leader_tells_scores_ = false;
   std::set<std::string> plugin_names_;
 };
 

@@ -64,18 +64,18 @@ struct QueueDifference {
 };
 
 // Who has decided. A program is silent if it does not log its scores.
-enum class DecidedBy : std::uint8_t { kEarlierRelease, kKubeloop, kFramework, kSilentProgram };
+enum class DecidedBy : std::uint8_t { kKubeloop, kFramework, kSilentProgram };
 
 struct RecordedRun {
   std::string scenario;
   std::uint64_t seed = 0;
   std::string failure;            // why the scenario did not pass; "" = it did
   std::vector<PodDecision> pods;  // in the order of their first attempts
-  std::optional<RunOutcome> outcome;  // older recordings have none
+  std::optional<RunOutcome> outcome;  // absent if the scheduler did not run at the end
   std::vector<std::string> untested;
-  DecidedBy decided_by = DecidedBy::kEarlierRelease;
+  DecidedBy decided_by = DecidedBy::kKubeloop;
   bool is_direct = false;      // a plain replay, whose times depend on nothing but the decisions
-  bool is_one_by_one = false;  // see StateHeader
+  bool is_one_by_one = false;  // see StartState
   api::StringMap settings;     // see settings_of()
   std::optional<QueueTrace> queue;
   std::optional<KubernetesRelease> release;  // absent: the default, which nobody has asked for
@@ -119,6 +119,7 @@ Result<QueueTrace> record_own_queue(const StartState& start, const OwnQueueRun& 
 
 // JSON with one line for each pod, so that a change is easy to review.
 std::string recording_text(const SchedRecording& recording);
+// 400 if the text is damaged, has a newer format, or does not say how its runs were made.
 Result<SchedRecording> parse_recording(std::string_view text);
 // The same for a file or a pipe; errors begin with the path.
 Result<SchedRecording> load_recording(const std::string& path);
@@ -161,6 +162,8 @@ struct RunDifference {
   }
 };
 
+// Fails if two runs of one scenario have taken their pods in different orders, or were measured in different ways.
+Result<void> check_comparable(const SchedRecording& a, const SchedRecording& b);
 // One entry for each scenario. The result points into the recordings.
 std::vector<RunDifference> compare_recordings(const SchedRecording& a, const SchedRecording& b);
 // The same from the divergences of runs in lockstep.

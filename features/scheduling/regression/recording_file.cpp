@@ -17,23 +17,13 @@ namespace {
 
 using nlohmann::json;
 
-// Format 2 has runs of a release that is not the default. Format 3 has replays of jobs. A recording is written in the
-// lowest format that it needs.
+// Format 2 adds the release of Kubernetes, and format 3 replays of jobs.
 constexpr int kRecordingFormat = 3;
-constexpr std::array kDeciderNames = {"", "kubeloop", "framework", "program"};
+constexpr std::array kDeciderNames = {"kubeloop", "framework", "program"};
 constexpr std::size_t kMaxRecordingBytes = 1U << 30U;
 
-// A diff compares the lines of "not tested" as text, and earlier releases have worded two of them differently.
-std::string in_current_words(const std::string& line) {
-  static constexpr std::array<std::string_view, 3> kForms[] = {
-      {"the filters of ", ": they refused no node", "Filter plugins that rejected no node: "},
-      {"the scores of ", ": they decided about no pod", "Score plugins that decided no placement: "}};
-  for (const auto& [start, end, current] : kForms) {
-    if (line.starts_with(start) && line.ends_with(end))
-      return std::string(current) + line.substr(start.size(), line.size() - start.size() - end.size());
-  }
-  return line;
-}
+// In the file, "stranded-gpus" leaves out the GPUs of groups. A run with groups has the whole number under this name.
+constexpr const char* kStrandedOfFile = "stranded-gpus-with-groups";
 
 // Appends `"name":`, after a comma unless it is the first member.
 void begin_member(std::string& out, std::string_view name) {
@@ -84,7 +74,10 @@ void append_decision(std::string& out, const PodDecision& decision) {
 }
 
 void append_outcome(std::string& out, const RunOutcome& outcome) {
-  out += ",\n\"outcome\":" + json(outcome.figures).dump() + ",\"load\":[";
+  auto figures = outcome.figures;
+  if (!outcome.batch && figures.contains("partial-groups"))
+    figures[kStrandedOfFile] = figures.extract("stranded-gpus").mapped();
+  out += ",\n\"outcome\":" + json(figures).dump() + ",\"load\":[";
   for (const auto& node : outcome.nodes) {
     out += &node == outcome.nodes.data() ? "\n" : ",\n";
     api::append_document(out, json::array({node.name, node.zone, node.pods, node.cpu, node.memory}));
@@ -153,11 +146,11 @@ RecordedRun read_run(const json& entry) {
   RecordedRun run{entry.at("scenario"), entry.at("seed"), entry.value("failure", "")};
   for (const json& line : entry.at("pods")) run.pods.push_back(read_decision(line));
   run.untested = entry.value("notTested", run.untested);
-  for (auto& line : run.untested) line = in_current_words(line);
   read_method(entry, run);
   if (!entry.contains("outcome")) return run;
   RunOutcome outcome;
   entry["outcome"].get_to(outcome.figures);
+  if (const auto whole = outcome.figures.extract(kStrandedOfFile)) outcome.figures["stranded-gpus"] = whole.mapped();
   for (const json& node : entry.at("load")) {
     outcome.nodes.push_back({node.at(0), node.at(1), node.at(2), node.at(3), node.at(4)});
   }
@@ -170,12 +163,7 @@ RecordedRun read_run(const json& entry) {
 }  // namespace
 
 std::string recording_text(const SchedRecording& recording) {
-  const bool are_default =
-      std::ranges::all_of(recording, [](const auto& run) { return run.release <= KubernetesRelease(); });
-  const bool has_jobs =
-      std::ranges::any_of(recording, [](const auto& run) { return run.outcome && run.outcome->batch; });
-  const int format = has_jobs ? kRecordingFormat : are_default ? 1 : 2;
-  std::string text = fmt::format(R"({{"kind":"SchedulingRecording","format":{},"runs":[)", format);
+  std::string text = fmt::format(R"({{"kind":"SchedulingRecording","format":{},"runs":[)", kRecordingFormat);
   for (const auto& run : recording) {
     text += &run == recording.data() ? "\n{" : ",\n{";
     append_recorded_member(text, "scenario", run.scenario);
@@ -211,6 +199,10 @@ Result<SchedRecording> parse_recording(std::string_view text) {
         auto history = read_batch_history(run["batch"]);
         if (!history) return failure(400, "BadRequest", refusal);
         recording.back().outcome = outcome_of_jobs(std::move(*history));
+      } else if (!run.contains("scheduler")) {
+        return failure(400, "BadRequest",
+                       "the recording does not say who has decided, or in what order, so it cannot be compared; "
+                       "record again with `kubeloop sched record`");
       }
       if (!run.contains("kubernetesVersion")) continue;
       const auto release = parse_release(run["kubernetesVersion"].get<std::string>());

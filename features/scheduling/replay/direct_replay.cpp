@@ -23,24 +23,23 @@ class DirectReplay {
   DirectReplay(const Scenario& scenario, const ReplayHooks& hooks)
       : scenario_(scenario), hooks_(hooks), options_(scheduler_options_in(scenario)), rng_(scenario.seed) {}
 
-  Result<bool> run() {
-    is_by_arrival_ = options_.queue.orders_by_creation = peek_state_header(scenario_.state).is_by_arrival();
+  Result<void> run() {
+    options_.queue.orders_by_creation = true;
     options_.queue.is_one_by_one = hooks_.is_one_by_one;
-    if (!is_by_arrival_ && hooks_.observer != nullptr) return false;
     if (hooks_.spectator.on_step) hooks_.spectator.on_step("replay");
     const auto timeline = load();
     if (!timeline) return failure(timeline.error());
     cluster_->begin();
     all_ = static_cast<std::int64_t>(cluster_->queue().active_count() + timeline->size());
-    bool goes_on = schedule_all();
-    for (auto next = timeline->begin(); goes_on && next != timeline->end(); ++next) {
+    schedule_all();
+    for (auto next = timeline->begin(); !has_quit() && next != timeline->end(); ++next) {
       if (Instant() + next->after > cluster_->now()) hooks_.before_jump(cluster_->cache(), cluster_->now());
       cluster_->apply(next->change, Instant() + next->after);
-      if (next + 1 == timeline->end() || (next + 1)->after != next->after) goes_on = schedule_all();
+      if (next + 1 == timeline->end() || (next + 1)->after != next->after) schedule_all();
     }
     if (has_quit()) return failure(500, "Interrupted", kInterruptedMessage);
-    if (goes_on) hooks_.at_end(cluster_->cache(), cluster_->now());
-    return goes_on;
+    hooks_.at_end(cluster_->cache(), cluster_->now());
+    return {};
   }
 
  private:
@@ -66,18 +65,17 @@ class DirectReplay {
     return std::move(start->timeline);
   }
 
-  // False if the replay must end.
-  bool schedule_all() {
+  void schedule_all() {
     auto& queue = cluster_->queue();
     queue.flush(cluster_->now());
     while (const auto queued = queue.pop()) {
-      if (has_quit() || !attempt(queued)) return false;
+      if (has_quit()) return;
+      attempt(queued);
       if (hooks_.spectator.on_progress && done_ < all_) hooks_.spectator.on_progress(++done_, all_);
     }
-    return true;
   }
 
-  bool attempt(const scheduler::SchedulingQueue::PodPtr& queued) {
+  void attempt(const scheduler::SchedulingQueue::PodPtr& queued) {
     const scheduler::PodInfo& pod = *queued->pod;
     cluster_->let_arrive(*pod.pod);
     const auto& snapshot = cluster_->cache().snapshot(&cluster_->queue().nominator());
@@ -86,10 +84,7 @@ class DirectReplay {
     auto verdict = scheduler::schedule_pod(*queued->profile, snapshot, pod, rng, next_start_);
     hooks_.review({*queued->profile, cluster_->cache(), snapshot, pod, stream, next_start_, cluster_->now()}, verdict);
     next_start_ = verdict.next_start;
-    const bool depends_on_timing = queued->attempts > 1 || verdict.preemption.chosen() != nullptr ||
-                                   verdict.outcome == scheduler::Verdict::Outcome::kError;
     cluster_->carry_out(queued, verdict);
-    return is_by_arrival_ || (!depends_on_timing && cluster_->writes() == 0);
   }
 
   const Scenario& scenario_;
@@ -97,7 +92,6 @@ class DirectReplay {
   scheduler::SchedulerOptions options_;
   Rng rng_;
   std::unique_ptr<ReplayedCluster> cluster_;
-  bool is_by_arrival_ = false;
   std::size_t next_start_ = 0;
   std::int64_t done_ = 0, all_ = 0;
 };
@@ -115,7 +109,7 @@ bool is_direct_replay(const Scenario& scenario) {
          std::ranges::all_of(scenario.steps, is_barrier) && scheduler_options_in(scenario).extenders.empty();
 }
 
-Result<bool> replay_directly(const Scenario& scenario, const ReplayHooks& hooks) {
+Result<void> replay_directly(const Scenario& scenario, const ReplayHooks& hooks) {
   return DirectReplay(scenario, hooks).run();
 }
 

@@ -16,7 +16,7 @@ struct ReplayHooks {
   std::function<void(const nlohmann::json&)> on_custom_object;  // when it is created or changed; may be null
   std::function<void(const std::string& uid, Instant)> on_gone_pod;
   std::function<void(const scheduler::Cache&, Instant)> before_jump, at_end;  // of the clock
-  bool is_one_by_one = false;                                                 // see StateHeader
+  bool is_one_by_one = false;                                                 // see StartState
   Observer* observer = nullptr;  // gets what a hub would commit; may be null
   Spectator spectator;
 };
@@ -24,8 +24,7 @@ struct ReplayHooks {
 // Whether the scenario has an imported state, only barriers for steps, and only our scheduler, without extenders.
 bool is_direct_replay(const Scenario& scenario);
 
-// Returns false, perhaps half way, if the scenario needs a cluster after all: the recordings of a state of format 1
-// depend on the timing of a cluster wherever a pod is tried twice, evicts another or gets a volume.
-Result<bool> replay_directly(const Scenario& scenario, const ReplayHooks& hooks);
+// Fails if the state cannot be loaded, or the user quits.
+Result<void> replay_directly(const Scenario& scenario, const ReplayHooks& hooks);
 
 }  // namespace kubeloop::simulator

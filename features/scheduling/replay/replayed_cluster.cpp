@@ -132,7 +132,6 @@ void ReplayedCluster::create_device_claim(json claim) {
   json& metadata = claim["metadata"];
   const std::string names = key_of_names(metadata["namespace"], metadata["name"]);
   metadata["uid"] = "claim-" + metadata.value("name", "");
-  ++writes_;
   put(*find_served_kind("ResourceClaim"), "/registry/resourceclaims/" + names, std::move(claim));
 }
 
@@ -155,7 +154,6 @@ void ReplayedCluster::write(const scheduler::ApiWrite& write) {
   if (found == writable_.end()) return;
   const Document& document = found->second;
   auto patched = api::apply_strategic_merge(document.object, json::parse(write.body), *document.kind->type);
-  ++writes_;
   if (patched) put(*document.kind, document.key, std::move(*patched));
 }
 

@@ -34,8 +34,6 @@ class ReplayedCluster {
   scheduler::Cache& cache() { return cache_; }
   scheduler::SchedulingQueue& queue() { return queue_; }
   Instant now() const { return now_; }
-  // How often a volume or a claim was written.
-  std::size_t writes() const { return writes_; }
 
  private:
   using PodPtr = std::shared_ptr<api::Pod>;
@@ -72,7 +70,6 @@ class ReplayedCluster {
   ArrivingObjects arriving_;
   bool has_begun_ = false;
   Instant now_{};
-  std::size_t writes_ = 0;
   std::int64_t starts_ = 0;
 };
 

@@ -42,15 +42,9 @@ std::string misspelling_in(const json& manifest, KubernetesRelease release) {
   return fmt::format("{} {}: {}", name, apiserver::text_at(manifest["metadata"], "name"), decoded->warnings.front());
 }
 
-// An earlier kubeloop has imported no image volumes. To add them would start a rollout.
-void keep_volumes_of(const json& live, json& manifest) {
-  const auto has_image = [](const json& workload) {
-    const json& volumes = *Part(workload)["spec"]["template"]["spec"]["volumes"];
-    return std::ranges::any_of(volumes, [](const json& volume) { return volume.contains("image"); });
-  };
-  if (!has_image(manifest) || has_image(live)) return;
-  for (json& volume : manifest["spec"]["template"]["spec"]["volumes"]) volume.erase("image");
-  drop_plain_parts(manifest["spec"]["template"]);
+bool has_image_volume(const json& workload) {
+  const json& volumes = *Part(workload)["spec"]["template"]["spec"]["volumes"];
+  return std::ranges::any_of(volumes, [](const json& volume) { return volume.contains("image"); });
 }
 
 // Whether a part of a custom object looks as if its operator made pods from it.
@@ -128,7 +122,8 @@ class Releases {
     if (live != nullptr && kind == "StatefulSet") compare_claim_templates(release, *live);
     release.rolls_out =
         has_rollouts(kind) && (live == nullptr || changes_template(release, *live) || has_two_revisions(*live));
-    if (has_rollouts(kind) && !release.rolls_out) keep_volumes_of(*live, release.reduced);
+    if (has_rollouts(kind) && !release.rolls_out && has_image_volume(release.reduced) && !has_image_volume(*live))
+      unknowns_.push_back(errand_name(manifest) + ": the import lacks its image volumes; import again from a dump");
     if (release.rolls_out && live != nullptr) note_rollout_gaps(release, *live);
     if (release.rolls_out) note_awaited_controllers(manifest);
     if (live != nullptr && kind != "Pod" && kind != "Node") note_last_manifest(*live);

@@ -147,7 +147,7 @@ Result<void> check_kubeadm_options(const UpOptions& options, const ClusterRecord
   };
   if (record.store != "sqlite") return refuse("another --store");
   if (record.is_insecure) return refuse("--insecure");
-  if (!record.is_data_ours) return refuse("--data");
+  if (!record.is_data_ours) return refuse("--data-dir");
   if (!options.apiserver_flags.empty()) return refuse("--apiserver-flag");
   for (const auto& [name, setup] : options.components) {
     if (setup.is_off) return refuse("--without");
