@@ -103,7 +103,8 @@ Scenario read_scenario(Source& source) {
   }
   parse_times(source, spec, scenario);
   scenario.horizon = parse_horizon(source, spec);
-  scenario.applies_like_kubectl = spec.one_of("applyMode", {"merge", "kubectl"}) == "kubectl";
+  if (const auto mode = spec.one_of("applyMode", {"merge", "kubectl"}); !mode.empty())
+    scenario.apply_mode = mode == "merge" ? ApplyMode::kMerge : ApplyMode::kKubectl;
   spec.get("matrix");  // marks the key as known; expand_matrix has already read it
   parse_templates(source, spec);
   if (const json* cluster = spec.get("cluster")) parse_cluster(source, *cluster, "/spec/cluster", scenario);

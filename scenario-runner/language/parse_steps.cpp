@@ -169,6 +169,7 @@ Step parse_drain(Source& source, const json& value, const std::string& pointer) 
   drain.node = fields.required_text("node");
   drain.within = fields.required_duration("within");
   drain.expects_blocked = fields.boolean("blocked");
+  drain.forces = fields.boolean("force");
   fields.finish();
   Step step;
   step.text = drain.expects_blocked

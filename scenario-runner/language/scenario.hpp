@@ -21,6 +21,7 @@
 #include "libs/base/result.hpp"
 #include "libs/base/time.hpp"
 #include "libs/os/images/image.hpp"
+#include "scenario-runner/language/apply_mode.hpp"
 #include "scenario-runner/language/check.hpp"
 #include "scenario-runner/language/deployer.hpp"
 #include "scenario-runner/language/finding_rules.hpp"
@@ -115,6 +116,7 @@ struct DrainStep {
   std::string node;
   Duration within{};
   bool expects_blocked = false;  // passes only if PodDisruptionBudgets keep pods on the node
+  bool forces = false;           // also evicts the pods without a controller
 };
 // Waits until the cluster has written nothing but background updates for `quiet`.
 struct BarrierStep {
@@ -214,7 +216,7 @@ struct Scenario : ClusterSpec {
   std::optional<std::uint64_t> shuffle_seed;  // virtual time: runs ready tasks in an order drawn from this seed
   bool runs_in_real_time = true;
   bool runs_in_virtual_time = true;
-  bool applies_like_kubectl = false;  // applyMode: kubectl
+  std::optional<ApplyMode> apply_mode;  // absent: kKubectl
   std::optional<Duration> horizon;    // virtual time: the run fails when it takes longer
   bool starts_cold = false;           // the first step does not wait until the cluster is ready
   // Faults that are injected while the steps run.

@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 
+#include "libs/api/rollout_status.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/language/expression.hpp"
 #include "scenario-runner/language/fields.hpp"
@@ -127,8 +128,8 @@ class ExpectationLint {
     bool is_scaled = pointer.ends_with("/scale");
     bool can_scale = std::ranges::any_of(kind->subresources, [](const auto& sub) { return sub.name == "scale"; });
     if (is_scaled && !can_scale) source_.fail("KL218", at, "a " + kind->kind + " cannot be scaled");
-    if (pointer.ends_with("/undo") && kind->group_kind() != "Deployment.apps")
-      source_.fail("KL218", at, "a " + kind->kind + " has no rollout to undo, only a Deployment has");
+    if (pointer.ends_with("/undo") && (kind->group != "apps" || !api::has_rollouts(kind->kind)))
+      source_.fail("KL218", at, "a " + kind->kind + " has no rollout to undo");
   }
 
   // Reports a kind that the scenario's release lacks, and returns null then.

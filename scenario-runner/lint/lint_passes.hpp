@@ -40,8 +40,6 @@ void check_own_template(Source& source, const std::string& pointer, const std::s
 // missing namespaces. Only warns if the file leaves no doubt.
 void check_existence(Source& source, const Inventory& inventory);
 
-// Without spec.applyMode: a manifest that lacks a field of an earlier one, which kubectl would remove.
-void check_reapplied(Source& source, const Inventory& inventory);
 
 // Steps that stop, start or kill nodes and components: the node must exist, a start is an error if the target is
 // already running, and a kill if it is already dead.

@@ -41,7 +41,6 @@ void lint_document(Source& source) {
   if (inventory.objects.size() * inventory.steps.size() <= kMaxPairs) {
     check_selectors(source, inventory);
     check_existence(source, inventory);
-    check_reapplied(source, inventory);
   }
   check_cluster_flow(source, inventory);
   check_timing(source, inventory.steps);

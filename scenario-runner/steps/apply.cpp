@@ -66,20 +66,23 @@ awaitable<Result<void>> Applier::write(const nlohmann::json& object, ApplyOption
   const std::string& name = api::text_at(object["metadata"], "name");
   auto wanted = co_await with_owner_uids(env_, client_, object);
   if (!wanted) co_return failure(wanted.error());
-  if (is_like_kubectl_ && resource.is_namespaced) (*wanted)["metadata"]["namespace"] = in;
-  const bool is_large = may_be_large && is_too_large_to_annotate(*wanted);
+  const bool removes_fields = mode_ != ApplyMode::kMerge;
+  if (removes_fields && resource.is_namespaced) (*wanted)["metadata"]["namespace"] = in;
   // Also where the real tool writes no such annotation: the diagnosis compares the next version with it.
-  if (is_like_kubectl_ && !is_large) api::note_as_applied(*wanted);
+  const bool annotates = mode_ == ApplyMode::kKubectl && !(may_be_large && is_too_large_to_annotate(*wanted));
+  if (annotates) api::note_as_applied(*wanted);
   const client::Cause cause;
   const std::string key = fmt::format("{}/{}/{}", resource.plural, in, name);
   const auto entry = applied_.try_emplace(key);
   const bool is_new = name.empty() || entry.second;
-  const nlohmann::json last = std::exchange(entry.first->second, is_large ? *wanted : nlohmann::json());
+  nlohmann::json& last = entry.first->second;  // a manifest that is refused does not replace it
+  const nlohmann::json remembered = removes_fields && !annotates ? *wanted : nlohmann::json();
   if (options.request == ApplyRequest::kServerSide && !name.empty() && !written_by_client_.contains(key)) {
     const std::string path = resource.path(in, name) + server_side_query(options);
     const auto applied =
         co_await client_.raw("PATCH", path, "application/apply-patch+yaml", api::json_text(*wanted), cause);
     if (!applied) co_return failure(with_needed_release(applied.error(), object));
+    last = remembered;
     co_return Result<void>();
   }
   const bool only_creates = options.request == ApplyRequest::kCreate;
@@ -88,8 +91,11 @@ awaitable<Result<void>> Applier::write(const nlohmann::json& object, ApplyOption
   if (!live && live.error().code() == 404) {
     const auto created =
         co_await client_.raw("POST", resource.path(in, "") + query, "application/json", api::json_text(*wanted), cause);
-    if (created) written_by_client_.insert(key);
-    if (created) co_return Result<void>();
+    if (created) {
+      written_by_client_.insert(key);
+      last = remembered;
+      co_return Result<void>();
+    }
     if (!name.empty() && !only_creates) live = co_await client_.get(resource, in, name, cause);
     if (!live) co_return failure(with_needed_release(created.error(), object));
   }
@@ -100,11 +106,12 @@ awaitable<Result<void>> Applier::write(const nlohmann::json& object, ApplyOption
     method = "PUT";
     type = "application/json";
     (*wanted)["metadata"]["resourceVersion"] = nlohmann::json::parse(*live)["metadata"]["resourceVersion"];
-  } else if (is_like_kubectl_) {
+  } else if (removes_fields) {
     *wanted = three_way_patch(*live, *wanted, resource, last);
   }
   const auto updated = co_await client_.raw(method, resource.path(in, name) + query, type, wanted->dump(), cause);
   if (!updated) co_return failure(updated.error());
+  last = remembered;
   co_return Result<void>();
 }
 

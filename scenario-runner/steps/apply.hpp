@@ -7,6 +7,7 @@
 #include <string>
 
 #include "libs/client/api_client.hpp"
+#include "scenario-runner/language/apply_mode.hpp"
 
 namespace kubeloop::simulator {
 
@@ -29,10 +30,9 @@ struct ApplyOptions {
 
 class Applier {
  public:
-  // `is_like_kubectl`: a field that the last manifest had and this one lacks is removed; otherwise it stays. `env` and
-  // `client` must outlive this.
-  Applier(const Env& env, client::ApiClient& client, bool is_like_kubectl)
-      : env_(env), client_(client), is_like_kubectl_(is_like_kubectl) {}
+  // `env` and `client` must outlive this.
+  Applier(const Env& env, client::ApiClient& client, ApplyMode mode = ApplyMode::kKubectl)
+      : env_(env), client_(client), mode_(mode) {}
 
   awaitable<Result<void>> apply(const nlohmann::json& object);
   // As a tool that deploys applications does it. Here, a manifest may be too large to annotate.
@@ -43,8 +43,8 @@ class Applier {
 
   const Env& env_;
   client::ApiClient& client_;
-  bool is_like_kubectl_;
-  // By "RESOURCE/NAMESPACE/NAME". The value is the manifest if it did not fit into the annotation, and else null.
+  ApplyMode mode_;
+  // By "RESOURCE/NAMESPACE/NAME". The value is the manifest if no annotation has it, and else null.
   std::map<std::string, nlohmann::json> applied_;
   std::set<std::string> written_by_client_;  // the keys of those that no server-side apply owns
 };

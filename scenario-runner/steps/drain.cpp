@@ -1,13 +1,14 @@
-// Runs the step `drain`: evicts the pods of a node as `kubectl drain` does. Declared in step_actions.hpp.
-#include "libs/api/codec/object_parts.hpp"
+// Runs the step `drain`: evicts the pods of a node by the rule of drain_plan.hpp. Declared in step_actions.hpp.
 #include "scenario-runner/steps/step_actions.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "clusters/spec/cluster_view.hpp"
 #include "clusters/spec/start_state.hpp"
+#include "libs/api/drain_plan.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -26,23 +27,35 @@ struct DrainedPod {
   std::string refusal;
 };
 
-bool is_skipped_by_drain(const json& pod) {
-  const auto& metadata = pod["metadata"];
-  if (metadata.value("annotations", json::object()).contains("kubernetes.io/config.mirror")) return true;
-  if (!text_at(pod, {"metadata", "annotations", kPinnedAnnotation}).empty()) return true;
-  return text_at(api::controller_reference_of(pod), {"kind"}) == "DaemonSet";
+// The pods as they are in the real cluster: an import drops the owners that it lacks, and marks their pods instead.
+json with_imported_owners(const json& pods) {
+  json restored = json::array();
+  for (json pod : pods) {
+    if (!text_at(pod, {"metadata", "annotations", kPinnedAnnotation}).empty()) continue;  // it stays on its node
+    const std::string owner = text_at(pod, {"metadata", "annotations", kStandInAnnotation});
+    const json reference = {{"kind", owner.substr(0, owner.find('/'))}, {"controller", true}};
+    if (!owner.empty()) pod["metadata"]["ownerReferences"] = json::array({reference});
+    restored.push_back(std::move(pod));
+  }
+  return restored;
 }
 
-awaitable<Result<std::vector<DrainedPod>>> find_pods_to_evict(client::ApiClient& client, std::string node) {
+awaitable<Result<std::vector<DrainedPod>>> find_pods_to_evict(client::ApiClient& client, DrainStep step) {
   client::ListOptions options;
-  options.field_selector = "spec.nodeName=" + node;
+  options.field_selector = "spec.nodeName=" + step.node;
   auto text = co_await client.list(api::kPods, options);
   if (!text) co_return std::unexpected(text.error());
   auto list = json::parse(*text, nullptr, false);
   if (!list.is_object()) co_return failure(500, "InternalError", "the server's list of pods cannot be read");
+  const api::DrainFlags flags{.ignores_daemon_sets = true, .deletes_empty_dir_data = true, .forces = step.forces};
+  const api::DrainPlan plan = api::plan_drain(with_imported_owners(list.value("items", json::array())), flags);
+  if (!plan.refusals.empty()) {
+    co_return failure(400, "BadRequest",
+                      fmt::format("unable to drain {}: {}. In this step, --force is `force: true`", step.node,
+                                  fmt::join(plan.refusals, "; ")));
+  }
   std::vector<DrainedPod> pods;
-  for (const auto& pod : list.value("items", json::array())) {
-    if (is_skipped_by_drain(pod)) continue;
+  for (const auto& pod : plan.evicted) {
     DrainedPod drained;
     drained.namespace_ = pod["metadata"].value("namespace", "");
     drained.name = pod["metadata"].value("name", "");
@@ -119,7 +132,7 @@ awaitable<Result<void>> drain_node(const Env& env, client::ApiClient& client, co
   auto type = client::PatchType::kStrategicMerge;
   auto cordoned = co_await client.patch(api::kNodes, "", step.node, type, cordon, cause);
   if (!cordoned) co_return std::unexpected(cordoned.error());
-  auto pods = co_await find_pods_to_evict(client, step.node);
+  auto pods = co_await find_pods_to_evict(client, step);
   if (!pods) co_return std::unexpected(pods.error());
   while (true) {
     auto done = co_await process_pods(env, client, *pods);

@@ -10,7 +10,7 @@ namespace {
 class PlainInstaller final : public Installer {
  public:
   PlainInstaller(const StepContext& context, client::ApiClient& client, const Scenario& scenario)
-      : applier_(context.env, client, scenario.applies_like_kubectl) {}
+      : applier_(context.env, client, scenario.apply_mode.value_or(ApplyMode::kKubectl)) {}
 
   awaitable<Result<void>> apply(const ApplyStep& step) override {
     if (step.is_diagnosed) co_return missing_feature("the diagnosis of manifests", "manifests");

@@ -11,9 +11,10 @@
 
 namespace kubeloop::simulator {
 
-// Does what `kubectl drain NODE --ignore-daemonsets` does, with the same requests: marks the node unschedulable and
-// evicts its pods, except those of DaemonSets and static pods. An eviction that a PodDisruptionBudget forbids (429) is
-// retried every 5 s. Returns when all evicted pods are gone; 504 with the remaining pods after `step.within`.
+// Does what `kubectl drain NODE --ignore-daemonsets --delete-emptydir-data` does, with `--force` if the step says so,
+// and with the same requests: marks the node unschedulable and evicts its pods. An eviction that a PodDisruptionBudget
+// forbids (429) is retried every 5 s. Returns when all evicted pods are gone; 504 with the remaining pods after
+// `step.within`; 400, before any eviction, if kubectl would refuse a pod.
 // `goes_on` is asked every second, and may end it early.
 awaitable<Result<void>> drain_node(const Env& env, client::ApiClient& client, const DrainStep& step,
                                    const std::function<awaitable<bool>()>* goes_on = nullptr);
@@ -21,9 +22,8 @@ awaitable<Result<void>> drain_node(const Env& env, client::ApiClient& client, co
 // The body of the request that evicts a pod.
 std::string eviction_of(const std::string& namespace_, const std::string& name);
 
-// Does what `kubectl rollout undo deployment/NAME` does, with the same requests: restores the pod template of an
-// earlier revision's ReplicaSet. 404 when there is no such revision, 400 when the object is not a Deployment or is
-// paused. Source: kubectl's DeploymentRollbacker.
+// Does what `kubectl rollout undo` does: restores the pod template of an earlier revision. 404 when there is no such
+// revision, 400 when the object has no rollouts or is paused.
 awaitable<Result<void>> undo_rollout(client::ApiClient& client, const UndoStep& step);
 
 // Replaces "$uid" in the owner references of a manifest by the uid of that owner. 404 when it does not exist.

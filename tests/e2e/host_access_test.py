@@ -75,7 +75,7 @@ cluster code coldStart component components condition consumesCounters container
 controlLoops count cpu create created createError default-not-ready-toleration-seconds
 default-unreachable-toleration-seconds delete deleted description devices diagnose differentNodes disk distribution
 drain driver effect equals etcdMembers event events eventually every evict exclude exec-in exitCode explain expr
-extendedResourceName fault faults flags for format from gracePeriodSeconds groups heal horizon ignore image images
+extendedResourceName fault faults flags for force format from gracePeriodSeconds groups heal horizon ignore image images
 inline key keys kill kind kubeadm kubelet-sim kubernetesVersion labels lacks latency lifetime liveness load log logs
 matches max maxSkew mayFail memory message metadata min minReady name names namespace never node
 node-lease-renew-interval node-monitor-grace-period node-monitor-period node-startup-grace-period nodePools nodes

@@ -271,15 +271,15 @@ TEST_CASE("in the mode kubectl, an unchanged port for two protocols is applied a
   CHECK(report.steps[3].message.ends_with("(the values of Secrets are not shown)"));
 }
 
-TEST_CASE("a second apply works for a Service with a node port, and removes a field only in the mode kubectl") {
+TEST_CASE("a second apply works for a Service with a node port, and keeps a field only in the mode merge") {
   const auto apply = [](const char* labels) {
     return fmt::format("  - apply: {{apiVersion: v1, kind: Service, metadata: {{name: a, labels: {{{}}}}}, {}}}\n",
                        labels, "spec: {type: NodePort, ports: [{port: 80, nodePort: 30080}]}");
   };
   const std::string steps = "  steps:\n" + apply("old: a") + apply("new: a") +
                             "  - assert: {object: service/a, matches: {metadata: {labels: {new: a, old: ";
-  CHECK(run_with_seed(scenario_with_spec(steps + "a}}}}\n"), 1).verdict == Verdict::kPassed);
-  CHECK(run_with_seed(scenario_with_spec(steps + "null}}}}\n  applyMode: kubectl\n"), 1).verdict == Verdict::kPassed);
+  CHECK(run_with_seed(scenario_with_spec(steps + "a}}}}\n  applyMode: merge\n"), 1).verdict == Verdict::kPassed);
+  CHECK(run_with_seed(scenario_with_spec(steps + "null}}}}\n"), 1).verdict == Verdict::kPassed);
 }
 
 TEST_CASE("the horizon ends a run") {

@@ -130,6 +130,8 @@ Result<simulator::Scenario> parse_lab_scenario(const Lab& lab, const std::string
 Result<simulator::Scenario> parse_setup(const Lab& lab) {
   const std::string path = lab.folder + "/setup.yaml";
   auto scenario = parse_lab_scenario(lab, path, lab.setup);
+  // The annotation would show the learner what a field was before the setup broke it, and the values of Secrets.
+  if (scenario && !scenario->apply_mode) scenario->apply_mode = simulator::ApplyMode::kUnannotated;
   if (!scenario || scenario->is_kubeadm == lab.is_kubeadm) return scenario;
   if (!lab.is_kubeadm) return failure(400, "BadRequest", path + ":1: `kubeadm: true` belongs in lab.yaml");
   if (!scenario->components.empty() || !scenario->state.path.empty() || scenario->starts_cold) {

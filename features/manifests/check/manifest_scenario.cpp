@@ -169,7 +169,6 @@ class ManifestRun {
     add_project_steps(project_, options_.namespace_, scenario_, spec_["steps"]);
     if (!options_.kubectl.empty()) end_setup_before_kubectl();
     scenario_.name = name;
-    scenario_.applies_like_kubectl = true;
     scenario_.comes_to_rest = false;
     if (const auto oversize = find_oversize(scenario_))
       return failure(400, "BadRequest", name + ": " + oversize->message);

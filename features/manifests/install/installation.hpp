@@ -23,7 +23,9 @@ class Installation final : public Installer {
  public:
   // All arguments must outlive it.
   Installation(const StepContext& context, client::ApiClient& client, const Scenario& scenario)
-      : context_(context), client_(client), applier_(context.env, client, scenario.applies_like_kubectl) {}
+      : context_(context),
+        client_(client),
+        applier_(context.env, client, scenario.apply_mode.value_or(ApplyMode::kKubectl)) {}
 
   awaitable<Result<void>> apply(const ApplyStep& step) override;
   void note_kubectl(std::vector<nlohmann::json> written) override;

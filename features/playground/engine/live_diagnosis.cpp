@@ -175,7 +175,7 @@ awaitable<LiveDiagnosis::Admission> LiveDiagnosis::try_to_apply(simulator::Patie
     if (!group) patient.refusal = group.error();
     if (!group) co_return Admission::kRejected;
   }
-  simulator::Applier applier(lab_.env(), client, true);
+  simulator::Applier applier(lab_.env(), client);
   const simulator::ApplyOptions strict{.is_strict = true};
   const auto applied = co_await applier.deploy(patient.manifest, strict);
   if (!applied) {

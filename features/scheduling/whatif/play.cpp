@@ -399,7 +399,8 @@ class Play {
     co_return Result<void>();
   }
 
-  // As `kubectl drain --force --ignore-daemonsets` does: cordons all, and then empties one after the other.
+  // As `kubectl drain --force --ignore-daemonsets --delete-emptydir-data` does: cordons all, and then empties one after
+  // the other. The question is what happens once the nodes are empty, so a pod without a controller goes too.
   awaitable<void> drain(const Nodes& nodes) {
     census_.note_removal(nodes, now(), false);
     std::vector<DrainedBudget> budgets = budgets_on(census_, nodes);
@@ -410,7 +411,7 @@ class Play {
     std::string blocked;
     for (auto name = nodes.begin(); name != nodes.end() && blocked.empty(); ++name) {
       if (census_.is_dead(*name) && !cluster_.managed.upgraded.empty()) continue;  // a provider does not wait for it
-      const DrainStep step{*name, kLongestPlay};
+      const DrainStep step{.node = *name, .within = kLongestPlay, .forces = true};
       const std::function<awaitable<bool>()> goes_on = std::bind_front(&Play::keeps_draining, this, now());
       const auto drained = co_await drain_node(context_->env, *client_, step, &goes_on);
       if (drained) continue;

@@ -38,7 +38,7 @@ awaitable<HiddenUsage> lower_quotas(const Env& env, const StartState& start, Cen
 
 awaitable<Result<void>> apply_releases(const Env& env, const std::vector<Release>& releases, HiddenUsage& hidden_usage,
                                        Census& census, client::ApiClient& client, WhatIfAnswer& answer) {
-  Applier applier(env, client, true);
+  Applier applier(env, client);
   for (const Release& release : releases) {
     const Part one(release.written);
     const auto target = target_of(release.written);

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "features/toolbox/kubectl/verbs.hpp"
-#include "libs/api/codec/object_parts.hpp"
+#include "libs/api/drain_plan.hpp"
 #include "libs/http/url.hpp"
 
 namespace kubeloop::kubelet_sim::kubectl {
@@ -13,53 +13,25 @@ namespace {
 
 constexpr Duration kEvictionRetry = 5s, kDrainPoll = 1s;
 
-std::string controller_kind(const Json& pod) {
-  return text_at(api::controller_reference_of(pod), "kind");
-}
-
-// "REASON: a/b, c/d"
-Words reasons_with_pods(const std::map<std::string, Words>& by_reason) {
-  Words texts;
-  for (const auto& [reason, pods] : by_reason) texts.push_back(fmt::format("{}: {}", reason, fmt::join(pods, ", ")));
-  return texts;
-}
-
 // Gives up if the flags do not allow it for all.
 std::vector<Target> pods_to_evict(Invocation& run, const std::string& node) {
   const Target all{run.kinds_named("pods").at(0)};
   const Json list = run.api.get(all.collection_path() + "?fieldSelector=spec.nodeName%3D" + http::url_encode(node) +
                                 "&labelSelector=" + http::url_encode(run.flags.value("pod-selector")));
-  std::map<std::string, Words> refused, warned;
-  std::vector<Target> pods;
-  for (const Json& pod : json_at(list, "items")) {
-    const Target target{all.kind, text_at(pod, "metadata.namespace"), text_at(pod, "metadata.name"), pod};
-    const std::string name = target.namespace_ + "/" + target.name, phase = text_at(pod, "status.phase");
-    const bool runs = phase != "Succeeded" && phase != "Failed";
-    const Json& volumes = json_at(pod, "spec.volumes");
-    const bool has_data =
-        std::any_of(volumes.begin(), volumes.end(), [](const Json& one) { return one.contains("emptyDir"); });
-    if (json_at(pod, "metadata.annotations").contains("kubernetes.io/config.mirror")) continue;
-    if (runs && controller_kind(pod) == "DaemonSet") {
-      auto& names = run.flags.is_on("ignore-daemonsets")
-                        ? warned["ignoring DaemonSet-managed Pods"]
-                        : refused["cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)"];
-      names.push_back(name);
-    } else if (runs && has_data && !run.flags.is_on("delete-emptydir-data")) {
-      refused["cannot delete Pods with local storage (use --delete-emptydir-data to override)"].push_back(name);
-    } else if (runs && controller_kind(pod).empty() && !run.flags.is_on("force")) {
-      refused["cannot delete Pods that declare no controller (use --force to override)"].push_back(name);
-    } else {
-      if (runs && controller_kind(pod).empty()) warned["deleting Pods that declare no controller"].push_back(name);
-      pods.push_back(target);
-    }
-  }
-  if (const Words reasons = reasons_with_pods(refused); !reasons.empty()) {
+  const api::DrainPlan plan =
+      api::plan_drain(json_at(list, "items"), {.ignores_daemon_sets = run.flags.is_on("ignore-daemonsets"),
+                                               .deletes_empty_dir_data = run.flags.is_on("delete-emptydir-data"),
+                                               .forces = run.flags.is_on("force")});
+  if (!plan.refusals.empty()) {
     give_up(
         fmt::format("unable to drain node \"{0}\" due to error: {1}, continuing command...\n"
                     "There are pending nodes to be drained:\n {0}\n{2}",
-                    node, fmt::join(reasons, ", "), fmt::join(reasons, "\n")));
+                    node, fmt::join(plan.refusals, ", "), fmt::join(plan.refusals, "\n")));
   }
-  if (!warned.empty()) run.shell.fail(fmt::format("Warning: {}", fmt::join(reasons_with_pods(warned), "; ")));
+  if (!plan.warnings.empty()) run.shell.fail(fmt::format("Warning: {}", fmt::join(plan.warnings, "; ")));
+  std::vector<Target> pods;
+  for (const Json& pod : plan.evicted)
+    pods.push_back({all.kind, text_at(pod, "metadata.namespace"), text_at(pod, "metadata.name"), pod});
   return pods;
 }
 

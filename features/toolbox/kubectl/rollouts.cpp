@@ -7,6 +7,7 @@
 #include "features/toolbox/kubectl/tab_writer.hpp"
 #include "features/toolbox/kubectl/writing.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/rollback.hpp"
 #include "libs/api/rollout_status.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
@@ -15,8 +16,8 @@
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
-// ReplicaSets or ControllerRevisions, by their number.
-using RevisionHistory = std::map<std::int64_t, Target>;
+using api::RevisionHistory;
+using api::template_of_revision;
 
 // Here a type alone means all of its objects.
 void for_each_workload(Invocation& run, const Words& words, const std::function<void(const Target&)>& use) {
@@ -36,29 +37,15 @@ const std::string& annotation_text(const Json& object, std::string_view key) {
   return api::text_at(json_at(object, "metadata.annotations"), key);
 }
 
+Kind kind_of_revisions(Invocation& run, const Target& owner) {
+  return run.kinds_named(owner.kind.name == "Deployment" ? "replicasets.apps" : "controllerrevisions.apps").at(0);
+}
+
 RevisionHistory revisions_of_workload(Invocation& run, const Target& owner, std::string_view tool) {
   if (!api::has_rollouts(owner.kind.name))
     give_up(fmt::format("no {} has been implemented for \"{}\"", tool, owner.kind.with_group(owner.kind.name)));
-  const bool has_sets = owner.kind.name == "Deployment";
-  const Kind kind = run.kinds_named(has_sets ? "replicasets.apps" : "controllerrevisions.apps").at(0);
-  Json list = run.api.get(Target{kind, owner.namespace_}.collection_path());
-  RevisionHistory history;
-  for (Json& item : list["items"]) {
-    const Json& owners = json_at(item, "metadata.ownerReferences");
-    if (owners.empty() || text_at(owners[0], "uid") != text_at(owner.manifest, "metadata.uid")) continue;
-    const auto number = has_sets ? whole_number(annotation_text(item, "deployment.kubernetes.io/revision"))
-                                 : integer_at(item, "revision");
-    item["apiVersion"] = kind.api_version();
-    item["kind"] = kind.name;
-    history[number] = {kind, owner.namespace_, text_at(item, "metadata.name"), item};
-  }
-  return history;
-}
-
-Json template_of_revision(const Target& revision) {
-  Json pod = json_at(revision.manifest, revision.kind.name == "ReplicaSet" ? "spec.template" : "data.spec.template");
-  pod.erase("$patch");
-  return pod;
+  const Json list = run.api.get(Target{kind_of_revisions(run, owner), owner.namespace_}.collection_path());
+  return api::revisions_of(owner.manifest, json_at(list, "items"));
 }
 
 // The real kubectl does not align the tabs either.
@@ -76,66 +63,45 @@ void print_history(Invocation& run, const Target& target) {
     if (history.empty()) give_up("unable to find the specified revision");
   }
   if (run.flags.has("output")) {
-    for (const auto& [number, revision] : history) report_typed(run, revision, revision.manifest, "");
+    const Kind kind = kind_of_revisions(run, target);
+    for (auto& [number, revision] : history) {
+      revision.update({{"apiVersion", kind.api_version()}, {"kind", kind.name}});
+      report_typed(run, {kind, target.namespace_, text_at(revision, "metadata.name"), revision}, revision, "");
+    }
     return;
   }
   if (wanted > 0) {
-    const Target& revision = history.at(wanted);
+    const Json& revision = history.at(wanted);
     Json pod = template_of_revision(revision);
-    const std::string& cause = annotation_text(revision.manifest, kChangeCause);
+    const std::string& cause = annotation_text(revision, kChangeCause);
     if (!cause.empty() && target.kind.name == "Deployment") pod["metadata"]["annotations"][kChangeCause] = cause;
     return run.shell.print(fmt::format("{} with revision #{}\n{}\n", target.label(), wanted, described_revision(pod)));
   }
   if (history.empty()) return run.shell.print(target.label() + " \nNo rollout history found.\n");
   run.shell.print(target.label() + " \nREVISION  CHANGE-CAUSE\n");
   for (const auto& [number, revision] : history) {
-    const std::string& cause = annotation_text(revision.manifest, kChangeCause);
+    const std::string& cause = annotation_text(revision, kChangeCause);
     run.shell.print(fmt::format("{:<10}{}\n", number, cause.empty() ? "<none>" : cause));
   }
   run.shell.print("\n");
 }
 
-// A Deployment gets the annotations of the ReplicaSet back, except those that controllers and apply keep.
-Json annotations_after_rollback(const Json& deployment, const Json& set) {
-  const auto stays = [](const std::string& key) {
-    return key == kLastApplied || key.starts_with("deployment.kubernetes.io/");
-  };
-  Json annotations = Json::object();
-  for (const auto& [key, value] : json_at(deployment, "metadata.annotations").items()) {
-    if (stays(key)) annotations[key] = value;
-  }
-  for (const auto& [key, value] : json_at(set, "metadata.annotations").items()) {
-    if (!stays(key)) annotations[key] = value;
-  }
-  return annotations;
-}
-
 void roll_back(Invocation& run, const Target& target) {
   const RevisionHistory history = revisions_of_workload(run, target, "rollbacker");
-  const bool is_deployment = target.kind.name == "Deployment";
-  auto number = run.flags.number("to-revision", 0);
-  if (number == 0 && history.size() < 2) {
-    give_up(is_deployment ? fmt::format("no rollout history found for deployment \"{}\"", target.name)
-                          : "no last revision to roll back to");
+  const std::string& kind = target.kind.name;
+  const auto number = api::revision_to_restore(kind, target.manifest, history, run.flags.number("to-revision", 0));
+  if (!number) give_up(number.error().message());
+  if (run.is_dry_run("client")) {
+    const std::string described = described_revision(template_of_revision(history.at(*number)));
+    return report_typed(run, target, target.manifest, (kind == "Deployment" ? "" : "will roll back to ") + described);
   }
-  if (number == 0) number = std::next(history.rbegin())->first;
-  if (!history.contains(number)) give_up(fmt::format("unable to find specified revision {} in history", number));
-  Json pod = template_of_revision(history.at(number));
-  if (run.is_dry_run("client"))
-    return report_typed(run, target, target.manifest,
-                        (is_deployment ? "" : "will roll back to ") + described_revision(pod));
-  if (json_at(target.manifest, "spec.paused") == true)
-    give_up("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again");
-  if (is_deployment) pod["metadata"]["labels"].erase("pod-template-hash");
-  Json wanted = target.manifest;
-  wanted["spec"]["template"] = std::move(pod);
-  if (wanted == target.manifest) {
-    return report_typed(run, target, wanted,
-                        fmt::format("skipped rollback (current template already matches revision {})", number));
+  const auto wanted = api::rolled_back(kind, target.manifest, history.at(*number));
+  if (!wanted) give_up(wanted.error().message());
+  if (*wanted == target.manifest) {
+    return report_typed(run, target, *wanted,
+                        fmt::format("skipped rollback (current template already matches revision {})", *number));
   }
-  if (is_deployment)
-    wanted["metadata"]["annotations"] = annotations_after_rollback(target.manifest, history.at(number).manifest);
-  report_typed(run, target, send_change(run, target, wanted, "kubectl"), "rolled back");
+  report_typed(run, target, send_change(run, target, *wanted, "kubectl"), "rolled back");
 }
 
 void set_paused(Invocation& run, const Words& words, bool is_wanted) {

@@ -34,7 +34,7 @@ spec:
       spec: {group: example.com, scope: Cluster, names: {kind: Node, plural: nodes}, versions: [*v1]}
     - {apiVersion: example.com/v1beta1, kind: Job, metadata: {name: first}, spec: {size: 1}}
     - {apiVersion: example.com/v1, kind: Node, metadata: {name: node-1}, spec: {size: 1}}
-  - apply: {apiVersion: example.com/v1, kind: Job, metadata: {name: first}, spec: {colour: teal}}
+  - apply: {apiVersion: example.com/v1, kind: Job, metadata: {name: first}, spec: {size: 1, colour: teal}}
   - scale: {object: xj/first, replicas: 3}
   - assert: {object: xj/first, matches: {apiVersion: example.com/v1, spec: {size: 3, colour: teal}}}
   - assert: {object: jobs.v1beta1.example.com/first, matches: {apiVersion: example.com/v1beta1}}

@@ -42,10 +42,10 @@ spec:
     delete: {object: pod/default/precious, evict: true}
     refused: {code: 429, message: Cannot evict pod as it would violate the pod's disruption budget.}
   - underFaults: false
-    drain: {node: node-1, within: 1m, blocked: true}
+    drain: {node: node-1, within: 1m, blocked: true, force: true}
   - assert: {object: pod/default/precious, condition: Ready}
   - delete: {object: pdb/default/precious}
-  - drain: {node: node-1, within: 1m}
+  - drain: {node: node-1, within: 1m, force: true}
   - assert: {objects: pods, matches: {spec: {nodeName: node-1}}, count: 0}
   - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: node-2}}, count: 2, within: 60s}
   - name: kubectl uncordon node-1
