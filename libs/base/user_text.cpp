@@ -7,7 +7,6 @@
 #include <boost/locale/utf.hpp>
 
 #include <algorithm>
-#include <cstring>
 #include <iterator>
 
 #include "libs/base/user_file.hpp"
@@ -28,7 +27,7 @@ template <class Unit>
 Result<std::string> from_wide_encoding(std::string_view bytes, boost::endian::order order, std::string_view name) {
   namespace utf = boost::locale::utf;
   std::basic_string<Unit> units(bytes.size() / sizeof(Unit), 0);
-  std::memcpy(units.data(), bytes.data(), units.size() * sizeof(Unit));
+  bytes.copy(reinterpret_cast<char*>(units.data()), units.size() * sizeof(Unit));
   for (Unit& unit : units) unit = boost::endian::conditional_reverse(unit, order, boost::endian::order::native);
   std::string text;
   text.reserve(units.size());

@@ -1,4 +1,4 @@
-// The panel of a lab: the task, the checks, the hints, and at the end the debrief (features/labs/learner/lab_panel.cpp).
+// The panel of a lab: the task, the checks, the hints, and the debrief (features/labs/learner/lab_panel.cpp).
 /** @import {Content} from './elements.js' */
 import {counted} from '../model/words.js';
 import {button, h, section} from './elements.js';
