@@ -31,7 +31,7 @@ std::string text_of_noted_file(const std::string& path) {
 
 // `budget` is the number of bytes that may still be unpacked.
 void note_chart_archive(std::string_view packed, int depth, std::size_t& budget) {
-  const auto tar = archive::inflate_bytes(packed, archive::Framing::kGzip, budget);
+  const auto tar = archive::gunzip(packed, budget);
   if (!tar || depth > kDeepestChartArchive) return;
   budget -= tar->size();
   for (const auto& [header, data] : kubelet_sim::tar_entries(*tar).value_or(std::vector<kubelet_sim::TarEntry>())) {

@@ -30,7 +30,7 @@ Result<std::vector<ArchiveEntry>> entries_of(std::string_view bytes) {
   if (archive::is_tar(bytes)) return tar_entries_of(bytes);
   if (bytes.starts_with("PK")) return read_zip_entries(bytes);
   if (bytes.starts_with("\x1f\x8b")) {
-    const auto tar = archive::inflate_bytes(bytes, archive::Framing::kGzip, kMaxTreeBytes);
+    const auto tar = archive::gunzip(bytes, kMaxTreeBytes);
     if (!tar && tar.error().code() == 413) return too_many_bytes();
     if (!tar) return failure(tar.error());
     if (archive::is_tar(*tar)) return tar_entries_of(*tar);
@@ -130,7 +130,7 @@ std::string write_tar_gz(const FileTree& files) {
   for (const auto& [path, file] : files)
     entries.push_back(
         {path.ends_with('/') ? EntryKind::kFolder : EntryKind::kFile, path, file.bytes, file.is_executable});
-  return archive::deflate_bytes(archive::write_tar(entries), archive::Framing::kGzip);
+  return archive::gzip(archive::write_tar(entries));
 }
 
 }  // namespace kubeloop::lab

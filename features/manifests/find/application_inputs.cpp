@@ -97,7 +97,7 @@ bool has_outward_schema(const std::string& bytes, std::size_t& unpacked_budget) 
   if (!bytes.starts_with("\x1f\x8b")) return is_outward_schema(bytes);
   constexpr std::size_t kCostOfArchive = 64 << 10;  // bounds their depth
   if (unpacked_budget < kCostOfArchive) return true;
-  const auto tar = archive::inflate_bytes(bytes, archive::Framing::kGzip, unpacked_budget - kCostOfArchive);
+  const auto tar = archive::gunzip(bytes, unpacked_budget - kCostOfArchive);
   if (!tar) return true;
   unpacked_budget -= tar->size() + kCostOfArchive;
   const auto entries = archive::read_tar_entries(*tar, kMaxRepositoryEntries);

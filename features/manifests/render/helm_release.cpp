@@ -68,7 +68,7 @@ Result<std::string> chart_at_revision(const std::string& path, int revision, con
   for (int level = 0; level < kDepth; ++level) name += "z/";
   const std::string text = fmt::format(R"({{{{- $_ := set .Release "Revision" {} -}}}})", revision);
   const std::string entry = kubelet_sim::tar_entry_bytes({.name = name + "revision.yaml"}, text);
-  return archive::deflate_bytes(entry, archive::Framing::kGzip) + *chart;
+  return archive::gzip(entry) + *chart;
 }
 
 // The Secret has the release as JSON, compressed and in base64. The release has the manifests, and the chart's files
@@ -83,7 +83,7 @@ std::optional<FileFinding> oversized_release(const std::string& path, const Mani
     return std::nullopt;
   // Helm has just rendered this chart, so it can be read. If not, only its size stays unknown.
   const auto packed = packaged_chart(path, request);
-  const auto tar = packed ? archive::inflate_bytes(*packed, archive::Framing::kGzip, kMaxChartBytes) : packed;
+  const auto tar = packed ? archive::gunzip(*packed, kMaxChartBytes) : packed;
   if (!tar)
     return FileFinding{FindingRule::kNotChecked, path, 1, "its release may be too large: " + tar.error().message(), ""};
   const auto entries = kubelet_sim::tar_entries(*tar);
@@ -95,7 +95,7 @@ std::optional<FileFinding> oversized_release(const std::string& path, const Mani
     largest = std::max(largest, {data.size(), name});
   }
   if (release.size() < kMaxPackedRelease) return std::nullopt;
-  const std::size_t bytes = archive::deflate_bytes(release, archive::Framing::kGzip).size() / 3 * 4;
+  const std::size_t bytes = archive::gzip(release).size() / 3 * 4;
   if (bytes <= kMaxReleaseBytes) return std::nullopt;
   std::error_code ignored;
   const bool is_directory = std::filesystem::is_directory(path, ignored);

@@ -20,7 +20,7 @@ namespace {
 constexpr std::size_t kMaxDumpFiles = 200'000;
 
 Result<std::string> unpack_gzip(const std::string& packed, const std::string& path) {
-  auto text = archive::inflate_bytes(packed, archive::Framing::kGzip, kMaxDumpBytes);
+  auto text = archive::gunzip(packed, kMaxDumpBytes);
   if (!text) text.error().message().insert(0, path + ": ");
   return text;
 }

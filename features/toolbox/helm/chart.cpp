@@ -152,7 +152,7 @@ ChartFiles read_chart_files(Shell& shell, const std::string& path) {
 
 ChartFiles unpack_chart(std::string_view bytes) {
   if (!bytes.starts_with("\x1f\x8b")) give_up("the file does not appear to be a gzipped archive");
-  const auto tar = archive::inflate_bytes(bytes, archive::Framing::kGzip, kMaxChartBytes);
+  const auto tar = archive::gunzip(bytes, kMaxChartBytes);
   auto entries = tar ? archive::read_tar_entries(*tar, kMaxChartFiles) : failure(tar.error());
   if (!entries) give_up("cannot read the chart's archive: " + entries.error().message());
   ChartFiles files;
@@ -169,7 +169,7 @@ ChartFiles unpack_chart(std::string_view bytes) {
 std::string pack_chart(const std::string& name, const ChartFiles& files) {
   std::vector<archive::ArchiveEntry> entries;
   for (const auto& [path, text] : files) entries.push_back({.path = name + "/" + path, .bytes = text});
-  return archive::deflate_bytes(archive::write_tar(entries), archive::Framing::kGzip);
+  return archive::gzip(archive::write_tar(entries));
 }
 
 void write_files(Shell& shell, const std::string& directory, const ChartFiles& files) {

@@ -21,7 +21,7 @@ Json decoded_revision(Shell& shell, const Json& secret) {
   std::string text =
       crypto::base64_decode(crypto::base64_decode(text_at(secret, "data.release")).value_or("")).value_or("");
   if (text.starts_with("\x1f\x8b"))
-    text = archive::inflate_bytes(text, archive::Framing::kGzip, kMaxChartBytes).value_or("");
+    text = archive::gunzip(text, kMaxChartBytes).value_or("");
   shell.use_memory(text.size());
   bool is_too_deep = false;
   const auto check_depth = [&](int depth, Json::parse_event_t, Json&) {
@@ -69,7 +69,7 @@ void save_revision(Run& run, const Json& release, bool is_new) {
            {"status", release_status(release)},
            {"version", std::to_string(integer_at(release, "version"))},
            {is_new ? "createdAt" : "modifiedAt", std::to_string(run.shell.process().wall().time_since_epoch() / 1s)}});
-  const std::string text = crypto::base64_encode(archive::deflate_bytes(json_text(record), archive::Framing::kGzip));
+  const std::string text = crypto::base64_encode(archive::gzip(json_text(record)));
   const Target target = secret_of(release);
   const Json secret = {{"apiVersion", "v1"},
                        {"kind", "Secret"},

@@ -9,13 +9,16 @@
 #include "libs/base/invariant.hpp"
 
 namespace kubeloop::archive {
+namespace {
 
-Result<std::string> inflate_bytes(std::string_view packed, Framing framing, std::size_t max_bytes) {
-  constexpr int kGzipWindow = 16 + MAX_WBITS;
+constexpr int kGzipWindow = 16 + MAX_WBITS;
+
+}  // namespace
+
+Result<std::string> gunzip(std::string_view packed, std::size_t max_bytes) {
   const std::size_t step = std::min<std::size_t>(max_bytes + 1, 1U << 20U);
-  const bool is_gzip = framing == Framing::kGzip;
   z_stream stream{};
-  int state = inflateInit2(&stream, is_gzip ? kGzipWindow : -MAX_WBITS);
+  int state = inflateInit2(&stream, kGzipWindow);
   stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(packed.data()));
   stream.avail_in = static_cast<uInt>(packed.size());
   std::string text;
@@ -26,7 +29,7 @@ Result<std::string> inflate_bytes(std::string_view packed, Framing framing, std:
     state = inflate(&stream, Z_NO_FLUSH);
     text.resize(text.size() - stream.avail_out);
     // As after `cat a.gz b.gz`. Zeros are the padding of a tar that has written to a pipe.
-    const bool has_more = is_gzip && state == Z_STREAM_END && stream.avail_in > 0;
+    const bool has_more = state == Z_STREAM_END && stream.avail_in > 0;
     if (has_more && packed.find_first_not_of('\0', packed.size() - stream.avail_in) != std::string_view::npos)
       state = inflateReset(&stream);
   }
@@ -34,15 +37,13 @@ Result<std::string> inflate_bytes(std::string_view packed, Framing framing, std:
   if (text.size() > max_bytes)
     return failure(413, "RequestEntityTooLarge", fmt::format("unpacked, it has more than {} bytes", max_bytes));
   if (state == Z_STREAM_END) return text;
-  return failure(400, "BadRequest", fmt::format("the {} file is damaged or cut off", is_gzip ? "gzip" : "zip"));
+  return failure(400, "BadRequest", "the gzip file is damaged or cut off");
 }
 
-std::string deflate_bytes(std::string_view bytes, Framing framing) {
-  const bool is_gzip = framing == Framing::kGzip;
+std::string gzip(std::string_view bytes) {
   constexpr int kMemoryLevel = 8;  // zlib's default
   z_stream stream{};
-  deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, is_gzip ? 16 + MAX_WBITS : -MAX_WBITS, kMemoryLevel,
-               Z_DEFAULT_STRATEGY);
+  deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, kGzipWindow, kMemoryLevel, Z_DEFAULT_STRATEGY);
   std::string packed(deflateBound(&stream, bytes.size()), '\0');
   stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
   stream.avail_in = static_cast<uInt>(bytes.size());

@@ -1,6 +1,5 @@
-// Compresses gzip files and the entries of zip files, and decompresses them up to a limit. Pure.
+// Compresses gzip files, and decompresses them up to a limit. Pure.
 #pragma once
-#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -8,11 +7,9 @@
 
 namespace kubeloop::archive {
 
-enum class Framing : std::uint8_t { kGzip, kRawDeflate };
-
 // `packed` has less than 4 GiB. Errors, without a file name: 413 when the result would have more than `max_bytes`, 400
 // for damaged data.
-Result<std::string> inflate_bytes(std::string_view packed, Framing framing, std::size_t max_bytes);
-std::string deflate_bytes(std::string_view bytes, Framing framing);
+Result<std::string> gunzip(std::string_view packed, std::size_t max_bytes);
+std::string gzip(std::string_view bytes);
 
 }  // namespace kubeloop::archive
