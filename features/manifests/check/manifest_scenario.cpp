@@ -173,19 +173,14 @@ class ManifestRun {
     if (const auto oversize = find_oversize(scenario_))
       return failure(400, "BadRequest", name + ": " + oversize->message);
     if (options_.save_to.empty()) return std::move(scenario_);
-    if (std::error_code ignored; std::filesystem::exists(options_.save_to, ignored))
-      return failure(409, "AlreadyExists", options_.save_to + " already exists; --save does not overwrite files");
     spec_.update({{"times", json::array({"virtual"})}, {"applyMode", "kubectl"}, {"restless", true}});
     const json document = {{"apiVersion", "kubeloop.dev/v1"},
                            {"kind", "Scenario"},
                            {"metadata", {{"name", std::filesystem::path(options_.save_to).stem().string()}}},
                            {"spec", spec_}};
-    const auto saved = write_file(
-        options_.save_to,
-        scenario_text(document,
-                      "Add your own steps, such as `- node: {stop: node-1}`, and run it with `kubeloop run`."));
+    const auto saved = request_.save_scenario(scenario_text(
+        document, "Add your own steps, such as `- node: {stop: node-1}`, and run it with `kubeloop run`."));
     if (!saved) return failure(saved.error());
-    request_.print_line("the scenario is saved as " + options_.save_to);
     return std::move(scenario_);
   }
 
