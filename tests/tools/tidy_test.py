@@ -87,6 +87,14 @@ class TidyTest(unittest.TestCase):
         self.clean("apiserver/storage/sqlite_store.cpp", "#include <sqlite3.h>\n")
         self.clean("libs/base/command_line.cpp", "#include <CLI/CLI.hpp>\n")
 
+    def test_one_file_writes_results(self):
+        for line in ("write_file(path, text);", "simulator::write_file(path, text);", "std::ofstream(path) << text;",
+                     "fs::copy(a, b);", "open(path, O_CREAT);"):
+            for path in ("kubeloop/run/a.cpp", "features/scheduling/commands/a.cpp", "features/manifests/check/a.cpp"):
+                self.expect(path, f"void f() {{ {line} }}\n", f"{path}:1: result-file:")
+        self.clean("features/toolbox/console/a.cpp", "void f() { shell.write_file(path, text); }\n")
+        self.clean("kubeloop/results/result_file.cpp", "void f() { write_file(path, text); }\n")
+
     def test_long_file(self):
         self.expect("scheduler/queue.cpp", "int a;\n" * 501, "scheduler/queue.cpp:1: long-file:")
         self.clean("scheduler/queue.cpp", "int a;\n" * 500)
