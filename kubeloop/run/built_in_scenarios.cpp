@@ -217,7 +217,7 @@ int run_copy(const CopyCommand& command) {
   if (auto written = write_copies(folder, files); !written) return terminal.fail(written.error());
   for (const auto& [name, text] : files) terminal.line("copied " + (folder / name).lexically_normal().string());
   const auto copy = (folder / std::filesystem::path(scenario->path).filename()).lexically_normal();
-  fmt::print("kubeloop run {}\n", shell_word(copy));
+  fmt::print("kubeloop run {}\n", shell_word(copy.string()));
   return 0;
 }
 

@@ -93,7 +93,7 @@ void print_import(const ImportCommand& command, const std::map<std::string, std:
   const std::filesystem::path folder = command.folder;
   terminal.line("Next, start the cluster or record its scheduling:");
   fmt::print("kubeloop up --cluster-config {}\nkubeloop sched record {} --out golden.json\n",
-             shell_word(folder / "cluster.yaml"), shell_word(folder / "replay.yaml"));
+             shell_word((folder / "cluster.yaml").string()), shell_word((folder / "replay.yaml").string()));
 }
 
 }  // namespace

@@ -69,7 +69,7 @@ int run_sched_generate(const GenerateCommand& command) {
   const auto done = has_jobs ? generate_jobs(command, terminal) : generate_pods(command, terminal);
   if (!done) return terminal.fail(done.error());
   fmt::print("kubeloop sched record {} --out golden.json\n",
-             shell_word(std::filesystem::path(command.folder) / "replay.yaml"));
+             shell_word((std::filesystem::path(command.folder) / "replay.yaml").string()));
   return 0;
 }
 

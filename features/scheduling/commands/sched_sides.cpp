@@ -190,7 +190,7 @@ Result<ComponentSetup> setup_of_side(const Side& side, const simulator::Scenario
     return failure(400, "BadRequest",
                    "--scheduler-config " + side.config + ": the scheduler's command has a --config of its own");
   } else {
-    setup.program.line += " --config " + shell_word(std::filesystem::absolute(side.config));
+    setup.program.line += " --config " + shell_word(std::filesystem::absolute(side.config).string());
   }
   return setup;
 }
