@@ -90,7 +90,8 @@ Result<LintTargets> find_lint_targets(const std::vector<std::string>& named, boo
       const std::string folder = lab_support ? lab_support->directory_of_file(file.path()) : "";
       const bool is_template = !file.is_named() && std::filesystem::path(folder).filename().string().starts_with('_');
       if (folder.empty()) {
-        targets.files.push_back(file.with_host_access(allows_host_access));
+        const bool is_built_in = name_or_path(file.path()) != file.path();
+        targets.files.push_back(file.with_host_access(allows_host_access || is_built_in));
       } else if (!is_template) {
         targets.add_lab(folder);
       }

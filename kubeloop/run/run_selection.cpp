@@ -314,7 +314,10 @@ std::expected<std::vector<SelectedRun>, int> select_scenarios(const RunCommand& 
     terminal.error(files.error().message());
     return std::unexpected(kUsage);
   }
-  for (auto& file : *files) file = file.with_host_access(command.allows_host_access);
+  for (auto& file : *files) {
+    const bool is_built_in = name_or_path(file.path()) != file.path();
+    file = file.with_host_access(command.allows_host_access || is_built_in);
+  }
   if (auto allowed = command.on.empty() ? Result<void>() : check_for_running_cluster(*files); !allowed)
     return std::unexpected(terminal.fail(allowed.error()));
   const auto installed = command.on.empty() ? nullptr : std::make_unique<Definitions>();

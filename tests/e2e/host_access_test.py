@@ -192,6 +192,10 @@ class HostAccess(unittest.TestCase):
         self.told("lint", "app", "--allow-host-access")
         self.told("lint", "app/s.yaml")
 
+    def test_the_built_in_scenarios_need_no_option(self):
+        self.told("lint", "scenarios")
+        self.assertIn("no scenario of", self.told("run", "scenarios", "-l", "a=b", code=2))
+
     def test_a_found_scenario_does_not_reach_a_running_cluster(self):
         self.write_scenario({})
         self.assertRegex(self.told("run", "app", "--name=other", code=1), "app/s.yaml: .*webhooks.*--allow-host-access")
