@@ -1,7 +1,7 @@
 // Copies the tree of cmark-gfm.
 #include "libs/base/markdown.hpp"
 
-#include <cmark-gfm-core-extensions.h>
+#include <cmark-gfm-extension_api.h>
 #include <cmark-gfm.h>
 
 #include <algorithm>
@@ -11,6 +11,9 @@
 #include <utility>
 
 #include "libs/base/text.hpp"
+
+// From cmark-gfm-core-extensions.h, which includes a config.h that conda-forge's package lacks.
+extern "C" void cmark_gfm_core_extensions_ensure_registered();
 
 namespace kubeloop {
 namespace {
