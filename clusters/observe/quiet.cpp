@@ -10,16 +10,15 @@
 namespace kubeloop::simulator {
 namespace {
 
-// In the three minutes for which a run watches the rest. An Event's spam filter lets a burst of 25 pass and then one in
-// five minutes; a kubelet reports its node at most every 10 s.
-constexpr int kMostWritesAtRest = 30;
+// In the three minutes for which a run watches the rest: 50 a second, which is a kubelet's eventRecordQPS. A kubelet
+// records each failure of each probe, and a probe runs at most once a second.
+constexpr int kMostWritesAtRest = 9000;
 
 class Quiet final : public Checker {
  public:
   std::string_view name() const override { return "quiet"; }
   std::string_view rule() const override {
-    return "while the cluster is at rest, no node is written more than 30 times, and neither are the Events about one "
-           "object";
+    return "while the cluster is at rest, neither a node nor the Events about one object are written in a hot loop";
   }
   void check(const Commit& commit) override;
   void begin_quiet() override { is_on_ = true; }

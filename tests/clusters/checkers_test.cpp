@@ -398,18 +398,19 @@ TEST_CASE("quiet: Events and nodes may be written at rest, but not in a hot loop
     world.put("leases.coordination.k8s.io", lease("a", 0));
   };
   world.checkers.begin_quiet();
-  for (int count = 0; count < 30; ++count) write_both(count);
+  for (int count = 0; count < 9000; ++count) write_both(count);
   CHECK(world.found() == "");
   SUBCASE("one more is a loop") {
-    write_both(30);
+    write_both(9000);
     CHECK(world.found() ==
-          "quiet: events/default/web.* was written more than 30 times although the cluster is at rest, last at "
-          "revision 91\n"
-          "quiet: nodes/node-1 was written more than 30 times although the cluster is at rest, last at revision 92\n");
+          "quiet: events/default/web.* was written more than 9000 times although the cluster is at rest, last at "
+          "revision 27001\n"
+          "quiet: nodes/node-1 was written more than 9000 times although the cluster is at rest, last at revision "
+          "27002\n");
   }
   SUBCASE("any other write ends the rest") {
     world.put("configmaps", config("a"));
-    write_both(30);
+    write_both(9000);
     CHECK(world.found() == "");
   }
 }

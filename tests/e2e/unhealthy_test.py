@@ -130,7 +130,7 @@ class Unhealthy(unittest.TestCase):
         for time in ("virtual", "real"):
             with self.subTest(time):
                 story = self.story(steps, time)
-                self.assertRegex(story, "readiness probe.*fail")
+                self.assertIn("(Unhealthy): Readiness probe failed", story)
                 self.assertRegex(story, "In the end, the Deployment web .* is Running, but not Ready")
 
 
