@@ -46,7 +46,8 @@ constexpr std::string_view kBuiltInNamingKeys[] = {
     "key",          "host", "hosts",      "path",        "mountPath",   "subPath",  "selector",       "topologyKey",
     "nodeSelector", "port", "targetPort", "accessModes", "tolerations", "affinity", "securityContext"};
 // The same in kKindsWithValues.
-constexpr std::string_view kKeysOfSourcePaths[] = {"path", "chart", "valueFiles", "valuesFiles", "resources"};
+constexpr std::string_view kKeysOfSourcePaths[] = {"path",      "chart",   "valueFiles",     "valuesFiles",
+                                                   "resources", "repoURL", "targetRevision", "server"};
 // In these maps, the keys are the user's own, so that `name` may hold anything.
 constexpr std::string_view kFreeMaps[] = {"data", "binaryData", "annotations", "parameters", "volumeAttributes"};
 
@@ -109,12 +110,19 @@ void note_scalar(std::string_view text) {
 
 // Of scheme://user:password@host, and of scheme://token@host.
 void note_passwords_of_urls(std::string_view text) {
+  constexpr std::size_t kLongestCredentials = 4096;
   for (auto at = text.find("://"); at != std::string_view::npos; at = text.find("://")) {
     text.remove_prefix(at + std::string_view("://").size());
-    const std::string_view authority = text.substr(0, text.find_first_of("/ \t\r\n"));
-    const std::size_t end = authority.rfind('@');
+    const std::string_view start = text.substr(0, kLongestCredentials);
+    const std::string_view url = start.substr(0, start.find_first_of(" \t\r\n"));
+    const std::string_view authority = url.substr(0, url.find('/'));
+    std::size_t end = authority.rfind('@');
+    // What follows the colon is no port, so the slash is part of a password.
+    const std::size_t colon = authority.rfind(':');
+    const bool has_slash = colon != std::string_view::npos && !parse_number<int>(authority.substr(colon + 1));
+    if (end == std::string_view::npos && has_slash) end = url.find('@');
     if (end == std::string_view::npos) continue;
-    const std::string_view credentials = authority.substr(0, end);
+    const std::string_view credentials = url.substr(0, end);
     note_scalar(credentials.substr(credentials.find(':') + 1));
   }
 }

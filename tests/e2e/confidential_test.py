@@ -320,7 +320,7 @@ class Scenarios(Case):
         pod = telltale_pod(*self.passwords.values(), "${own}", "${given}")
         pod["spec"]["containers"][0]["command"] = ["sleep", "1d"]
         script = (f": --password '{self.plant('field command --password')}' --token={self.plant('field command --token')} "
-                  f"postgres://me:{self.plant('field command URL')}@db -u me:{self.plant('field command -u')}; echo $ALL")
+                  f"postgres://me:a/{self.plant('field command URL')}@db -u me:{self.plant('field command -u')}; echo $ALL")
         steps += [{"apply": pod}, {"wait": {"object": "pod/default/web", "condition": "Ready", "within": "1m"}},
                   {"exec-in": {"pod": "web", "command": ["sh", "-c", script], "stdout": {"equals": "nothing"}}}]
         self.write("s.yaml", scenario(steps, templates=templates, matrix={"own": [self.plant("field matrix")], "given": ["a"]}))

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "clusters/flow/confidential_inputs.hpp"
 #include "features/manifests/find/deployers.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
@@ -148,7 +149,9 @@ Result<std::vector<json>> generate_applications(const Repository& repository, co
                           {"kind", "Application"},
                           {"metadata", member_of(member_of(spec, "template"), "metadata")},
                           {"spec", member_of(member_of(spec, "template"), "spec")}};
+      for (const auto& [name, value] : parameters) note_value(value);
       fill_parameters(application, parameters);
+      note_document(application);
       const json used = {member_of(application["metadata"], "name"), member_of(application["spec"], "destination"),
                          member_of(application["spec"], "source"), member_of(application["spec"], "sources")};
       if (used.dump(-1, ' ', false, json::error_handler_t::replace).contains("{{"))

@@ -6,7 +6,6 @@
 #include <filesystem>
 #include <utility>
 
-#include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/spec/cluster_view.hpp"
 #include "features/manifests/find/deployers.hpp"
 #include "libs/api/codec/json_member.hpp"
@@ -152,7 +151,6 @@ void add_argo_source(const Repository& repository, const json& written, Applicat
 }  // namespace
 
 std::vector<Application> follow_argo_cd(const DeployerContext& context, const WrittenObject& deployer) {
-  note_document(deployer.value);  // an ApplicationSet may have generated it
   const json& spec = member_of(deployer.value, "spec");
   const json& destination = member_of(spec, "destination");
   Application blank{.namespace_ = api::text_at(destination, "namespace"), .deployer = deployer};
