@@ -103,7 +103,6 @@ std::set<std::string> spellings_of_value(std::string_view value) {
     const std::set<std::string> quoted = {std::string(value),
                                           json_escaped(value),
                                           json_escaped(value, true),
-                                          json_escaped(json_escaped(value)),
                                           with_json_escapes_for_markup(json_escaped(value)),
                                           printable_line(value),
                                           with_escaped_character(value, '\'', "''"),
@@ -113,7 +112,8 @@ std::set<std::string> spellings_of_value(std::string_view value) {
                                           in_markup,
                                           with_replaced(in_markup, "&quot;", "&#34;")};
     for (const std::string& text : quoted) {
-      all.insert({text, simulator::mermaid_label(text, text.size())});
+      all.insert({text, json_escaped(text), json_escaped(json_escaped(text))});
+      all.insert(simulator::mermaid_label(text, text.size()));
       all.insert(with_escaped_character(text, '%', "%25"));  // in an annotation of GitHub
     }
   }

@@ -322,7 +322,9 @@ int CommandLine::refuse(const std::string& problem) const {
     write_daemon_error(fmt::format("Error: {}\n", printable(problem)));
     return 1;
   }
-  app_->exit(CLI::ValidationError(printable(problem)));
+  std::ostringstream text;  // not std::cerr, which bypasses a stderr that the program has replaced to mask its output
+  app_->exit(CLI::ValidationError(printable(problem)), text, text);
+  fmt::print(stderr, "{}", text.str());
   return kWrongUsage;
 }
 

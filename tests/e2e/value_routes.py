@@ -36,8 +36,8 @@ OTHERS = {
         create createError created csr default-not-ready-toleration-seconds default-unreachable-toleration-seconds
         delete deleted deployedBy description devices diagnose differentNodes dockerfile drain driver env equals
         etcdMembers event events eventually every evict except exclude exec exec-in exitCode explain expr
-        extendedResourceName fault faults field filesOn flags for gracePeriodSeconds groups heal history horizon
-        hostPaths ignore ignoreFields image images ingressClasses jobs json keepHealthy kept key keys kill kind
+        extendedResourceName fault faults field filesOn flags for force gracePeriodSeconds groups heal history
+        horizon hostPaths ignore ignoreFields image images ingressClasses jobs json keepHealthy kept key keys kill kind
         kubeProxyDelay kubeadm kubeconfig kubelet-sim kubernetesVersion kustomize labels lacks latency lifetime
         liveness load log logs max maxSkew mayFail mayRecreate memory message metadata min minReady name names
         namespace namespaces never noDowntime node node-lease-renew-interval node-monitor-grace-period
