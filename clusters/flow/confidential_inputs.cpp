@@ -85,13 +85,14 @@ void note_if_name(std::string_view text) {
 
 // Whether the member is a setting in Kubernetes' own terms: `effect: NoSchedule`, `memory: 1024Mi`.
 bool is_kubernetes_setting(std::string_view key, const json& value) {
-  constexpr std::string_view kChoices[] = {"type", "effect", "operator", "protocol"};
+  constexpr std::string_view kChoices[] = {"type", "effect", "operator", "protocol", "whenUnsatisfiable"};
   constexpr std::string_view kAmounts[] = {"cpu", "memory", "storage", "ephemeral-storage"};
   if (!value.is_string()) return false;
   const auto& text = value.get_ref<const std::string&>();
   if (is_listed_key(kAmounts, key)) return api::parse_quantity(text).has_value();
   const bool is_word = std::ranges::all_of(text, [](unsigned char c) { return std::isalpha(c) != 0; });
-  return is_word && (key.ends_with("Policy") || is_listed_key(kChoices, key));
+  const bool is_choice = key.ends_with("Policy") || key.ends_with("Type") || key.ends_with("Mode");
+  return is_word && (is_choice || is_listed_key(kChoices, key));
 }
 
 // $(PASSWORD), ${password} or $PASSWORD stands for a value, and is none.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <mutex>
+#include <unordered_set>
 #include <utility>
 
 #include "clusters/flow/confidential_inputs.hpp"
@@ -36,19 +37,17 @@ bool is_passing_option(std::string_view word) {
 
 // The manual serves as the dictionary of the words that reports have anyway: "warning", "scheduler", "NodePort".
 // Its examples are left out, because they have passwords.
-void declare_own_words_public(ValueMask& mask) {
+std::string prose_of_manual() {
+  std::string prose;
   for (const BuiltInFile& page : manual_files()) {
     if (!page.path.ends_with(".md")) continue;
-    std::string prose;
     bool is_example = false;
     for (const auto line : split(page.text, '\n')) {
       if (trim(line).starts_with("```")) is_example = !is_example;
-      if (!is_example) prose.append(line).push_back('\n');
+      if (!is_example) prose.append(line).push_back(' ');
     }
-    mask.declare_public(prose);
   }
-  mask.declare_public(kWordsOfFormats);
-  mask.declare_public(simulator::kAssumedSecretValue);
+  return concatenated({prose, kWordsOfFormats, " ", simulator::kAssumedSecretValue});
 }
 
 struct OutputMask {
@@ -56,6 +55,17 @@ struct OutputMask {
   ValueMask mask;
   std::size_t known_texts = 0;
   bool knows_own_words = false;
+  bool knows_own_phrases = false;
+
+  // The manual's words are much quicker to index than its sentences, which only a value of several words needs.
+  void hide(const std::string& value) {
+    mask.hide(value);
+    if (value.contains(' ') && !std::exchange(knows_own_phrases, true)) mask.declare_public(prose_of_manual());
+    if (knows_own_phrases || std::exchange(knows_own_words, true)) return;
+    const std::string prose = prose_of_manual();
+    const auto all = split(prose, ' ');
+    for (const auto word : std::unordered_set(all.begin(), all.end())) mask.declare_public(word);
+  }
 };
 
 }  // namespace
@@ -86,10 +96,9 @@ std::string without_confidential_values(std::string_view output, Syntax syntax) 
   static auto* const all = new OutputMask();  // never destroyed, because output is masked until the process has ended
   const std::scoped_lock lock(all->mutex);
   for (const NotedText& noted : noted_texts_from(all->known_texts)) {
-    noted.is_confidential ? all->mask.hide(noted.text) : all->mask.declare_public(noted.text);
+    noted.is_confidential ? all->hide(noted.text) : all->mask.declare_public(noted.text);
     ++all->known_texts;
   }
-  if (!all->mask.is_empty() && !std::exchange(all->knows_own_words, true)) declare_own_words_public(all->mask);
   return all->mask.apply(output, syntax);
 }
 

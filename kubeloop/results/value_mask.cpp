@@ -55,6 +55,8 @@ std::string json_literal(std::string_view text, bool is_ascii) {
 }
 
 std::string json_escaped(std::string_view text, bool is_ascii = false) {
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
+  if (std::ranges::all_of(text, is_plain)) return std::string(text);
   const std::string literal = json_literal(text, is_ascii);
   return literal.substr(1, literal.size() - 2);
 }

@@ -113,13 +113,13 @@ PodGroup.scheduling.volcano.sh { $object spec {
   minMember minTaskMember minResources queue priorityClassName networkTopology subGroupPolicy } status {
   phase running succeeded failed $conditions } }
 Job.batch.volcano.sh { $object spec {
-  schedulerName queue priorityClassName minAvailable minSuccess networkTopology
+  schedulerName queue priorityClassName minAvailable minSuccess networkTopology runningEstimate
   tasks { name replicas minAvailable topologyPolicy partitionPolicy $template } } status { state { phase } } }
 HyperNode.topology.volcano.sh { $object spec { tier tierName members } }
-Numatopology.nodeinfo.volcano.sh { $object spec { policies resReserved numares cpuDetail } }
+Numatopology.nodeinfo.volcano.sh { $object spec { policies resReserved numares cpuDetail podAllocations } }
 ClusterQueue.kueue.x-k8s.io { $object spec {
   resourceGroups cohort cohortName queueingStrategy namespaceSelector flavorFungibility preemption admissionChecks
-  admissionChecksStrategy admissionScope stopPolicy fairSharing } status {
+  admissionChecksStrategy admissionScope concurrentAdmissionPolicy stopPolicy fairSharing } status {
   flavorsReservation flavorsUsage pendingWorkloads reservingWorkloads admittedWorkloads fairSharing $conditions } }
 LocalQueue.kueue.x-k8s.io { $object spec { clusterQueue stopPolicy fairSharing } status {
   flavorsReservation flavorUsage flavorsUsage pendingWorkloads reservingWorkloads admittedWorkloads fairSharing
@@ -132,7 +132,7 @@ AdmissionCheck.kueue.x-k8s.io { $object spec {
   controllerName retryDelayMinutes parameters { apiGroup kind name } } status { $conditions } }
 Workload.kueue.x-k8s.io { $object spec {
   queueName priority priorityClassName priorityClassSource priorityClassRef active maximumExecutionTimeSeconds
-  podSets { name count minCount topologyRequest $template } } status {
+  preemptionGates podSets { name count minCount topologyRequest $template } } status {
   admission reclaimablePods requeueState resourceRequests admissionChecks { name state lastTransitionTime }
   $conditions } }
 Queue.scheduling.run.ai { $object spec { parentQueue priority resources preemptMinRuntime reclaimMinRuntime } }
