@@ -145,7 +145,7 @@ class NewerDump(unittest.TestCase):
         log = "==== START logs for container c of pod a/b ====\nx\0y\n==== END logs for container c of pod a/b ====\n"
         for encoding in "utf-8", "utf-16":
             (self.folder / "dump").write_text(first + log + second, encoding=encoding)
-            self.assertIn("2 Nodes", self.kubeloop("import", "dump", "--out", encoding).stdout)
+            self.assertIn("2 Node", self.kubeloop("import", "dump", "--out", encoding).stderr)
             (self.folder / "dump").write_text(first + log + second.replace("two", "t\0o"), encoding=encoding)
             self.assertIn("dump:5: a zero byte", self.kubeloop("import", "dump", "--out", "o", code=1).stderr)
 
