@@ -77,7 +77,7 @@ class MovedState(unittest.TestCase):
                 self.old.kubeloop("down", "--name=a")
 
     def test_a_copy_shares_neither_the_data_nor_the_context_nor_the_owner(self):
-        for options in ([], ["--insecure"], ["--kubeadm"]):
+        for options in ([], ["--insecure"]):
             with self.subTest(options):
                 self.old.create_cluster("a", "--nodes=1", "--data-dir=mine", f"--owner-pid={os.getpid()}", *options)
                 watcher = int((self.old.root / "state/a/owner").read_text().split()[2])

@@ -83,7 +83,7 @@ class Case(unittest.TestCase):
     def told(self, line, code=0):
         return self.home.run("sh", "-c", "kubeloop " + line.replace(">", "\\>"), code=code, with_stderr=True)
 
-    def assert_changes_nothing(self, line, code, text=""):
+    def assert_changes_nothing(self, line, code, text="."):
         with self.subTest(line):
             before = self.users_files()
             self.assertRegex(self.told(line, code), text)
@@ -125,7 +125,7 @@ class NamedInputs(Case):
             self.assert_changes_nothing(f"sched record s.yaml --against golden.json --out {target}", 1, "also an input")
         self.assert_changes_nothing("sched diff golden.json s.yaml --report json=golden.json", 1, "also an input")
         self.assert_changes_nothing("run - --report json=input <input", 1, "also an input")
-        self.assert_changes_nothing("run web.yaml -f notes.txt,input --report json=input", 1, "also an input")
+        self.assert_changes_nothing("run web.yaml --values notes.txt,input --report json=input", 1, "also an input")
         self.assert_changes_nothing("run web.yaml --save new.yaml --report json=new.yaml", 1, "another result")
 
 
@@ -135,8 +135,7 @@ class InputsOnTheWay(Case):
                              ("run s.yaml", "web.yaml"), ("run s.yaml", "notes.txt"), ("run fails.yaml", "notes.txt"),
                              ("whatif dump.yaml --apply app", "app/web.json"), ("quiz exam --questions app", "app/notes.txt"),
                              ("lab check", "web.yaml"), ("exam finish", "web.yaml")):
-            code = 4 if "fails" in line else 1
-            self.assert_changes_nothing(f"{line} --report json={target}", code, "cannot be written: .* input")
+            self.assert_changes_nothing(f"{line} --report json={target}", 1, "cannot be written: .* input")
         self.assert_changes_nothing("run fails.yaml --shrink web.yaml", 1, "cannot be written: .* input")
         self.assert_changes_nothing("sched record s.yaml --out notes.txt", 1, "cannot be written: .* input")
 
