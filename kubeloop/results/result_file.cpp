@@ -17,6 +17,7 @@
 #include "kubeloop/results/standard_streams.hpp"
 #include "libs/base/files_read.hpp"
 #include "libs/base/whole_files.hpp"
+#include "scenario-runner/language/path_kind.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -71,8 +72,11 @@ std::string beginning_of_file(const std::string& path) {
 // Helm, Kustomize and our workers read files too, and has_read_file() does not know those.
 bool looks_like_input(const std::string& path) {
   std::error_code ignored;
-  const auto extension = std::filesystem::canonical(path, ignored).extension();
-  return extension == ".yaml" || extension == ".yml" || beginning_of_file(path).contains("apiVersion");
+  const auto file = std::filesystem::canonical(path, ignored);
+  for (auto inner = file; inner.has_relative_path(); inner = inner.parent_path()) {
+    if (simulator::package_at(inner.parent_path())) return true;
+  }
+  return file.extension() == ".yaml" || file.extension() == ".yml" || beginning_of_file(path).contains("apiVersion");
 }
 
 // `shown` stands for `path` in the error.

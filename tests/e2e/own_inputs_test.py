@@ -139,6 +139,12 @@ class InputsOnTheWay(Case):
         self.assert_changes_nothing("run fails.yaml --shrink web.yaml", 1, "cannot be written: .* input")
         self.assert_changes_nothing("sched record s.yaml --out notes.txt", 1, "cannot be written: .* input")
 
+    def test_a_file_that_only_kustomize_reads(self):
+        self.write("base/kustomization.yaml", "configMapGenerator: [{name: settings, envs: [more/a.env]}]\n")
+        self.write("base/more/a.env", "A=1\n")
+        self.write("overlay/kustomization.yaml", "resources: [../base]\n")
+        self.assert_changes_nothing("run overlay --report json=base/more/a.env", 1, "may be an input")
+
     def test_a_failure_or_a_signal_before_the_file_is_read(self):
         self.assert_changes_nothing("run broken.yaml --report json=notes.txt", 1, "notes.txt is unchanged")
         os.mkfifo(self.root / "pipe")
@@ -184,6 +190,13 @@ class Failures(Case):
         self.told("sched record s.yaml --out golden.json")
         self.assert_changes_nothing("sched record fails.yaml --out golden.json", 4, "golden.json is unchanged")
         self.assert_changes_nothing("sched record broken.yaml --out golden.json", 1)
+
+    def test_a_reason_is_printed_when_its_entry_is_removed(self):
+        self.write("accepted.yaml", "format: 1\naccepted:\n"
+                   "- {object: Deployment shop/gone, when: change, metric: pending, worst: 1, reason: until March}\n")
+        line = "whatif dump.yaml --add-nodes=1 --runs=1 --fail-if=pending>9 --accepted accepted.yaml --update-accepted"
+        self.assert_changes_nothing(line + " --report json=/dev/full", 1, "No space left")
+        self.assertIn("removed: Deployment shop/gone, change, pending; its reason: until March", self.told(line))
 
     def test_an_import_is_replaced_whole_or_not_at_all(self):
         self.write("a/config.yaml", "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n")

@@ -173,7 +173,7 @@ class Accepted(Weak):
         self.assertIn("default/baord, node outage, downtime; did you mean Deployment default/board?",
                       self.text("--each-node", *self.check, code=4))
         self.file.write_text(self.file.read_text().replace("one replica", "until March", 1))
-        self.assertRegex(self.text("--each-node", *self.check, "--update-accepted"), "default/baord.*its reason: until March")
+        self.text("--each-node", *self.check, "--update-accepted")
         self.assertIn("until March", self.file.read_text())
 
     def test_an_update_keeps_reasons_and_other_questions_and_drops_what_is_fixed(self):
