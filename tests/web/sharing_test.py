@@ -224,8 +224,8 @@ class Sharing(unittest.TestCase):
             "apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": "s"},
             "spec": {"steps": [{"apply": {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": f"c{number}"}}}
                                for number in range(300)]}}))
-        tab = self.home.tab(self.home.recording("s.yaml") + "#line-300")
-        tab.wait_for("#line-300.is-chosen")
+        tab = self.home.tab(self.home.recording("s.yaml") + "#line-500")
+        tab.wait_for("#line-500.is-chosen")
         self.assertTrue(tab.run("document.querySelector('[data-share=sequence]').disabled"))
         self.assertEqual(tab.text("#story .more"), "500 earlier rows")
         tab.click("#story .more")
