@@ -119,19 +119,19 @@ class ChartGuards(unittest.TestCase):
             self.write(chart(name, {"templates/web.yaml": POD, "values.schema.json": text}))
         report = json.loads(subprocess.run([os.environ["KUBELOOP"], "run", "fleet", "-o", "json"], cwd=self.top,
                                            env=self.home.environment, capture_output=True, check=False).stdout)
-        self.assertEqual([application["outcome"] for application in report["applications"]], ["failed"] * 3)
+        self.assertEqual([application["outcome"] for application in report["applications"]], ["cannot be rendered"] * 3)
 
     def test_a_link_in_a_named_chart_is_not_followed_outside(self):
         (self.top / "private").write_text(PASSWORD)
         settings = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: '{{ .Files.Get \"files/a\" }}'}}"
         self.write(chart("shop", {"templates/web.yaml": POD, "templates/a.yaml": "---\n" + settings}))
-        self.write({"shared/b": "", **chart("wiki", {"templates/web.yaml": POD})})
+        self.write({"shared/b": "", **{f"apps/{name}": text for name, text in chart("wiki", {"templates/web.yaml": POD}).items()}})
         (self.top / "fleet/shop/files").symlink_to("../shared")
         self.told("fleet/shop")
         (self.top / "fleet/shared/a").symlink_to(self.top / "private")
         self.assertRegex(self.told("fleet/shop", "--report=html=a.html", code=1), "files/a: a link .*--allow-host-access")
         self.assertNotIn(PASSWORD, (self.top / "a.html").read_text() if (self.top / "a.html").exists() else "")
-        self.assertIn("has a link that leads out", self.told("fleet/shop", "fleet/wiki", "--exclude=none"))
+        self.assertIn("has a link that leads out", self.told("fleet/shop", "fleet/apps"))
         self.told("fleet/shop", "--allow-host-access")
 
     def test_a_signal_leaves_no_values_on_the_disk(self):

@@ -4,6 +4,7 @@ Each key of the scenario, cluster and project schemas must be in one of the tabl
 a program, call a server or name a path on the host, extend scenario-runner/language/host_access.cpp and GUARDED.
 KUBELOOP names the program.
 """
+import contextlib
 import http.server
 import json
 import os
@@ -268,7 +269,8 @@ class HostAccess(unittest.TestCase):
                 self.send_response_only(201 if self.command == "POST" else 404)
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
-                self.wfile.write(body)
+                with contextlib.suppress(ConnectionError):  # the daemon is killed at the end
+                    self.wfile.write(body)
 
             do_GET = do_POST = do_PUT = do_PATCH = respond
 

@@ -54,7 +54,7 @@ class PathKinds(unittest.TestCase):
             self.write(name, {**files, "tests/smoke.yaml": scenario(TOUCH).replace('"ran"', f'"{self.home.root}/ran"'),
                               "azure-pipelines.yml": PIPELINE})
             self.assertRegex(self.told(f"kubeloop run {name}", code=4), f"not ready: Pod web.*note: .*{name}/tests/smoke.yaml")
-            self.assertIn(f"`kubeloop run {name}`", self.told(f"kubeloop lint {name}"))
+            self.assertIn(f"`kubeloop run {name}`", self.told(f"kubeloop lint {name} --allow-host-access"))
         self.assertFalse((self.home.root / "ran").exists())
 
     @needs_renderers
