@@ -10,8 +10,11 @@ json object(const std::string& name, json spec = json::object(), json status = j
 }
 
 json owned_by(json one, const std::string& kind, const std::string& owner) {
-  one["metadata"]["ownerReferences"] = {
-      {{"kind", kind}, {"name", owner}, {"uid", "uid-" + owner}, {"controller", true}}};
+  one["metadata"]["ownerReferences"] = {{{"apiVersion", kind == "Job" ? "batch/v1" : "apps/v1"},
+                                         {"kind", kind},
+                                         {"name", owner},
+                                         {"uid", "uid-" + owner},
+                                         {"controller", true}}};
   return one;
 }
 
