@@ -48,7 +48,7 @@ function notices() {
   const ofPackages = locked
     .filter(([folder, about]) => folder && !about.dev)
     .map(([folder]) => {
-      const licence = filesIn(path.join(checkout, 'playground', folder)).find((file) =>
+      const licence = filesIn(path.join(checkout, 'features/playground', folder)).find((file) =>
         /\/licen[cs]e[^/]*$/i.test(file),
       );
       return [folder.replace('node_modules/', ''), read(licence)];

@@ -33,7 +33,7 @@ constexpr std::string_view kKeysOfValues[] = {"values",       "valuesObject", "v
 constexpr std::string_view kKeysOfParameters[] = {"parameters", "env", "extVars", "tlas"};
 // In a text that cannot be parsed, the blocks below these keys may be confidential.
 constexpr std::string_view kConfidentialBlocks[] = {"values:",     "valuesobject:", "valuesinline:", "valuescontent:",
-                                                    "substitute:", "parameters:",   "literals:",     "matrix:"};
+                                                    "substitute:", "parameters:",   "literals:"};
 constexpr std::string_view kBlocksOfSecrets[] = {"stringdata:", "data:"};
 // A flag takes a password if its name ends so.
 constexpr std::string_view kPasswordFlagEndings[] = {"password", "passwd", "passphrase",   "pass",
@@ -309,8 +309,7 @@ bool note_confidential_member(const json& object, const std::string& key, const 
   } else if (lower == "value" && object.contains("op")) {  // of a JSON patch
     const std::string& path = api::text_at(object, "path");
     if (path.starts_with("/data") || path.starts_with("/stringData")) note_tree(member, true, place.embedding);
-  } else if (lower == "literals" || key == "matrix") {
-    if (place.may_have_values && key == "matrix") return false;  // a generator of Argo CD
+  } else if (lower == "literals") {
     note_values(member);
   } else if (place.may_have_values && is_listed_key(kKeysOfValues, key) && !member.is_array()) {
     member.is_string() ? note_values_file(member.get_ref<const std::string&>()) : note_values(member);

@@ -12,7 +12,7 @@
 namespace kubeloop::simulator {
 
 // A manifest, a scenario, a kustomization or a stored object. Confidential are the data of Secrets, the values and
-// parameters of Flux and Argo CD, the literals of a secretGenerator, a matrix, and the passwords in commands and URLs.
+// parameters of Flux and Argo CD, the literals of a secretGenerator, and the passwords in commands and URLs.
 void note_document(const nlohmann::json& document);
 // The same for a Secret, which need not say that it is one.
 void note_secret(const nlohmann::json& secret);

@@ -42,8 +42,7 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
 
 class ReportFiles {
  public:
-  // Checks the paths of the command's results, and begins to hide its confidential values. On failure, prints the
-  // error and returns the exit code.
+  // Checks the paths of the command's results. On failure, prints the error and returns the exit code.
   static std::expected<ReportFiles, int> open(const RunCommand& command);
 
   // Writes all reports, even if one of them fails, and returns the first failure. With `why_unfinished`, they show a

@@ -316,7 +316,7 @@ class Scenarios(Case):
 
     def test_steps_and_parameters(self):
         steps = self.secret_steps()
-        templates = {"login": secret("login", stringData={"a": self.plant("field templates")})}
+        templates = {"login": secret("login", stringData={"a": self.plant("field templates"), "b": "${own}"})}
         pod = telltale_pod(*self.passwords.values(), "${own}", "${given}")
         pod["spec"]["containers"][0]["command"] = ["sleep", "1d"]
         script = (f": --password '{self.plant('field command --password')}' --token={self.plant('field command --token')} "
@@ -327,6 +327,13 @@ class Scenarios(Case):
         words = ["run", "s.yaml", "--set", f"given={self.plant('option --set of a matrix')}"]
         self.assert_hidden(*words, "-vv", "--raw", *self.all_reports("run"), code=4)
         self.assert_hidden(*words, "--seeds=1", f"--report=junit={self.out}/junit", code=4)
+
+    def test_a_matrix_value_that_reaches_no_secret_names_its_run(self):
+        config = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}, "data": {"a": "${pool}"}}
+        self.write("s.yaml", scenario([{"apply": config}], matrix={"pool": ["highmem-x7", "spotty-x7"]}))
+        self.assert_hidden("run", "s.yaml", f"--report=junit={self.out}/junit", code=0)
+        for value in ("highmem-x7", "spotty-x7"):
+            self.assertIn(f"pool={value}", pathlib.Path(self.out, "junit").read_text())
 
     def test_a_secret_that_only_the_cluster_has(self):
         password = self.plant("cluster Secret")
@@ -346,7 +353,8 @@ class Scenarios(Case):
         wrong = {"assert": {"object": "secret/default/a", "matches": {"data": {"a": encoded(self.plant("field matches"))}}}}
         self.write("s.yaml", scenario([{"apply": secret("a", stringData={"a": "b"})}, wrong]))
         self.assert_hidden("run", "s.yaml", *self.all_reports("run"), code=4)
-        self.write("s.yaml", scenario([{"sleep": "${a}"}], matrix={"a": [self.plant("field matrix in lint")]}))
+        steps = [{"apply": secret("a", stringData={"a": "${a}"})}, {"sleep": "${a}"}]
+        self.write("s.yaml", scenario(steps, matrix={"a": [self.plant("field matrix in lint")]}))
         self.assert_hidden("lint", "s.yaml", code=1)
         self.assert_hidden("sched", "record", "s.yaml", f"--set=a={self.plant('option --set of sched')}",
                            f"--out={self.out}/a.json", code=1)
