@@ -331,9 +331,9 @@ class Scenarios(Case):
     def test_a_matrix_value_that_reaches_no_secret_names_its_run(self):
         config = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}, "data": {"a": "${pool}"}}
         self.write("s.yaml", scenario([{"apply": config}], matrix={"pool": ["highmem-x7", "spotty-x7"]}))
-        self.assert_hidden("run", "s.yaml", f"--report=junit={self.out}/junit", code=0)
+        outputs = self.assert_hidden("run", "s.yaml", f"--report=junit={self.out}/junit", code=0, quotes=False)
         for value in ("highmem-x7", "spotty-x7"):
-            self.assertIn(f"pool={value}", pathlib.Path(self.out, "junit").read_text())
+            self.assertIn(f"pool={value}", outputs["junit"])
 
     def test_a_secret_that_only_the_cluster_has(self):
         password = self.plant("cluster Secret")
