@@ -168,9 +168,10 @@ TEST_CASE("a released imported state starts, and a diff with it or its recording
   const auto recorded = home.kubeloop({"sched", "record", replay});
   CHECK(recorded.code == 1);
   CHECK(contains(recorded.all(), "import again"));
-  released.succeed({"import", home.file("imported/state.json"), "--out", home.file("imported")});
-  released.succeed({"sched", "record", replay, "--out", home.file("recording.json")});
-  CHECK(contains(released.succeed({"sched", "diff", home.file("recording.json"), replay}), "imported-replay.* 3 pods"));
+  released.succeed({"import", home.file("imported/state.json"), "--out", home.file("again")});
+  const std::string again = home.file("again/replay.yaml");
+  released.succeed({"sched", "record", again, "--out", home.file("again.json")});
+  CHECK(contains(released.succeed({"sched", "diff", home.file("again.json"), again}), "again-replay.* 3 pods"));
 }
 
 TEST_CASE("a released attempt at a lab goes on with its hints, its work and its containers, and its result counts") {

@@ -44,8 +44,8 @@ class WhatDecides(Case):
         older = self.write("state.json", {**state, "format": 1})
         kubeloop("run", replay)
         self.assertIn("import again", kubeloop("sched", "record", replay, codes=(1,)))
-        kubeloop("import", older, "--out", self.folder)
-        self.assertEqual(self.nodes(replay), {"early": None, "late": "a"})
+        kubeloop("import", older, "--out", self.folder / "again")
+        self.assertEqual(self.nodes(self.folder / "again/replay.yaml"), {"early": None, "late": "a"})
 
     def test_the_pods_of_every_profile_are_replayed_and_others_are_named(self):
         replay = self.replay([node("a"), pod("web", nodeName="a"), pod("job", nodeName="a", schedulerName="batch")])
