@@ -100,7 +100,7 @@ function byTopic(scenarios) {
     Object.entries(TOPICS).flatMap(([topic, all]) => all.split(/\s+/).map((name) => [name, topic])));
   return [...new Set([...topics.keys(), ...scenarios.map(({name}) => name)])].map((name) => {
     const scenario = scenarios.find((each) => each.name === name);
-    if (!scenario) throw new Error(`features/playground/page/topics.js names ${name}, which is no scenario in virtual time`);
+    if (!scenario) throw new Error(`page/topics.js names ${name}, which is no scenario in virtual time`);
     const topic = topics.get(name) ?? OTHER_TOPIC;
     return {name, topic, question: scenario.question, text: editableText(scenario.path)};
   });

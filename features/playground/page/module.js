@@ -1,7 +1,7 @@
 // Starts an instance of the WebAssembly module, in a Worker or in Node.js.
 
 /**
- * Returns the function that makes a call (features/playground/engine/calls.hpp). Calls must not overlap. After one has thrown,
+ * Returns the function that makes a call (../engine/calls.hpp). Calls must not overlap. After one has thrown,
  * the instance is broken.
  * @param {string} loader the URL of the script that Emscripten has written
  * @param {WebAssembly.Module} compiled

@@ -7,7 +7,7 @@ import {Timeline} from '../../web/stage/page/model/timeline.js';
 import {Stage} from '../../web/stage/page/view/stage.js';
 
 const KEPT_STEPS = 5000;
-// The diagnosis of pasted manifests (features/playground/engine/live_diagnosis.cpp), whose requests are not the learner's.
+// The diagnosis of pasted manifests (../engine/live_diagnosis.cpp), whose requests are not the learner's.
 const DRY_RUN_ACTOR = 'kubeloop/dry-run';
 
 export class Picture {
