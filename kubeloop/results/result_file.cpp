@@ -167,6 +167,8 @@ Result<void> check_result_file(const std::string& path, ResultKind kind) {
   // A search of a directory reads earlier results too. But any archive looks like one of ours.
   if (is_earlier && kind != ResultKind::kLabArchive) return {};
   if (auto unread = check_was_not_read(path); !unread) return unread;
+  if (!is_earlier && begins_like_result(beginning_of_file(path), ResultKind::kRecording))
+    return protected_file(path, "it is a recording of `kubeloop sched record`; remove it, or choose another name");
   if (is_earlier || (!is_in_named_directory(path) && !looks_like_input(path))) return {};
   return protected_file(path, fmt::format("it is not {}, and may be an input of this command", name_of_result(kind)));
 }

@@ -48,6 +48,21 @@ FlowInterest interest_of(const Scenario& scenario, const VirtualRunOptions& opti
   return is_short ? FlowInterest::kCommits : FlowInterest::kEverything;
 }
 
+// Whether a `fault` step that no `heal` follows has disturbed the control plane in the last minute. Then a component
+// may be behind, through no fault of its own.
+bool has_open_fault(const Scenario& scenario, std::span<const FaultDriver::Attempt> attempts, Instant now) {
+  std::size_t unhealed = 0;
+  for (const Step& step : scenario.steps) {
+    if (std::holds_alternative<HealStep>(step.action)) unhealed = 0;
+    if (std::holds_alternative<FaultStep>(step.action)) ++unhealed;
+  }
+  return std::ranges::any_of(attempts.last(std::min(unhealed, attempts.size())), [now](const auto& attempt) {
+    const Fault& fault = attempt.fault;
+    if (fault.duration > Duration::zero()) return attempt.at + fault.duration + std::chrono::minutes(1) > now;
+    return fault.kind != FaultKind::kKill && fault.kind != FaultKind::kPowerCut;  // these end by themselves
+  });
+}
+
 // Past the hub, so that the run is the same with and without them.
 void read_logs(const kubelet_sim::KubeletSim* kubelets, std::vector<RecordedLog>& logs) {
   if (!kubelets) return;
@@ -123,6 +138,7 @@ awaitable<void> VirtualRun::wait_for_rest(Instant deadline) {
     cluster_.skip_heartbeats_until(rest_at);
     co_await sleep_until(env_, rest_at);
   }
+  if (report_.healed == WallTime{} && has_open_fault(scenario_, faults_.attempts(), env_.clock.now())) co_return;
   RestScope scope;
   scope.has_controllers = cluster_.is_alive("controller-manager");
   scope.has_kubelets = cluster_.is_alive("kubelet-sim");

@@ -190,6 +190,7 @@ class Failures(Case):
         self.told("sched record s.yaml --out golden.json")
         self.assert_changes_nothing("sched record fails.yaml --out golden.json", 4, "golden.json is unchanged")
         self.assert_changes_nothing("sched record broken.yaml --out golden.json", 1)
+        self.assert_changes_nothing("run web.yaml --report json=golden.json", 1, "it is a recording")
 
     def test_a_reason_is_printed_when_its_entry_is_removed(self):
         self.write("accepted.yaml", "format: 1\naccepted:\n"

@@ -108,6 +108,12 @@ class Unhealthy(unittest.TestCase):
                 kubectl("create namespace shop"), SETTLE, kubectl("delete namespace shop --wait=false")],
         })
 
+    def test_a_fault_that_is_never_healed(self):
+        self.all_pass({
+            "frozen controllers": [{"fault": {"component": "controller-manager", "kind": "freeze"}}, deployment()],
+            "frozen kubelets": [{"fault": {"component": "kubelet-sim", "kind": "freeze", "for": "1h"}}],
+        })
+
     def test_a_user_who_does_what_no_component_would(self):
         self.all_pass({
             "binding": [pod({"resources": {"requests": {"cpu": "100"}}}, schedulerName="by-hand"),
