@@ -1,5 +1,5 @@
 // The release of Kubernetes that a cluster's data belongs to. It is a file in the data directory, which outlives the
-// cluster with `up --data`. Data of the default release has no such file.
+// cluster with `up --data-dir`. Data of the default release has no such file.
 #pragma once
 #include <string>
 

@@ -1,8 +1,8 @@
-// What features add to a run. They fill this table before the first run.
+// What features add to a run.
+// They fill this table before the first run; a member is null without its feature.
 #pragma once
 #include <span>
 
-#include "libs/base/missing_feature.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::simulator {
@@ -10,11 +10,8 @@ namespace kubeloop::simulator {
 struct RunFeatures {
   // Takes the place of run_in_virtual_time() if the scenario's scheduler is a program. Fails if that cannot be started.
   Result<RunReport> (*run_with_scheduler_program)(const Scenario& scenario, const VirtualRunOptions& options,
-                                                  AtEnd at_end) = [](const Scenario&, const VirtualRunOptions&,
-                                                                     AtEnd) -> Result<RunReport> {
-    return missing_feature("a scheduler program", "scheduling");
-  };
-  // For a report with Detail::kObjects, which has its story already. Null: there is no page.
+                                                  AtEnd at_end) = nullptr;
+  // For a report with Detail::kObjects, which has its story already.
   StageRecording (*record_stage)(const RunReport& report, std::span<const FlowEvent> events,
                                  const ObjectRecord& objects, const StoryFrame& frame) = nullptr;
 };

@@ -11,6 +11,7 @@
 #include "clusters/spec/program_launch.hpp"
 #include "clusters/spec/start_state.hpp"
 #include "libs/base/invariant.hpp"
+#include "libs/base/missing_feature.hpp"
 #include "libs/base/noted_texts.hpp"
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/heartbeat_plan.hpp"
@@ -288,7 +289,8 @@ RunReport PausableRun::finish() {
 RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
   const ComponentSetup setup = scheduler_setup(scenario.components);
   if (setup.program.line.empty()) return PausableRun(scenario, options, std::move(at_end)).finish();
-  auto report = run_features().run_with_scheduler_program(scenario, options, std::move(at_end));
+  const auto run = run_features().run_with_scheduler_program;
+  auto report = run ? run(scenario, options, std::move(at_end)) : missing_feature("a scheduler program", "scheduling");
   return report ? std::move(*report) : with_error(empty_report(scenario, options), report.error());
 }
 

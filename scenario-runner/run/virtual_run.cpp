@@ -59,7 +59,9 @@ bool has_open_fault(const Scenario& scenario, std::span<const FaultDriver::Attem
   return std::ranges::any_of(attempts.last(std::min(unhealed, attempts.size())), [now](const auto& attempt) {
     const Fault& fault = attempt.fault;
     if (fault.duration > Duration::zero()) return attempt.at + fault.duration + std::chrono::minutes(1) > now;
-    return fault.kind != FaultKind::kKill && fault.kind != FaultKind::kPowerCut;  // these end by themselves
+    using enum FaultKind;
+    constexpr std::array kEndByThemselves = {kKill, kPowerCut, kWatchCut, kWatchExpire};
+    return std::ranges::count(kEndByThemselves, fault.kind) == 0;
   });
 }
 

@@ -30,6 +30,7 @@ std::vector<Target> pods_to_evict(Invocation& run, const std::string& node) {
   }
   if (!plan.warnings.empty()) run.shell.fail(fmt::format("Warning: {}", fmt::join(plan.warnings, "; ")));
   std::vector<Target> pods;
+  pods.reserve(plan.evicted.size());
   for (const Json& pod : plan.evicted)
     pods.push_back({all.kind, text_at(pod, "metadata.namespace"), text_at(pod, "metadata.name"), pod});
   return pods;
