@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <set>
 
 #include "controller-manager/framework/controller.hpp"
@@ -23,6 +24,14 @@ client::ClientIdentity identity(std::string actor) {
   return result;
 }
 
+// Source: cmd/kube-controller-manager/app/core.go. The garbage collector reads each object before it deletes it.
+void set_paces(client::PacedTransport& paced, client::Pace usual) {
+  constexpr int kMostBurst = INT32_MAX / 100;
+  paced.set_pace(std::string(kActor), {.is_unlimited = true});  // it only installs the controllers' accounts
+  paced.set_pace(fmt::format("{}/garbage-collector", kActor), {usual.qps * 2, usual.burst});
+  paced.set_pace(fmt::format("{}/namespace", kActor), {usual.qps * 20, std::min(usual.burst, kMostBurst) * 100});
+}
+
 }  // namespace
 
 struct ControllerManager::State {
@@ -30,9 +39,11 @@ struct ControllerManager::State {
       : env(std::move(e)),
         options(std::move(o)),
         fence(transport, [this] { return !elector || elector->is_leading(); }),
-        client(fence, identity(std::string(kActor))),
+        paced(env, fence, options.pace),
+        client(paced, identity(std::string(kActor))),
         tasks(env, TaskGroup::OnException::kEnd),
         informers(env, client) {
+    set_paces(paced, options.pace);
     const api::FeatureGates gates(env.release);
     for (const auto& registration : registrations()) {
       if (!registration.gate.empty() && !gates.is_on(registration.gate)) continue;
@@ -43,7 +54,7 @@ struct ControllerManager::State {
         who.impersonate_user = fmt::format("system:serviceaccount:kube-system:{}", registration.account);
         if (options.creates_service_accounts) accounts.emplace(registration.account);
       }
-      ControllerContext context{*envs.back(), tasks, client::ApiClient(fence, std::move(who)), informers, options};
+      ControllerContext context{*envs.back(), tasks, client::ApiClient(paced, std::move(who)), informers, options};
       controllers.emplace_back(registration.name, registration.make(context));
     }
     if (!options.election) return;
@@ -79,6 +90,7 @@ struct ControllerManager::State {
   Env env;
   Options options;
   client::LeaderFence fence;
+  client::PacedTransport paced;
   client::ApiClient client;
   TaskGroup tasks;
   Informers informers;

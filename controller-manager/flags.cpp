@@ -135,15 +135,21 @@ const std::vector<OptionFlag> kOptionFlags = {
     idle_flag("attach-detach-reconcile-sync-period", "nothing is polled"),
     idle_flag("min-resync-period", "nothing is polled"),
     idle_flag("namespace-sync-period", "nothing is polled"),
-    idle_flag("kube-api-burst", "requests are not throttled"),
-    idle_flag("kube-api-qps", "requests are not throttled"),
     idle_flag("service-account-private-key-file", "the API server signs all tokens"),
 };
 
 }  // namespace
 
 const std::vector<OptionFlag>& option_flags() {
-  return kOptionFlags;
+  static const auto kAll = [] {
+    auto all = kOptionFlags;
+    for (const client::PaceFlag& flag : client::pace_flags()) {
+      const auto set = [&flag](Options& options, const std::string& text) { return flag.set(options.pace, text); };
+      all.push_back({flag.name, flag.help, set});
+    }
+    return all;
+  }();
+  return kAll;
 }
 
 }  // namespace kubeloop::controller_manager

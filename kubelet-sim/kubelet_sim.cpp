@@ -65,7 +65,8 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
       : env(std::move(e)),
         timings(o.is_start_instant ? with_instant_start(o.timings) : o.timings),
         cluster(o.kubeadm ? std::make_unique<KubeadmCluster>(env.release, transport, *o.kubeadm) : nullptr),
-        client(cluster && o.kubeadm->host ? cluster->transport : transport, {.actor = "kubelet-sim"}),
+        paced(env, cluster && o.kubeadm->host ? cluster->transport : transport, o.pace),
+        client(paced, {.actor = "kubelet-sim"}),
         objects(env, client),
         runtime(env.clock, kAllPrograms, env.rng.fork("runtime"), timings, std::move(o.image_rules), runtime_links()),
         persistence(env, runtime, o.persistence ? std::move(*o.persistence) : PersistenceOptions()),
@@ -76,6 +77,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         network(traffic.cluster(), runtime, env.rng.fork("network")),
         ingress_port(o.ingress_port),
         silent(std::move(o.silent)) {
+    paced.set_pace(client.identity().actor, {.is_unlimited = true});  // it acts for all nodes
     served_at = o.served_at;
     skipped_heartbeats = o.skipped_heartbeats;
     skips_normal_events = o.skips_normal_events || o.is_start_instant;
@@ -335,6 +337,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
   std::shared_ptr<client::SkippedHeartbeats> skipped_heartbeats;
   bool skips_normal_events = false;
   std::unique_ptr<KubeadmCluster> cluster;  // null: a plain one
+  client::PacedTransport paced;
   client::ApiClient client;
   WriteSlots write_slots = std::make_shared<WriteSlot::Pool>();
   ObjectWatch objects;

@@ -17,6 +17,7 @@
 #include "kubelet-sim/runtime/timings.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/result.hpp"
+#include "libs/client/pace.hpp"
 #include "libs/client/skipped_heartbeats.hpp"
 #include "libs/http/transport.hpp"
 
@@ -42,6 +43,7 @@ struct Options {
   std::shared_ptr<PersistenceOptions> persistence;  // may be null; the kubelets move its content away
   ImageRules image_rules;
   Timings timings;
+  client::Pace pace;                 // of each kubelet
   bool is_start_instant = false;     // see with_instant_start(); implies `skips_normal_events`
   bool skips_normal_events = false;  // and the notes of the pods' steps in the flow log
   std::optional<Duration> kube_proxy_delay;                       // absent: traffic::kDefaultKubeProxyDelay

@@ -119,6 +119,7 @@ int main(int argc, char** argv) {
   int count = 3;
   std::vector<std::string> names;
   kubelet_sim::Timings timings;
+  client::Pace pace;
 
   CommandLine line("kubeloop kubelet-sim: the kubelets of simulated nodes");
   client::add_component_flags(line, options);
@@ -141,6 +142,7 @@ int main(int argc, char** argv) {
            "how often a node computes its status (default 10s)");
   line.add("--node-lease-renew-interval", timings.lease_renew,
            "time between two renewals of a node's lease (default 10s)");
+  client::add_pace_flags(line, pace);
   bool hides_key = true;
   line.add("--hide-key", hides_key, "false: put the key of its port into the Nodes, for all who read them (true)");
   int ingress_port = 0;
@@ -165,6 +167,7 @@ int main(int argc, char** argv) {
     if (config) chosen = *config;
     http::Transport& transport = kubeadm.add_control_plane(chosen, env, hub, options.kubeconfig);
     chosen.timings = timings;
+    chosen.pace = pace;
     chosen.max_pod_writes = kMaxPodWrites;
     chosen.persistence = saved;
     chosen.ingress_port = ingress_port;

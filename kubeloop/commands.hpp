@@ -38,6 +38,7 @@ struct UpCommand {
   bool serves = false;           // node ports and Ingresses answer on 127.0.0.1
   int ingress_port = 0;          // 0: a free one
   std::string scheduler_config;  // a file
+  std::string pace;              // "real", "unlimited", or "": that of the cluster file
   std::vector<std::string> apiserver_flags;
   int owner_pid = 0;  // the cluster is deleted when this process ends; 0: none
   std::string output = "text";

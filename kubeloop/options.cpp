@@ -105,6 +105,8 @@ void define_up(CommandLine& line, UpCommand& up) {
   command.add("--without", up.without, "do not start this component, so that you can run your own")
       .one_of({"scheduler", "controller-manager", "kubelet-sim"})
       .repeatable();
+  command.add("--pace", up.pace, "unlimited: the components have no rate limits, for load tests (default: real)")
+      .one_of({"real", "unlimited"});
   command
       .add("--scheduler-config", up.scheduler_config,
            "a KubeSchedulerConfiguration; a running scheduler restarts with it")

@@ -40,6 +40,7 @@ client::ParsedProgram parse_program(int argc, char** argv, const std::string& id
   Configuration config;
   config.election = default_election();
   std::string path, pools_text;
+  client::Pace pace;
 
   CommandLine line("kubeloop's scheduler: assigns pods to nodes");
   line.add("--config", path, "a KubeSchedulerConfiguration (v1); the flags of leader election take precedence");
@@ -47,6 +48,7 @@ client::ParsedProgram parse_program(int argc, char** argv, const std::string& id
   client::add_component_flags(line, options);
   client::add_election_flags(line, config.election, config.is_elected, options);
   client::add_drop_in_flags(line, options);
+  client::add_pace_flags(line, pace);
   line.add("--pod-max-in-unschedulable-pods-duration", config.queue.max_unschedulable,
            "after this time, a pod is tried again although nothing has changed (5m0s)");
   if (auto code = api::parse_as(api::kRealScheduler, line, argc, argv)) return std::unexpected(*code);
@@ -62,6 +64,7 @@ client::ParsedProgram parse_program(int argc, char** argv, const std::string& id
     api::parse_as(api::kRealScheduler, line, argc, argv);  // sets the flags again
     if (node_mode() && !config.kubeconfig.empty()) options.kubeconfig = config.kubeconfig;
   }
+  config.pace = pace_of(pace, path.empty() ? std::nullopt : std::optional(config.pace));
   client::choose_secure_port(line, options, kSchedulerSecurePort);
   if (auto problem = client::check_election(config.election, config.is_elected); !problem.empty())
     return std::unexpected(line.refuse(problem));

@@ -17,6 +17,9 @@
 namespace kubeloop::scheduler {
 namespace {
 
+// About what kube-scheduler needs to filter and score. Events that come meanwhile gather, and wake a pod only once.
+constexpr Duration kAttemptTime = std::chrono::milliseconds(1);
+
 client::ClientIdentity identity() {
   client::ClientIdentity who;
   who.actor = "scheduler";
@@ -58,7 +61,8 @@ Scheduler::Scheduler(Env env, http::Transport& hub, SchedulerOptions options)
     : env_(std::move(env)),
       options_(std::move(options)),
       fence_(hub, [this] { return is_leading(); }),
-      client_(fence_, identity()),
+      paced_(env_, fence_, options_.pace),
+      client_(paced_, identity()),
       pods_(env_, client_, api::kPods, live_pods(!options_.node_pools.empty())),
       nodes_(env_, client_, api::kNodes, client::ListOptions()),
       queue_(options_.profiles, options_.queue, env_.clock.now(), &cache_.objects()),
@@ -170,7 +174,7 @@ awaitable<void> Scheduler::schedule_pods() {
       co_await attempt(std::move(queued));
       const Duration pause = options_.steering.pause_after_plans;
       if (pause > Duration::zero() && cache_.plan_count() > plans_before) co_await sleep_for(env_, pause);
-      co_await yield(env_);
+      co_await keep_pace();
       continue;
     }
     auto next = queue_.next_wakeup();
@@ -180,6 +184,14 @@ awaitable<void> Scheduler::schedule_pods() {
       co_await wake_.wait();
     }
   }
+}
+
+// kube-scheduler binds in the background, but takes the next pod only when it has written the status of a failed one.
+awaitable<void> Scheduler::keep_pace() {
+  if (options_.pace.is_unlimited) co_return co_await yield(env_);
+  const bool has_reported = has_reported_;
+  co_await sleep_for(env_, kAttemptTime);
+  if (has_reported) co_await paced_.wait_for_turns(client_.identity().actor);
 }
 
 // Whether the pod must not be scheduled: it is already on a node, or is being deleted.
@@ -198,6 +210,7 @@ bool Scheduler::should_skip(const QueuedPod& queued) {
 awaitable<void> Scheduler::attempt(QueuedPtr queued) {
   const PodInfoPtr pod = queued->pod;
   ExtenderRound round(options_.extenders, *pod);
+  has_reported_ = false;
   queued->attempt_began = env_.clock.now();
   if (!queued->first_attempt_began) queued->first_attempt_began = queued->attempt_began;
   while (!should_skip(*queued)) {
@@ -249,6 +262,7 @@ void Scheduler::carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound
   queued->pending_plugins = std::move(verdict.diagnosis.pending_plugins);
   if (verdict.preemption.chosen() != nullptr) {
     metrics_.count_preemption(verdict.preemption.chosen()->victims.size());
+    has_reported_ = true;
     begin_preemption(std::move(queued), verdict, cause);
     return;
   }
@@ -447,6 +461,7 @@ void Scheduler::fail_attempt(const QueuedPtr& queued, FailureStatus failure, cli
   // Do not change the status of a pod that is gone or that another client has bound.
   if (!present) return;
   if (auto patch = failure_patch(*present, failure, env_.clock.wall())) {
+    has_reported_ = true;
     spawn_write("status", write_status(present, std::move(*patch), cause));
   }
 }

@@ -12,6 +12,7 @@
 #include "libs/base/task_group.hpp"
 #include "libs/client/informer.hpp"
 #include "libs/client/leader_election.hpp"
+#include "libs/client/pace.hpp"
 #include "scheduler/autoscaling/scaling_pool.hpp"
 #include "scheduler/cache.hpp"
 #include "scheduler/event_writer.hpp"
@@ -37,6 +38,7 @@ struct SchedulerOptions {
   ConnectExtender connect_extender = scheduler::connect_extender;
   // Without a value there is no leader election: it schedules immediately.
   std::optional<client::LeaderElectionOptions> election;
+  client::Pace pace;
   // Limits of concurrent requests: bindings and pod statuses (writes), and entries for the hub's flow log (notes). When
   // either limit is reached, no further pod is scheduled until a request has finished.
   std::size_t max_writes = 500;
@@ -88,6 +90,7 @@ class Scheduler {
   awaitable<void> count_down(std::size_t* count, awaitable<void> task);
   awaitable<void> schedule_pods();
   awaitable<void> attempt(QueuedPtr queued);
+  awaitable<void> keep_pace();
   void carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound& round);
   bool should_skip(const QueuedPod& queued);
   void assume_and_bind(QueuedPtr queued, Verdict verdict, client::Cause cause);
@@ -114,6 +117,7 @@ class Scheduler {
   Env env_;
   SchedulerOptions options_;
   client::LeaderFence fence_;
+  client::PacedTransport paced_;
   client::ApiClient client_;
   client::Informer<api::Pod> pods_;
   client::Informer<api::Node> nodes_;
@@ -129,6 +133,7 @@ class Scheduler {
   SchedulerMetrics metrics_;
   std::size_t writes_ = 0, notes_ = 0;                                     // requests in progress
   std::size_t idle_bindings_ = 0;  // those of writes_ that wait for a PreBind plugin
+  bool has_reported_ = false;      // an attempt has failed, and its pod's status is being written
   std::optional<client::LeaderElector> elector_;
   std::unique_ptr<Autoscaler> autoscaler_;
   TaskGroup tasks_;

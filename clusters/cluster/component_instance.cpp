@@ -23,7 +23,11 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
   Env component_env(base.executor, base.clock, base.rng, base.log, faults, base.release);
   http::Transport& hub = *links.transport;
   if (name == "scheduler") {
-    auto chosen = scheduler::options_of(scheduler_setup(options.components).config, base.release);
+    const std::string config = scheduler_setup(options.components).config;
+    auto chosen = scheduler::options_of(config, base.release);
+    client::Pace pace;
+    apply_flags(options.flags_of(name), pace);
+    chosen.pace = scheduler::pace_of(pace, config.empty() ? std::nullopt : std::optional(chosen.pace));
     chosen.steering = options.steering;
     chosen.queue.orders_by_creation = options.orders_by_creation;
     chosen.queue.is_one_by_one = options.is_one_by_one;
@@ -50,6 +54,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
   }
   auto chosen = options.machines ? *options.machines : kubelet_sim::Options::with_nodes(options.nodes);
   apply_flags(options.flags_of(name), chosen.timings);
+  apply_flags(options.flags_of(name), chosen.pace);
   for (auto& node : kubelet_sim::Options::with_names(added).nodes) {
     node.address.clear();  // gets the next free address, as when it was added
     chosen.nodes.push_back(std::move(node));

@@ -97,6 +97,12 @@ Setters<controller_manager::Options> manager_setters() {
   return setters;
 }
 
+Setters<client::Pace> pace_setters() {
+  Setters<client::Pace> setters;
+  for (const auto& flag : client::pace_flags()) setters[flag.name] = flag.set;
+  return setters;
+}
+
 const Setters<kubelet_sim::Timings>& kubelet_setters() {
   using Options = kubelet_sim::Timings;
   static const Setters<Options> kSetters = {{"node-lease-renew-interval", duration(&Options::lease_renew)},
@@ -173,6 +179,7 @@ std::set<std::string> known_flags(const std::string& component) {
   if (component == "controller-manager") add_names(manager_setters(), names);
   if (component == "kubelet-sim") add_names(kubelet_setters(), names);
   if (component == "scheduler" || component == "controller-manager") add_names(election_setters(), names);
+  if (component == "scheduler" || component == "kubelet-sim") add_names(pace_setters(), names);
   return names;
 }
 
@@ -182,6 +189,8 @@ std::string flag_problem(const std::string& component, const Flag& flag) {
   controller_manager::Options manager;
   kubelet_sim::Timings timings;
   if (component == "apiserver") return set_all(hub_setters(), flags, hub);
+  client::Pace pace;
+  if (std::string problem = set_all(pace_setters(), flags, pace); !problem.empty()) return problem;
   if (component == "kubelet-sim") return set_all(kubelet_setters(), flags, timings);
   std::string problem = component == "controller-manager" ? set_all(manager_setters(), flags, manager) : "";
   Election election = client::LeaderElectionOptions();
@@ -211,6 +220,17 @@ void apply_scheduler_flags(const std::vector<Flag>& flags, std::optional<client:
 
 void apply_flags(const std::vector<Flag>& flags, kubelet_sim::Timings& timings) {
   set_all(kubelet_setters(), flags, timings);
+}
+
+void apply_flags(const std::vector<Flag>& flags, client::Pace& pace) {
+  set_all(pace_setters(), flags, pace);
+}
+
+void lift_limits(std::map<std::string, ComponentSetup>& components) {
+  for (const char* name : {"scheduler", "controller-manager", "kubelet-sim"}) {
+    std::erase_if(components[name].flags, [](const Flag& flag) { return flag.first == "pace"; });
+    components[name].flags.emplace_back("pace", "unlimited");
+  }
 }
 
 }  // namespace kubeloop::simulator

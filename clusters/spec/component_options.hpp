@@ -51,5 +51,9 @@ void apply_flags(const std::vector<Flag>& flags, apiserver::HubOptions& options)
 void apply_flags(const std::vector<Flag>& flags, controller_manager::Options& options);
 void apply_scheduler_flags(const std::vector<Flag>& flags, std::optional<client::LeaderElectionOptions>& election);
 void apply_flags(const std::vector<Flag>& flags, kubelet_sim::Timings& timings);
+void apply_flags(const std::vector<Flag>& flags, client::Pace& pace);
+
+// `pace: unlimited`: gives the scheduler, the controller manager and kubelet-sim that flag.
+void lift_limits(std::map<std::string, ComponentSetup>& components);
 
 }  // namespace kubeloop::simulator

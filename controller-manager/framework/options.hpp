@@ -9,6 +9,7 @@
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election.hpp"
+#include "libs/client/pace.hpp"
 #include "libs/client/skipped_heartbeats.hpp"
 
 namespace kubeloop::controller_manager {
@@ -19,6 +20,8 @@ struct Options {
 
   std::shared_ptr<const client::SkippedHeartbeats> skipped_heartbeats;  // may be null
   bool skips_normal_events = false;  // for runs in which nothing reads them
+
+  client::Pace pace{.qps = 20, .burst = 30};  // of each controller
 
   // As in --controllers: "*" enables all, "name" enables one, "-name" disables one.
   std::vector<std::string> controllers = {"*"};

@@ -49,6 +49,13 @@ void print_next_commands(const UpCommand& command, const ClusterDirectory& direc
   fmt::print("curl {}{}/api/v1/namespaces/default/pods\n", identity, server_url(record));
 }
 
+bool has_unlimited_pace(const UpOptions& options) {
+  const auto is_unlimited = [](const auto& named) {
+    return std::ranges::count(named.second.flags, Flag("pace", "unlimited")) > 0;
+  };
+  return std::ranges::any_of(options.components, is_unlimited);
+}
+
 Result<UpOptions> describe_cluster(const UpCommand& command) {
   UpOptions options;
   options.nodes = command.nodes;
@@ -64,6 +71,11 @@ Result<UpOptions> describe_cluster(const UpCommand& command) {
   if (command.release) options.release = command.release;
   options.is_kubeadm |= command.is_kubeadm;
   options.apiserver_flags = command.apiserver_flags;
+  if (command.pace == "unlimited" && options.is_kubeadm)
+    return failure(400, "BadRequest", "--pace cannot be used with --kubeadm; edit the static pod manifests instead");
+  if (command.pace == "unlimited") lift_limits(options.components);
+  if (command.pace == "real" && has_unlimited_pace(options))
+    return failure(400, "BadRequest", "--pace real contradicts " + command.cluster_file);
   for (const auto& name : command.without) options.components[name].is_off = true;
   if (!command.scheduler_config.empty()) {
     auto config = load_scheduler_config(command.scheduler_config);
@@ -89,6 +101,8 @@ Result<void> check_same_cluster(const UpCommand& command, const ClusterDirectory
   }
   if (!command.cluster_file.empty() && options.machines.empty() && has_instant_starts(directory))
     return refuse_change(record->name, "was created with podStart: instant");
+  if (command.pace == "real" && std::ranges::count(record->flags["scheduler"], "--pace=unlimited") > 0)
+    return refuse_change(record->name, "was created with --pace=unlimited");
   for (const auto& [name, setup] : options.components) {
     if (setup.is_off && !record->off.contains(name)) return refuse_change(record->name, "was created with a " + name);
     for (const auto& [flag, value] : setup.flags) {

@@ -231,7 +231,8 @@ void parse_cluster(Source& source, const json& value, const std::string& pointer
   const int usual_nodes = scenario.is_kubeadm ? 2 : 3;
   scenario.nodes = static_cast<int>(
       cluster.integer("nodes", 0, kMaxNodes).value_or(pools || cluster.has("state") ? 0 : usual_nodes));
-  for (const char* key : {"coldStart", "store", "etcdMembers", "apiservers", "state", "components", "realTimings"}) {
+  for (const char* key :
+       {"coldStart", "store", "etcdMembers", "apiservers", "state", "components", "realTimings", "pace"}) {
     if (!scenario.is_kubeadm || !cluster.has(key)) continue;
     source.fail("KL103", cluster.pointer(key),
                 fmt::format("\"{}\" cannot be used with \"kubeadm\"; edit the static pod manifests instead", key));
@@ -240,6 +241,7 @@ void parse_cluster(Source& source, const json& value, const std::string& pointer
   if (const json* components = cluster.get("components")) {
     parse_components(source, *components, cluster.pointer("components"), scenario);
   }
+  if (cluster.one_of("pace", {"real", "unlimited"}) == "unlimited") lift_limits(scenario.components);
   if (pools) add_autoscaler(source, cluster.pointer("nodePools"), scenario);
   if (const json* behaviours = cluster.get("behaviours")) {
     parse_behaviours(source, *behaviours, cluster.pointer("behaviours"), scenario);

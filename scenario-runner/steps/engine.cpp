@@ -86,6 +86,8 @@ constexpr Duration kRetryInterval = std::chrono::milliseconds(500);
 constexpr Duration kRetryTime = std::chrono::minutes(1);
 // After a heal step the cluster counts as recovered when nothing but background writes has happened for this long.
 constexpr Duration kHealedQuiet = std::chrono::seconds(10);
+// Until the components have seen a write and have answered it: they batch some of their work for 100 ms.
+constexpr Duration kTimeToBeSeen = std::chrono::milliseconds(200);
 constexpr Duration kTimeoutDiagnosisTime = std::chrono::seconds(5);
 
 // "shop.yaml", or "a.yaml and 2 more" for several files.
@@ -412,9 +414,25 @@ awaitable<Outcome> run_with_retries(Runner& runner, const StepContext& context, 
   }
 }
 
-// Waits until `step.at`, counted from the start of the first step; returns at once when that has passed.
-awaitable<void> wait_for_begin(const Env& env, const Step& step, Instant first) {
-  if (step.at && first + *step.at > env.clock.now()) co_await sleep_until(env, first + *step.at);
+template <class... Actions>
+bool is_one_of(const Step& step) {
+  return (std::holds_alternative<Actions>(step.action) || ...);
+}
+
+// Whether the step may change the cluster.
+bool is_act(const Step& step) {
+  return !is_one_of<WaitStep, AssertStep, InvariantStep, EventuallyStep, SustainedStep, SleepStep, BarrierStep,
+                    ExplainStep, DiagnoseStep, HealStep, CodeStep>(step);
+}
+
+// `at` counts from the start of the first step. Without it, a step begins when the last act has been `seen`.
+Instant begin_of(const Step& step, Instant first, Instant seen) {
+  if (step.at) return first + *step.at;
+  return is_one_of<SleepStep>(step) ? first : seen;
+}
+
+awaitable<void> wait_until(const Env& env, Instant at) {
+  if (at > env.clock.now()) co_await sleep_until(env, at);
 }
 
 awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenario& scenario,
@@ -423,9 +441,10 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
   auto prepared = co_await runner.checks().prepare(scenario);
   if (prepared.verdict != Verdict::kPassed) throw std::runtime_error(prepared.message);
   Instant first = env.clock.now();
+  Instant seen = first;
   for (const auto& step : scenario.steps) {
     if (context.before_step) context.before_step(outcome.steps.size(), first);
-    co_await wait_for_begin(env, step, first);
+    co_await wait_until(env, begin_of(step, first, seen));
     const bool is_left_out = is_skipped(context, step);
     if (on_step && !is_left_out) on_step(step);
     StepOutcome result;
@@ -445,6 +464,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
     if (runner.checks().record_violation(outcome)) co_return;
     Outcome done = std::move(*ran);
     result.ended = env.clock.wall();
+    if (is_act(step)) seen = env.clock.now() + kTimeToBeSeen;
     std::string problem = runner.background().problem();
     if (done.verdict == Verdict::kPassed && !problem.empty()) done = Outcome(Verdict::kError, problem);
     result.verdict = done.verdict;
@@ -464,6 +484,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
       co_return;
     }
   }
+  co_await wait_until(env, seen);
   co_await runner.checks().finish(scenario, outcome);
 }
 

@@ -106,7 +106,10 @@ Result<Configuration> configuration_in(const json& document) {
   Configuration read;
   read.queue.initial_backoff = std::chrono::seconds(document.at("podInitialBackoffSeconds").get<int>());
   read.queue.max_backoff = std::chrono::seconds(document.at("podMaxBackoffSeconds").get<int>());
-  read.kubeconfig = document.value("clientConnection", json::object()).value("kubeconfig", "");
+  const json connection = document.value("clientConnection", json::object());
+  read.kubeconfig = connection.value("kubeconfig", "");
+  if (const double qps = connection.value("qps", 0.0); qps != 0) read.pace.qps = qps;
+  if (const int burst = connection.value("burst", 0); burst != 0) read.pace.burst = burst;
   const json election = document.value("leaderElection", json::object());
   read.is_elected = election.value("leaderElect", true);
   read.election = election_in(election);
@@ -179,6 +182,12 @@ Result<void> check_configuration(std::string_view text, KubernetesRelease releas
   return {};
 }
 
+client::Pace pace_of(client::Pace by_flags, std::optional<client::Pace> by_file) {
+  client::Pace pace = by_file.value_or(by_flags);
+  pace.is_unlimited = by_flags.is_unlimited;
+  return pace;
+}
+
 SchedulerOptions options_of(const Configuration& configuration, KubernetesRelease release) {
   SchedulerOptions options;
   options.profiles.clear();
@@ -188,6 +197,7 @@ SchedulerOptions options_of(const Configuration& configuration, KubernetesReleas
   }
   options.extenders = configuration.extenders;
   options.queue = configuration.queue;
+  options.pace = configuration.pace;
   if (configuration.is_elected) options.election = configuration.election;
   return options;
 }

@@ -4,6 +4,7 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include "libs/client/leader_election.hpp"
+#include "libs/client/pace.hpp"
 #include "scheduler/extenders/extender_spec.hpp"
 #include "scheduler/framework/profile_spec.hpp"
 #include "scheduler/scheduling_queue.hpp"
@@ -19,6 +20,7 @@ struct Configuration {
   std::vector<ExtenderSpec> extenders;                  // the ignorable ones last
   QueueOptions queue;
   std::string kubeconfig;  // of clientConnection; only node mode uses it
+  client::Pace pace;       // of clientConnection
   bool is_elected = true;
   client::LeaderElectionOptions election;  // without an identity
 };
@@ -31,6 +33,9 @@ Result<Configuration> parse_configuration(std::string_view text, std::string_vie
 // 400, like parse_configuration(), if kube-scheduler of this release would refuse the text. "" means the defaults.
 Result<void> check_configuration(std::string_view text, KubernetesRelease release,
                                  std::string_view name = "configuration");
+
+// As in kube-scheduler, --kube-api-qps and --kube-api-burst count only without a configuration file.
+client::Pace pace_of(client::Pace by_flags, std::optional<client::Pace> by_file);
 
 struct SchedulerOptions;
 // The options of a scheduler with a valid configuration.

@@ -86,7 +86,7 @@ refused regarding region replicas reschedule resource restless rolledOut rule ru
 seed selector service serviceAccount set sharedCounters shows shuffle sleep spec spread start startError startup
 stderr stdin stdout steps stop storageClasses store subresource sustained tail taints template templates timeout times
 to topologyKey toRevision unchanged underFaults undo user value verb wait watch webhook with within without wouldFit
-writes zones jobs requeueDelay answer kubeProxyDelay question podStart
+writes zones jobs requeueDelay answer kubeProxyDelay question podStart pace
 configMaps default deployedBy hostPaths ingressClasses namespaces nodeNames persistentVolumeClaims persistentVolumes ports
 priorityClasses provisioner runtimeClasses runtimeHandlers serviceAccounts services sysctls volumesForClaims
 """.split())
@@ -108,7 +108,7 @@ min-resync-period mirroring-concurrent-service-endpoint-syncs namespace-sync-per
 node-lease-renew-interval node-monitor-grace-period node-monitor-period node-startup-grace-period
 node-status-update-frequency pvclaimbinder-sync-period request-timeout resource-quota-sync-period
 secondary-node-eviction-rate service-account-private-key-file terminated-pod-gc-threshold unhealthy-zone-threshold
-use-service-account-credentials
+use-service-account-credentials pace
 """.split())
 
 

@@ -56,7 +56,6 @@ inline constexpr TuningFlags kTuning[] = {
     {kComponents, kText,
      "kube-api-content-type requestheader-allowed-names requestheader-client-ca-file requestheader-group-headers "
      "requestheader-extra-headers-prefix requestheader-uid-headers requestheader-username-headers"},
-    {kScheduler, kNumber, "kube-api-burst kube-api-qps"},
 
     {kManager, kSwitch, "configure-cloud-routes disable-attach-detach-reconcile-sync"},
     {kManager, kNumber,

@@ -33,6 +33,7 @@ spec:
     - {image: "nginx:*", pull: 2s, run: forever, stop: 1s, liveness: ok, readiness: ok, startup: ok}
     kubeProxyDelay: 2s
     podStart: full
+    pace: real
     realTimings:
       default-not-ready-toleration-seconds: 10s
       default-unreachable-toleration-seconds: 10s
