@@ -109,7 +109,8 @@ struct RunCommand {
   std::vector<std::string> files;     // files, directories, or the names of built-in scenarios
   std::string selector;               // selects scenarios by their labels
   std::vector<std::string> settings;  // "replicas=3": values for parameters of the matrix
-  std::string time;                   // "real", "virtual", or "": the first one that the scenario declares
+  std::string time;                   // "real", "virtual", or "": virtual unless something needs real time
+  bool measures_throughput = true;    // of scheduler_perf workloads
   std::optional<std::uint64_t> seed;
   std::optional<std::uint64_t> shuffle_seed;
   bool shuffles = false;    // the shuffle seed is the seed of the run

@@ -188,16 +188,16 @@ void define_run(CommandLine& line, RunCommand& run) {
       "kubeloop run ./chart -f prod.yaml --set replicas=2\n"
       "kubeloop run shop.yaml -- kubectl scale deployment shop --replicas=3\n"
       "kubeloop run preemption --ui\n"
-      "kubeloop run deployment-rollout --time virtual -v --report text --report html=rollout.html\n"
+      "kubeloop run deployment-rollout -v --report text --report html=rollout.html\n"
       "kubeloop run lessons --seeds 5 --shuffle");
   auto files = define_selection(
       command, run, "manifests (files, directories, charts, kustomizations, - for stdin), or scenarios: ");
   command.add("--list", run.lists_built_in, "list the built-in scenarios").excludes(files);
   const CommandFeatures& features = command_features();
   if (features.pages)
-    command.add("--ui", run.shows_page, "show the run in the web UI, in virtual time if the scenario allows it");
+    command.add("--ui", run.shows_page, "show the run in the web UI");
   command.add_counter("-v,--verbose", run.verbosity, "tell each step; -vv adds kubectl, etcd, CRI, CNI and kube-proxy");
-  command.add("--time", run.time, "real: separate processes; virtual: a simulated clock, fast and repeatable")
+  command.add("--time", run.time, "virtual: a simulated clock, the default where possible; real: separate processes")
       .one_of({"real", "virtual"});
   add_output_option(command, run.output);
   if (features.manifests) features.manifests->define_options(command, run.manifests);

@@ -12,7 +12,6 @@ spec:
     the load goes on.
   seed: 1
   times: [real, virtual]
-  horizon: 1h
   cluster:
     nodePools:
     - {name: big, count: 2, capacity: {cpu: 16, memory: 64Gi}, labels: {size: big}}

@@ -20,38 +20,51 @@ using namespace simulator;
 using RunReports = std::vector<RunReport>;
 using ReportTarget = ReportFormat::Target;
 
+struct RunResults {
+  const RunReports& runs;
+  const std::vector<SkippedScenario>& skipped;
+};
+
 std::string report_of_failed_run(const WantedReport& wanted, const CommandFailure& failure);
 
+std::string results_as_json(const RunResults& all) {
+  if (all.skipped.empty()) return to_json_text(all.runs);
+  auto document = nlohmann::ordered_json::parse(to_json_text(all.runs));
+  add_skipped_scenarios(document, all.skipped);
+  return document.dump(2) + "\n";
+}
+
 // To add a format, add a row.
-std::vector<ReportTable<RunReports>::Row> run_report_rows() {
-  std::vector<ReportTable<RunReports>::Row> rows = {
+std::vector<ReportTable<RunResults>::Row> run_report_rows() {
+  std::vector<ReportTable<RunResults>::Row> rows = {
       {{"text", Syntax::kText, "", ReportTarget::kStdout},  // it is printed after each run
-       [](const RunReports&, const std::string&) { return std::string(); }},
+       [](const RunResults&, const std::string&) { return std::string(); }},
       {{"diagnosis", Syntax::kText, "without the story", ReportTarget::kStdout},
-       [](const RunReports& reports, const std::string&) { return to_diagnosis_text(reports); }},
+       [](const RunResults& all, const std::string&) { return to_diagnosis_text(all.runs); }},
       {{"github", Syntax::kText, "annotations for GitHub Actions", ReportTarget::kWorkflowCommands},
-       [](const RunReports& reports, const std::string&) { return to_github_annotations(reports); }},
-      {{"json", Syntax::kJson}, [](const RunReports& reports, const std::string&) { return to_json_text(reports); }},
+       [](const RunResults& all, const std::string&) { return to_github_annotations(all.runs); }},
+      {{"json", Syntax::kJson}, [](const RunResults& all, const std::string&) { return results_as_json(all); }},
       {{"html", Syntax::kMarkup, "a self-contained web page"},
-       [](const RunReports& reports, const std::string&) {
-         return command_features().pages.value().html_of(reports);
+       [](const RunResults& all, const std::string&) {
+         return command_features().pages.value().html_of(all.runs);
        }},
       {{"mermaid", Syntax::kText, "a sequence diagram; Markdown when FILE ends in .md"},
-       [](const RunReports& reports, const std::string& path) {
-         return path.ends_with(".md") ? to_mermaid_page(reports) : to_mermaid(reports);
+       [](const RunResults& all, const std::string& path) {
+         return path.ends_with(".md") ? to_mermaid_page(all.runs) : to_mermaid(all.runs);
        }},
       {{"svg", Syntax::kMarkup, "the sequence diagram as an image"},
-       [](const RunReports& reports, const std::string&) {
-         return to_sequence_svg(reports, [](const std::string& text) { return without_confidential_values(text); });
+       [](const RunResults& all, const std::string&) {
+         return to_sequence_svg(all.runs, [](const std::string& text) { return without_confidential_values(text); });
        }},
-      {{"junit", Syntax::kMarkup}, [](const RunReports& reports, const std::string&) { return to_junit(reports); }},
-      {{"sarif", Syntax::kJson}, [](const RunReports& reports, const std::string&) { return to_sarif(reports); }}};
+      {{"junit", Syntax::kMarkup},
+       [](const RunResults& all, const std::string&) { return to_junit(all.runs, all.skipped); }},
+      {{"sarif", Syntax::kJson}, [](const RunResults& all, const std::string&) { return to_sarif(all.runs); }}};
   if (!command_features().pages) std::erase_if(rows, [](const auto& row) { return row.format.name == "html"; });
   return rows;
 }
 
-const ReportTable<RunReports>& run_report_table() {
-  static const ReportTable<RunReports> table(run_report_rows(), report_of_failed_run);
+const ReportTable<RunResults>& run_report_table() {
+  static const ReportTable<RunResults> table(run_report_rows(), report_of_failed_run);
   return table;
 }
 
@@ -73,10 +86,15 @@ std::string report_of_failed_run(const WantedReport& wanted, const CommandFailur
     add_file_findings(*diagnosis, failure.findings);
     step.timeout_diagnosis = diagnosis;  // the findings of a step that has failed for a reason of its own
   }
-  return run_report_table().of(reports)(wanted);
+  return run_report_table().of({reports, {}})(wanted);
 }
 
 }  // namespace
+
+void add_skipped_scenarios(nlohmann::ordered_json& result, const std::vector<SkippedScenario>& skipped) {
+  for (const auto& [name, reason] : skipped)
+    result["skippedScenarios"].push_back({{"scenario", name}, {"reason", reason}});
+}
 
 const ReportFormats& run_report_formats() {
   return run_report_table();
@@ -105,13 +123,13 @@ std::expected<ReportFiles, int> ReportFiles::open(const RunCommand& command) {
 Result<void> ReportFiles::write(std::vector<RunReport> reports, const std::string& why_unfinished) const {
   if (!why_unfinished.empty() && (reports.empty() || reports.back().verdict == Verdict::kPassed))
     reports.push_back({.scenario = "kubeloop run", .verdict = Verdict::kError, .message = why_unfinished});
-  return reports_.write(run_report_table().of(reports));
+  return reports_.write(run_report_table().of({reports, skipped_}));
 }
 
 Result<void> ReportFiles::write_with(const std::vector<RunReport>& reports, const OwnReport& own) const {
   return reports_.write([&](const WantedReport& wanted) {
     auto text = own(wanted.format.name);
-    return text ? std::move(*text) : run_report_table().of(reports)(wanted);
+    return text ? std::move(*text) : run_report_table().of({reports, skipped_})(wanted);
   });
 }
 

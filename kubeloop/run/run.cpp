@@ -46,10 +46,8 @@ RunReport run_virtual(const RunCommand& command, const Scenario& scenario, Detai
   return report;
 }
 
-// Tells the user which settings of the scenario real time or a running cluster ignores.
+// Tells the user which settings of the scenario a running cluster ignores.
 void report_ignored_settings(const RunCommand& command, const Scenario& scenario, Terminal& terminal) {
-  if (!scenario.faults.empty())
-    terminal.line("warning: " + scenario.name + ": spec.faults are not injected in real time; use --time virtual");
   if (command.on.empty()) return;
   if (const auto record = read_cluster(command.on);
       record && scenario.release && *scenario.release != release_of(*record)) {
@@ -135,7 +133,7 @@ std::string measurements(const RunReport& report) {
 }
 
 // "12 passed, 1 failed: NAME"
-std::string summary(const std::vector<RunReport>& reports) {
+std::string summary(const std::vector<RunReport>& reports, std::size_t skipped_scenarios) {
   std::size_t passed = 0, skipped = 0;
   std::string failed;
   for (const auto& report : reports) {
@@ -148,6 +146,7 @@ std::string summary(const std::vector<RunReport>& reports) {
   }
   std::string text = fmt::format("{} passed", passed);
   if (!failed.empty()) text += fmt::format(", {} failed: {}", reports.size() - passed, failed);
+  if (skipped_scenarios > 0) text += fmt::format(", {} skipped", skipped_scenarios);
   if (skipped > 0) text += fmt::format("; steps and checks skipped under faults: {}", skipped);
   return text;
 }
@@ -203,7 +202,7 @@ bool run_each(const RunCommand& command, const std::vector<SelectedRun>& runs, c
   return true;
 }
 
-int select_and_run(const RunCommand& command, const ReportFiles& wanted, std::vector<FileFinding>& findings) {
+int select_and_run(const RunCommand& command, ReportFiles& wanted, std::vector<FileFinding>& findings) {
   Terminal terminal;
   if (command.files.empty() && command.manifests.kubectl.empty()) {
     terminal.error(
@@ -228,31 +227,33 @@ int select_and_run(const RunCommand& command, const ReportFiles& wanted, std::ve
   const auto& manifests = features.manifests;
   if (const auto code = manifests ? manifests->run_if_repository(command, wanted, terminal) : std::nullopt)
     return *code;
-  auto runs = select_runs(command, terminal, &findings);
-  if (!runs) return runs.error();
-  if (manifests && command.manifests.declares) return manifests->declare(command, runs->front().scenario, terminal);
-  if (command.fails_on_warnings) make_warnings_fail(*runs);
-  if (command.on.empty() && std::ranges::any_of(*runs, &Scenario::is_start_instant, &SelectedRun::scenario))
+  auto selection = select_runs(command, terminal, &findings);
+  if (!selection) return selection.error();
+  std::vector<SelectedRun>& runs = selection->runs;
+  wanted.set_skipped(std::move(selection->skipped));
+  if (manifests && command.manifests.declares) return manifests->declare(command, runs.front().scenario, terminal);
+  if (command.fails_on_warnings) make_warnings_fail(runs);
+  if (command.on.empty() && std::ranges::any_of(runs, &Scenario::is_start_instant, &SelectedRun::scenario))
     terminal.line(kInstantStartNote);
   if (features.each_write && (!command.faulted_program.empty() || !command.fault_points.empty()))
-    return features.each_write->run(command, *runs, wanted, terminal);
+    return features.each_write->run(command, runs, wanted, terminal);
   if (const auto saved = write_postponed_files(); !saved) return terminal.fail(saved.error());
-  if (command.seeds > 0) return run_sweep(command, *runs, wanted, terminal);
+  if (command.seeds > 0) return run_sweep(command, runs, wanted, terminal);
   std::vector<RunReport> reports;
-  const bool is_complete = run_each(command, *runs, wanted, reports, terminal);
+  const bool is_complete = run_each(command, runs, wanted, reports, terminal);
   Verdict verdict = Verdict::kPassed;
   for (const auto& report : reports) verdict = worse(verdict, report.verdict);
-  if (runs->size() > 1) {
-    const std::size_t unrun = runs->size() - reports.size();
-    terminal.line(summary(reports) + (unrun > 0 ? fmt::format("; {} not run", unrun) : ""));
+  if (runs.size() > 1 || !wanted.skipped().empty()) {
+    const std::size_t unrun = runs.size() - reports.size();
+    terminal.line(summary(reports, wanted.skipped().size()) + (unrun > 0 ? fmt::format("; {} not run", unrun) : ""));
   }
   if (manifests && is_complete && verdict == Verdict::kAssertion)
-    manifests->point_to_declare(command, runs->front(), terminal);
+    manifests->point_to_declare(command, runs.front(), terminal);
   auto written = wanted.write(reports, is_complete ? "" : kInterruptedMessage);
   if (!written) terminal.error(written.error().message());
   auto failed = std::ranges::find_if(reports, [](const auto& r) { return r.verdict != Verdict::kPassed; });
   if (is_complete && !command.shrink_to.empty() && failed != reports.end()) {
-    const SelectedRun& run = (*runs)[static_cast<std::size_t>(failed - reports.begin())];
+    const SelectedRun& run = runs[static_cast<std::size_t>(failed - reports.begin())];
     auto shrunk = shrink_failure(command, run, virtual_options(command, run.scenario), *failed, terminal);
     if (!shrunk) terminal.error(shrunk.error().message());
   }
@@ -275,7 +276,7 @@ void announce_programs(const Scenario& scenario, Terminal& terminal) {
 
 int run_run(const RunCommand& command) {
   if (command.lists_built_in) return list_scenarios(command.selector, command.output == "json");
-  const auto wanted = ReportFiles::open(command);
+  auto wanted = ReportFiles::open(command);
   if (!wanted) return wanted.error();
   std::vector<FileFinding> findings;
   int code = select_and_run(command, *wanted, findings);

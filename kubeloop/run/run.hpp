@@ -15,6 +15,7 @@
 #include "libs/base/shell_word.hpp"
 #include "scenario-runner/language/scenario.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
+#include "scenario-runner/views/report/formats.hpp"
 
 namespace kubeloop::cli {
 
@@ -26,16 +27,16 @@ struct SelectedRun {
   bool is_virtual = false;
 };
 
-// True when one of the options needs real time.
-bool needs_real_time(const RunCommand& command);
-// Likewise virtual time.
-bool needs_virtual_time(const RunCommand& command);
+struct RunSelection {
+  std::vector<SelectedRun> runs;
+  std::vector<simulator::SkippedScenario> skipped{};  // in a directory, and made for the other kind of time
+};
 
 // Selects what to run: which files, which combinations of their parameters, and in which kind of time. Reads and checks
 // everything before anything runs. The runs are ordered by file, then by combination. On failure, prints the error and
 // returns the exit code; `findings` then gets the places in manifests that are at fault.
-std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& command, Terminal& terminal,
-                                                         std::vector<simulator::FileFinding>* findings = nullptr);
+std::expected<RunSelection, int> select_runs(const RunCommand& command, Terminal& terminal,
+                                             std::vector<simulator::FileFinding>* findings = nullptr);
 
 // --- The files that --report asks for (report_files.cpp). They are checked before anything runs and written at the
 // end.
@@ -44,6 +45,10 @@ class ReportFiles {
  public:
   // Checks the paths of the command's results. On failure, prints the error and returns the exit code.
   static std::expected<ReportFiles, int> open(const RunCommand& command);
+
+  // The JUnit and JSON reports will list them.
+  void set_skipped(std::vector<simulator::SkippedScenario> skipped) { skipped_ = std::move(skipped); }
+  [[nodiscard]] const std::vector<simulator::SkippedScenario>& skipped() const { return skipped_; }
 
   // Writes all reports, even if one of them fails, and returns the first failure. With `why_unfinished`, they show a
   // failure also if the runs so far have passed.
@@ -64,8 +69,12 @@ class ReportFiles {
   explicit ReportFiles(Reports reports) : reports_(std::move(reports)) {}
 
   Reports reports_;
+  std::vector<simulator::SkippedScenario> skipped_;
   bool has_text_ = false;
 };
+
+// Adds the key "skippedScenarios", if there are any.
+void add_skipped_scenarios(nlohmann::ordered_json& result, const std::vector<simulator::SkippedScenario>& skipped);
 
 // --- Many runs in virtual time: --seeds (sweep.cpp).
 

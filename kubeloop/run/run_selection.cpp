@@ -12,6 +12,7 @@
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/command_features.hpp"
 #include "kubeloop/run/path_advice.hpp"
+#include "kubeloop/run/time_choice.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/base/cancellable.hpp"
@@ -62,34 +63,6 @@ bool are_known(const Settings& settings, const std::vector<SelectedRun>& runs, T
   return true;
 }
 
-enum class Fit { kReal, kVirtual, kNotDeclared };
-
-// For a command that needs both kinds of time: names one option for each.
-std::string time_conflict(const RunCommand& command) {
-  using Options = std::initializer_list<std::pair<bool, const char*>>;
-  const auto first_given = [](Options options, const char* otherwise) {
-    const auto* given = std::ranges::find_if(options, [](const auto& option) { return option.first; });
-    return given == options.end() ? otherwise : given->second;
-  };
-  const char* for_virtual = first_given({{command.draws_faults || !command.fault_areas.empty(), "--faults"},
-                                         {command.is_twice, "--twice"},
-                                         {command.shuffle_seed || command.shuffles, "--shuffle"},
-                                         {command.seeds > 0, "--seeds"},
-                                         {!command.speed.empty(), "--speed"},
-                                         {command.is_paused, "--pause"},
-                                         {!command.break_at.empty(), "--break"},
-                                         {command.is_wire, "--wire"},
-                                         {command.has_sqlite, "--sqlite"},
-                                         {!command.shrink_to.empty(), "--shrink"}},
-                                        nullptr);
-  const char* for_real = first_given({{command.keeps_cluster, "--keep"},
-                                      {!command.on.empty(), "--name"},
-                                      {!command.store.etcd.servers.empty(), "--etcd-servers"}},
-                                     "--time real");
-  if (!for_virtual) return fmt::format("{} needs real time, and cannot be used with --time virtual", for_real);
-  return fmt::format("{} needs virtual time, and cannot be used with {}", for_virtual, for_real);
-}
-
 // Gives the scenarios the store and the API servers that the command asks for.
 Result<void> replace_control_planes(const RunCommand& command, std::vector<SelectedRun>& runs) {
   if (command.store.wants_etcd() && !command.on.empty()) {
@@ -102,20 +75,6 @@ Result<void> replace_control_planes(const RunCommand& command, std::vector<Selec
     run.scenario.control_plane = record.plane;
   }
   return {};
-}
-
-Fit fit(const RunCommand& command, bool needs_virtual, const Scenario& scenario) {
-  // The page keeps its own time, so nobody should wait for the run.
-  const bool prefers_virtual = !scenario.runs_in_real_time || (command.shows_page && scenario.runs_in_virtual_time);
-  bool is_virtual = needs_virtual || (!needs_real_time(command) && prefers_virtual);
-  bool is_declared = is_virtual ? scenario.runs_in_virtual_time : scenario.runs_in_real_time;
-  if (!is_declared) return Fit::kNotDeclared;
-  return is_virtual ? Fit::kVirtual : Fit::kReal;
-}
-
-std::string undeclared(const Scenario& scenario, bool needs_virtual) {
-  if (!scenario.programs.empty()) return scenario.name + " cannot run in virtual time, because it starts programs";
-  return scenario.name + " cannot run in " + (needs_virtual ? "virtual" : "real") + " time (see its spec.times)";
 }
 
 std::expected<std::vector<SelectedRun>, int> read_all(const std::vector<InputFile>& files, const Settings& settings,
@@ -154,8 +113,32 @@ awaitable<int> read_installed_kinds(std::string cluster, Definitions* installed,
   co_return 0;
 }
 
-bool was_named(const std::vector<InputFile>& files, const std::string& path) {
-  return std::ranges::any_of(files, [&](const InputFile& file) { return file.path() == path && file.is_named(); });
+bool was_found(const std::vector<InputFile>& files, const std::string& path) {
+  const auto is_named = [&path](const InputFile& file) { return file.path() == path && file.is_named(); };
+  return !path.empty() && std::ranges::none_of(files, is_named);
+}
+
+// Gives each run its kind of time. One that has none is an error, or is skipped if it was found in a directory.
+std::expected<RunSelection, int> with_times(const RunCommand& command, std::vector<SelectedRun> runs,
+                                            const std::vector<InputFile>& files, Terminal& terminal) {
+  RunSelection selection;
+  for (auto& run : runs) {
+    const auto choice = choose_time(command, run.scenario);
+    if (choice) {
+      if (!choice->note.empty()) terminal.line("note: " + choice->note);
+      run.is_virtual = choice->is_virtual;
+      selection.runs.push_back(std::move(run));
+    } else if (was_found(files, run.file)) {
+      terminal.line("note: skipped " + choice.error());
+      selection.skipped.push_back({run.scenario.name, choice.error()});
+    } else {
+      terminal.error(choice.error());
+      return std::unexpected(kUsage);
+    }
+  }
+  if (!selection.runs.empty()) return selection;
+  terminal.error("nothing is left to run");
+  return std::unexpected(kUsage);
 }
 
 // Returns 0, or the exit code of an error that it has printed.
@@ -262,9 +245,8 @@ Result<void> check_for_running_cluster(const Scenario& scenario, const std::vect
   return {};
 }
 
-std::expected<std::vector<SelectedRun>, int> select_manifests(const RunCommand& command,
-                                                              const std::vector<PathContents>& given,
-                                                              Terminal& terminal, std::vector<FileFinding>* findings) {
+std::expected<RunSelection, int> select_manifests(const RunCommand& command, const std::vector<PathContents>& given,
+                                                  Terminal& terminal, std::vector<FileFinding>* findings) {
   std::string problem;
   const ManifestOptions& options = command.manifests;
   const bool has_chart = std::ranges::count(given, PathKind::kChart, &PathContents::kind) > 0;
@@ -297,15 +279,14 @@ std::expected<std::vector<SelectedRun>, int> select_manifests(const RunCommand& 
     if (auto allowed = check_for_running_cluster(*scenario, given); !allowed)
       return std::unexpected(terminal.fail(allowed.error()));
   }
-  std::vector<SelectedRun> runs = {{"", std::move(*scenario), !needs_real_time(command)}};
+  std::vector<SelectedRun> runs = {{"", std::move(*scenario)}};
   if (const int code = adapt_clusters(command, runs, terminal); code != 0) return std::unexpected(code);
-  return runs;
+  return with_times(command, std::move(runs), {}, terminal);
 }
 
-std::expected<std::vector<SelectedRun>, int> select_scenarios(const RunCommand& command,
-                                                              const std::vector<std::string>& paths,
-                                                              const std::vector<PathContents>& given,
-                                                              const api::LabelSelector& selector, Terminal& terminal) {
+std::expected<RunSelection, int> select_scenarios(const RunCommand& command, const std::vector<std::string>& paths,
+                                                  const std::vector<PathContents>& given,
+                                                  const api::LabelSelector& selector, Terminal& terminal) {
   auto settings = read_settings(command.settings, terminal);
   if (!settings) return std::unexpected(kUsage);
   if (!accept_other_manifests(command, given, terminal)) return std::unexpected(kUsage);
@@ -325,7 +306,7 @@ std::expected<std::vector<SelectedRun>, int> select_scenarios(const RunCommand& 
   if (read != 0) return std::unexpected(read);
   if (!lint_before_run(*files, installed.get())) return std::unexpected(kError);
   auto runs = read_all(*files, *settings, installed.get(), terminal);
-  if (!runs) return runs;
+  if (!runs) return std::unexpected(runs.error());
   if (!are_known(*settings, *runs, terminal)) return std::unexpected(kUsage);
   std::erase_if(*runs, [&](const SelectedRun& run) { return !selector.matches(run.scenario.labels); });
   if (runs->empty()) {
@@ -335,33 +316,15 @@ std::expected<std::vector<SelectedRun>, int> select_scenarios(const RunCommand& 
     return std::unexpected(kUsage);
   }
   if (const int code = adapt_clusters(command, *runs, terminal); code != 0) return std::unexpected(code);
-  const bool needs_virtual = needs_virtual_time(command);
-  std::vector<SelectedRun> chosen;
-  for (auto& run : *runs) {
-    Fit found = fit(command, needs_virtual, run.scenario);
-    run.is_virtual = found == Fit::kVirtual;
-    if (found != Fit::kNotDeclared) {
-      chosen.push_back(std::move(run));
-      continue;
-    }
-    std::string text = undeclared(run.scenario, needs_virtual);
-    if (was_named(*files, run.file)) {
-      terminal.error(text);
-      return std::unexpected(kUsage);
-    }
-    terminal.line("note: " + text + ": it is skipped");
-  }
-  if (!chosen.empty()) return chosen;
-  terminal.error("nothing is left to run");
-  return std::unexpected(kUsage);
+  return with_times(command, std::move(*runs), *files, terminal);
 }
 
 }  // namespace
 
-std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& command, Terminal& terminal,
-                                                         std::vector<FileFinding>* findings) {
-  if (needs_virtual_time(command) && needs_real_time(command)) {
-    terminal.error(time_conflict(command));
+std::expected<RunSelection, int> select_runs(const RunCommand& command, Terminal& terminal,
+                                             std::vector<FileFinding>* findings) {
+  if (const std::string conflict = time_conflict(command); !conflict.empty()) {
+    terminal.error(conflict);
     return std::unexpected(kUsage);
   }
   auto selector = api::parse_label_selector(command.selector);
@@ -384,18 +347,6 @@ std::expected<std::vector<SelectedRun>, int> select_runs(const RunCommand& comma
   if (command.manifests != ManifestOptions() || std::ranges::any_of(given, &PathContents::gives_manifests))
     return select_manifests(command, given, terminal, findings);
   return select_scenarios(command, *paths, given, *selector, terminal);
-}
-
-bool needs_real_time(const RunCommand& command) {
-  return command.keeps_cluster || !command.on.empty() || command.time == "real" || !command.store.etcd.servers.empty();
-}
-
-bool needs_virtual_time(const RunCommand& command) {
-  bool has_faults = command.draws_faults || !command.fault_areas.empty();
-  bool explores = command.is_twice || command.shuffle_seed || command.shuffles || command.seeds > 0;
-  bool is_watched = !command.speed.empty() || command.is_paused || !command.break_at.empty();
-  return explores || is_watched || has_faults || command.is_wire || command.has_sqlite || !command.shrink_to.empty() ||
-         command.time == "virtual";
 }
 
 }  // namespace kubeloop::cli

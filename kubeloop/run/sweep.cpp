@@ -124,7 +124,8 @@ nlohmann::ordered_json sweep_json(const RunCommand& command, const std::vector<S
 }
 
 // A test case for each seed, and a skipped one for each step or check that was left out.
-std::string sweep_junit(const RunCommand& command, const std::vector<SelectedRun>& runs, const SweepResult& result) {
+std::string sweep_junit(const RunCommand& command, const std::vector<SelectedRun>& runs, const SweepResult& result,
+                        const std::vector<SkippedScenario>& skipped) {
   std::vector<std::pair<std::string, std::vector<JunitCase>>> suites;
   for (const auto& run : runs) suites.push_back({run.scenario.name, {}});
   for (const auto& failure : result.failures) {
@@ -138,7 +139,7 @@ std::string sweep_junit(const RunCommand& command, const std::vector<SelectedRun
     suites[what.first].second.push_back({.name = what.second, .message = "skipped under faults", .is_skipped = true});
   if (Interruption::is_requested())
     suites.push_back({"the sweep", {{.name = "all seeds", .verdict = Verdict::kError, .message = "interrupted"}}});
-  return suites_to_junit(suites);
+  return suites_to_junit(suites, skipped);
 }
 
 // A report without steps for each kind of failure, and for each scenario that has none.
@@ -214,12 +215,14 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
   if (!result) return terminal.fail(result.error());
   result->failures.empty() && !Interruption::is_requested() ? terminal.done() : terminal.failed();
   if (command.output == "json") {
-    print_json(sweep_json(command, runs, *result));
+    auto document = sweep_json(command, runs, *result);
+    add_skipped_scenarios(document, reports.skipped());
+    print_json(document);
   } else {
     print_sweep(command, runs, *result);
   }
   const auto written = reports.write_with(sweep_verdicts(command, runs, *result), [&](std::string_view format) {
-    return format == "junit" ? std::optional(sweep_junit(command, runs, *result)) : std::nullopt;
+    return format == "junit" ? std::optional(sweep_junit(command, runs, *result, reports.skipped())) : std::nullopt;
   });
   if (!written) terminal.error(written.error().message());
   if (Interruption::is_requested()) {

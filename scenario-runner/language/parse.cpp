@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/names.hpp"
 #include "libs/base/text.hpp"
@@ -16,6 +18,7 @@
 #include "scenario-runner/language/matrix.hpp"
 #include "scenario-runner/language/parse_check.hpp"
 #include "scenario-runner/language/run_size.hpp"
+#include "scenario-runner/language/time_needs.hpp"
 #include "scenario-runner/language/workload.hpp"
 
 namespace kubeloop::simulator {
@@ -59,6 +62,32 @@ void parse_times(Source& source, Fields& spec, Scenario& scenario) {
     std::string suggestion = times->is_string() ? "[" + times->get<std::string>() + "]" : "[real, virtual]";
     source.fail("KL106", spec.pointer("times"), "\"times\" is a list of real and virtual, it is " + short_json(*times),
                 suggestion);
+  }
+}
+
+// Leaves the scenario the kind of time that its parts need. Reports parts that contradict spec.times or each other.
+void restrict_times(Source& source, bool is_declared, Scenario& scenario) {
+  const std::vector<TimeNeed> needs = time_needs(scenario);
+  if (const auto decided = deciding_need(needs); !decided && decided.error().second.pointer != "/spec/times") {
+    const auto& [first, second] = decided.error();
+    source.fail_key("KL306", second.pointer,
+                    fmt::format("{} works only in {} time, and {} only in {} time", second.part, second.time_name(),
+                                first.text(), first.time_name()),
+                    first.pointer == "/spec/faults" ? "use a fault step" : "");
+    return;
+  }
+  if (needs.empty()) return;
+  const TimeNeed& need = needs.front();
+  bool& has_other = need.is_real() ? scenario.runs_in_virtual_time : scenario.runs_in_real_time;
+  if (!std::exchange(has_other, false) || !is_declared) return;
+  const std::string message = fmt::format(R"({} works only in {} time, but "times" also declares {})", need.part,
+                                          need.time_name(), need.is_real() ? "virtual" : "real");
+  const std::string suggestion = fmt::format("times: [{}]", need.time_name());
+  // Faults or a shuffle are often added to a copy of a scenario, which then still runs in virtual time.
+  if (need.line == 0 && (scenario.runs_in_real_time || scenario.runs_in_virtual_time)) {
+    source.warn("KL306", need.pointer, message, suggestion);
+  } else {
+    source.fail_key("KL306", need.pointer, message, suggestion);
   }
 }
 
@@ -121,6 +150,7 @@ Scenario read_scenario(Source& source) {
   scenario.comes_to_rest = !spec.boolean("restless");
   spec.finish();
   root.finish();
+  if (!source.has_error()) restrict_times(source, spec.has("times"), scenario);
   if (const auto oversize = source.has_error() ? std::nullopt : find_oversize(scenario)) {
     source.fail("KL105", step_pointer(source.document.value, oversize->step), oversize->message);
   }

@@ -91,7 +91,7 @@ std::string parse_scheduler_config(Source& source, const json& value, const std:
 }
 
 // The program is started where the scenario is, so that its files are found as all others are.
-void parse_scheduler_command(Source& source, Fields& fields, SchedulerCommand& program, Scenario& scenario) {
+void parse_scheduler_command(Source& source, Fields& fields, SchedulerCommand& program) {
   if (!fields.has("command") && !fields.has("names") && !fields.has("timeout")) return;
   program.line = fields.required_text("command");
   program.folder = path_beside(source.path, ".");
@@ -103,7 +103,6 @@ void parse_scheduler_command(Source& source, Fields& fields, SchedulerCommand& p
     source.fail("KL103", fields.pointer("names"), "\"names\" is a list of schedulers", "[my-scheduler]");
   }
   if (auto words = split_command(program.line); !words) source.fail(fields.pointer("command"), words.error().message());
-  scenario.runs_in_real_time = false;
 }
 
 // "off", which YAML reads as false, or {start: false, flags: {...}}.
@@ -124,7 +123,7 @@ void parse_component_setup(Source& source, const json& value, const std::string&
     } else if (config) {
       source.fail_key(fields.pointer("config"), "only the scheduler has a \"config\"");
     }
-    if (component == "scheduler") parse_scheduler_command(source, fields, setup.program, scenario);
+    if (component == "scheduler") parse_scheduler_command(source, fields, setup.program);
     fields.finish();
   } else {
     source.fail(pointer, "\"" + component + "\" is off, or a mapping with \"flags\"");

@@ -149,8 +149,6 @@ std::vector<PlannedFault> parse_planned_faults(Source& source, const json& list,
     PlannedFault planned;
     planned.at = fields.required_duration("at");
     planned.fault = parse_fault(source, fields, at);
-    if (planned.fault.is_of_client || !program_names(source).empty())
-      source.fail("KL306", at, "spec.faults works only in virtual time, where no program runs", "use a fault step");
     fields.finish();
     plan.push_back(std::move(planned));
   }

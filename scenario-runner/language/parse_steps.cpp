@@ -245,27 +245,6 @@ void parse_step_options(Source& source, const json& value, const std::string& po
   }
 }
 
-// For a step that works only in real or only in virtual time: restricts the scenario to that time, and reports an error
-// if spec.times declares the other one.
-void restrict_time(Source& source, const std::string& pointer, const std::string& key, StepTime time,
-                   Scenario& scenario) {
-  if (time == StepTime::kBoth) return;
-  bool is_real = time == StepTime::kReal;
-  bool& lost = is_real ? scenario.runs_in_virtual_time : scenario.runs_in_real_time;
-  bool is_declared = source.document.value["spec"].contains("times");
-  if (is_declared && lost) {
-    source.fail_key("KL306", pointer,
-                    fmt::format("\"{}\" works only in {} time, but \"times\" also declares {}", key,
-                                is_real ? "real" : "virtual", is_real ? "virtual" : "real"),
-                    is_real ? "times: [real]" : "times: [virtual]");
-  }
-  lost = false;
-  bool has_none = !scenario.runs_in_real_time && !scenario.runs_in_virtual_time;
-  if (has_none && !is_declared) {
-    source.fail_key("KL306", pointer, "some steps work only in real time and others only in virtual time");
-  }
-}
-
 using StepParser = Step (*)(Source&, const json&, const std::string&);
 const std::map<std::string, StepParser>& step_parsers() {
   static const std::map<std::string, StepParser> kParsers = {
@@ -322,7 +301,6 @@ void parse_steps(Source& source, const json& list, const std::string& pointer, S
     parse_step_options(source, list[i], at, step);
     if (auto* apply = std::get_if<ApplyStep>(&step.action))
       apply->is_diagnosed = !step.refusal && is_diagnosed(source, source.step_at(at));
-    restrict_time(source, at + "/" + key, key, step.time, scenario);
     scenario.steps.push_back(std::move(step));
   }
 }

@@ -92,7 +92,7 @@ constexpr LintCode kCodes[] = {
     {"KL305", "a time limit of zero",
      "raise it: things take some time even in virtual time; an assert step checks the present", "within: 0s",
      "within: 30s"},
-    {"KL306", "a step that does not work in the declared kind of time", "change spec.times",
+    {"KL306", "a part that cannot take effect in the scenario's kind of time", "change spec.times, or remove the part",
      "times: [virtual]\nsteps: [{exec: {...}}]", "times: [real]\nsteps: [{exec: {...}}]"},
     {"KL307", "the horizon is shorter than the steps", "raise spec.horizon", "horizon: 10s\nsteps: [{sleep: 1m}]",
      "horizon: 5m\nsteps: [{sleep: 1m}]"},

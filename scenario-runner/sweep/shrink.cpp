@@ -186,6 +186,7 @@ json self_contained(const json& document, const Scenario& scenario, const Virtua
   json out = document;
   json& spec = out["spec"];
   spec.erase("matrix");
+  spec.erase("times");  // faults and a shuffle leave only virtual time
   // What remains of a shrunk scenario answers no question, and any of its steps may be the one that matters.
   if (spec.contains("setup")) spec["steps"].insert(spec["steps"].begin(), spec["setup"].begin(), spec["setup"].end());
   for (const char* key : {"question", "answer", "setup"}) spec.erase(key);

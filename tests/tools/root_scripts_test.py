@@ -104,6 +104,10 @@ class RootScriptsTest(unittest.TestCase):
         self.script("quickstart", "--ui")
         self.assertEqual(self.calls("kubeloop "), ["run scenarios/pod-creation.yaml --ui"])
 
+    def test_quickstart_shows_the_separate_processes(self):
+        self.script("quickstart")
+        self.assertEqual(self.calls("kubeloop "), ["run scenarios/pod-creation.yaml --time real"])
+
     def test_install_builds_optimised_programs_for_the_prefix(self):
         self.script("install", self.root / "prefix")
         self.assertEqual(self.calls("configure "), ["release"])

@@ -276,7 +276,7 @@ Result<int> quiz_play(LabCall& call) {
   const auto story = quiz::play_scenario(question);
   if (!story) return failure(story.error());
   print_text(*story);
-  call.terminal.line("\nIn a browser: kubeloop run --time virtual --ui " + shell_word(name_or_path(question.scenario)));
+  call.terminal.line("\nIn a browser: kubeloop run --ui " + shell_word(name_or_path(question.scenario)));
   return 0;
 }
 

@@ -12,6 +12,7 @@
 #include "features/manifests/provided/declare.hpp"
 #include "features/manifests/report/repository_report.hpp"
 #include "kubeloop/long_work.hpp"
+#include "kubeloop/run/time_choice.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 #include "scenario-runner/language/path_contents.hpp"

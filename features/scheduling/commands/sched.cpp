@@ -34,16 +34,17 @@ std::expected<std::vector<SelectedRun>, int> select_recorded(RunCommand selectio
   if (selection.files.empty()) return {};
   selection.time = "virtual";
   selection.means_scenarios = true;
-  auto runs = select_runs(selection, terminal);
-  if (!runs) return runs;
+  selection.measures_throughput = false;
+  auto selected = select_runs(selection, terminal);
+  if (!selected) return std::unexpected(selected.error());
   std::set<std::string> names;
-  for (auto& run : *runs) {
+  for (auto& run : selected->runs) {
     run.scenario.seed = selection.seed.value_or(run.scenario.seed);
     if (names.insert(run.scenario.name).second || may_share_name) continue;
     terminal.error("two scenarios have the name " + run.scenario.name);
     return std::unexpected(static_cast<int>(Verdict::kUsage));
   }
-  return runs;
+  return std::move(selected->runs);
 }
 
 // The import of --dump or --context, for as long as the command runs. Its scenario has the name dump-replay.

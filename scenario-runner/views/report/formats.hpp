@@ -11,11 +11,16 @@
 
 namespace kubeloop::simulator {
 
+// A scenario that was selected, but not run.
+struct SkippedScenario {
+  std::string name, reason;
+};
+
 // JUnit XML for build servers: one test suite per run, one test case per step. A failed assertion or a timeout is a
 // failure, any other problem an error; a step that was not reached, or left out under faults, is skipped. A run that
 // failed without a failed step gets a test case of its own. Each failure names the command that repeats the run.
 // Each object of the last diagnosis is a test case too.
-std::string to_junit(const std::vector<RunReport>& reports);
+std::string to_junit(const std::vector<RunReport>& reports, const std::vector<SkippedScenario>& skipped = {});
 
 // The findings of each run's last diagnosis, except ignored ones and those that only say what was not checked.
 std::string to_sarif(const std::vector<RunReport>& reports);
@@ -57,6 +62,7 @@ struct JunitCase {
   bool is_skipped = false;
 };
 // The same format with one suite for each scenario, by its name, for results that are no whole reports.
-std::string suites_to_junit(const std::vector<std::pair<std::string, std::vector<JunitCase>>>& suites);
+std::string suites_to_junit(const std::vector<std::pair<std::string, std::vector<JunitCase>>>& suites,
+                            const std::vector<SkippedScenario>& skipped = {});
 
 }  // namespace kubeloop::simulator

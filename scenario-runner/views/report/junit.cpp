@@ -124,35 +124,40 @@ std::string suite_text(const RunReport& report, TestCounts& total) {
   return out + "    </properties>\n" + cases + "  </testsuite>\n";
 }
 
-std::string junit_document(const TestCounts& total, const std::string& suites) {
+std::string plain_suite_text(const std::string& scenario, const std::vector<JunitCase>& tests, TestCounts& total) {
+  TestCounts counts;
+  std::string cases;
+  for (const auto& test : tests) {
+    counts.add(test);
+    total.add(test);
+    cases += case_text(test, scenario, "");
+  }
+  return fmt::format("  <testsuite name=\"{}\" {}>\n{}  </testsuite>\n", escape_markup(scenario),
+                     counts.attributes(true), cases);
+}
+
+std::string junit_document(TestCounts total, std::string suites, const std::vector<SkippedScenario>& skipped) {
+  for (const auto& [name, reason] : skipped)
+    suites += plain_suite_text(name, {skipped_case("the run as a whole", reason)}, total);
   return fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"kubeloop\" {}>\n{}</testsuites>\n",
                      total.attributes(false), suites);
 }
 
 }  // namespace
 
-std::string to_junit(const std::vector<RunReport>& reports) {
+std::string to_junit(const std::vector<RunReport>& reports, const std::vector<SkippedScenario>& skipped) {
   TestCounts total;
   std::string suites;
   for (const auto& report : reports) suites += suite_text(report, total);
-  return junit_document(total, suites);
+  return junit_document(total, std::move(suites), skipped);
 }
 
-std::string suites_to_junit(const std::vector<std::pair<std::string, std::vector<JunitCase>>>& suites) {
+std::string suites_to_junit(const std::vector<std::pair<std::string, std::vector<JunitCase>>>& suites,
+                            const std::vector<SkippedScenario>& skipped) {
   TestCounts total;
   std::string text;
-  for (const auto& [scenario, tests] : suites) {
-    TestCounts counts;
-    std::string cases;
-    for (const auto& test : tests) {
-      counts.add(test);
-      total.add(test);
-      cases += case_text(test, scenario, "");
-    }
-    text += fmt::format("  <testsuite name=\"{}\" {}>\n{}  </testsuite>\n", escape_markup(scenario),
-                        counts.attributes(true), cases);
-  }
-  return junit_document(total, text);
+  for (const auto& [scenario, tests] : suites) text += plain_suite_text(scenario, tests, total);
+  return junit_document(total, std::move(text), skipped);
 }
 
 }  // namespace kubeloop::simulator
