@@ -106,7 +106,7 @@ const std::vector<OptionFlag> kOptionFlags = {
                 "the share by which a metric may miss its target"),
 
     time_flag("pvclaimbinder-sync-period", &Options::claim_binder_period,
-              "how long a pod is unscheduled before an event of its claim names it"),
+              "how often the event of a claim that waits is repeated"),
     time_flag("resource-quota-sync-period", &Options::quota_recount_period, "how often quotas are counted afresh"),
     time_flag("cluster-signing-duration", &Options::cluster_signing_duration, "the longest life of a certificate",
               10min),

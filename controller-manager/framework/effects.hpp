@@ -95,10 +95,13 @@ struct Effects {
 
   api::ObjectReference subject;
   std::vector<Event> events;  // recorded before the writes
-  // For what a plan finds again and again while it waits: left out if the key's last plan had the same.
+  // For what a plan finds again and again while it waits: left out if the key's last plan had the same. With
+  // Setup::repeats, they are recorded again on a timer until a plan no longer has them.
   std::vector<Event> findings;
   // Sent side by side. Those that create objects start slowly, in batches of 1, 2, 4, ..., until one of them fails.
   std::vector<Sequence> writes;
+  // If not empty: the first sequences start slowly instead, in batches of these sizes.
+  std::vector<std::int64_t> batches;
   // Plans what depends on the outcome of the writes. It is called even if they fail, and must own what it reads.
   std::function<Effects(const Outcome&)> then;
 

@@ -18,7 +18,7 @@ PlanController::PlanController(const ControllerContext& context, Setup setup)
     : context_(context),
       informers_(context_.informers),
       queue_(context_.env.child("queue"), setup.retry),
-      runner_(context_, queue_, setup.event_source),
+      runner_(context_, queue_, setup.event_source, setup.repeats),
       setup_(setup) {
   if (!setup.is_add_on) return;
   informers_.nodes.add_handler([this](const auto&, const auto& after, std::uint64_t) {

@@ -31,6 +31,8 @@ class PlanController : public Controller, private client::Reconciler {
     // one. A bare control plane thus behaves like that of Kubernetes.
     bool is_add_on = false;
     bool updates_its_objects = false;  // for plan_each()
+    // The pace at which findings are recorded again: that of the resync or the retry which repeats them in Kubernetes.
+    std::optional<client::RetryDelays> repeats{};
   };
 
  protected:

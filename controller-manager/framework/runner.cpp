@@ -2,6 +2,7 @@
 #include "controller-manager/framework/runner.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
@@ -96,11 +97,16 @@ struct Runner::Turn {
   }
 };
 
-Runner::Runner(const ControllerContext& context, client::WorkQueue& queue, const char* event_source)
+Runner::Runner(const ControllerContext& context, client::WorkQueue& queue, const char* event_source,
+               std::optional<client::RetryDelays> repeats)
     : context_(context),
       client_(context.client),
       queue_(queue),
-      events_(context.env.child("events"), context.tasks, context.client, event_source, "") {}
+      events_(context.env.child("events"), context.tasks, context.client, event_source, "") {
+  if (!repeats) return;
+  repeats_.emplace(context.env.child("repeats"), *repeats);
+  context.tasks.spawn("repeats", repeat_findings());
+}
 
 void Runner::rely_on(AnyInformer& informer) {
   if (!informers_.emplace(informer.kind().plural, &informer).second) return;
@@ -155,7 +161,7 @@ awaitable<Result<void>> Runner::carry_out(std::string key, Effects effects, clie
       if (wait && !sequence.empty() && sequence.back().subresource == "status") sequence.back().reason = wait;
     }
     turn.outcome = {std::vector<int>(effects.writes.size()), effects.error, "", {}};
-    if (!effects.writes.empty()) co_await send_all(effects.writes, turn);
+    if (!effects.writes.empty()) co_await send_all(effects, turn);
     if (turn.outcome.error && result) result = failure(*turn.outcome.error);
     if (!effects.then) co_return result;
     turn.outcome.now = context_.env.clock.wall();
@@ -188,26 +194,57 @@ awaitable<Result<void>> Runner::confirm(const Effects::ObjectAt& object, bool is
   co_return failure(409, "Conflict", "the informer has not seen the last change of " + object.path + " yet");
 }
 
-void Runner::record(const Event& event, client::Cause cause) {
-  if (context_.options.skips_normal_events && event.type == "Normal") return;
-  events_.event(event.about, event.type, event.reason, event.message, cause);
+bool Runner::is_skipped(const Event& event) const {
+  return context_.options.skips_normal_events && event.type == "Normal";
 }
 
-// Kubernetes repeats findings at every sync. We record them once, so that nothing is written while nothing changes.
+void Runner::record(const Event& event, client::Cause cause) {
+  if (!is_skipped(event)) events_.event(event.about, event.type, event.reason, event.message, cause);
+}
+
 void Runner::record_events(const Effects& effects, const Turn& turn) {
   for (const auto& event : effects.events) record(turn.complete(event), turn.cause);
   if (effects.findings.empty()) return;
-  std::string text;
-  for (const auto& event : effects.findings) text += event.about.uid + event.message;
-  if (std::exchange(last_findings_[turn.key], text) == text && !effects.changes_anything()) return;
-  for (const auto& event : effects.findings) record(turn.complete(event), turn.cause);
+  Findings found;
+  for (const auto& event : effects.findings) {
+    found.text += event.about.uid + event.message;
+    if (!is_skipped(event)) found.events.push_back(turn.complete(event));
+  }
+  auto& last = last_findings_[turn.key];
+  if (last.text == found.text && !effects.changes_anything()) return;
+  last = std::move(found);
+  for (const auto& event : last.events) record(event, turn.cause);
+  if (!repeats_ || last.events.empty()) return;
+  repeats_->forget(turn.key);
+  repeats_->add_rate_limited(turn.key, client::Cause());
 }
 
-awaitable<void> Runner::send_all(const std::vector<Sequence>& sequences, Turn& turn) {
+// Whatever could change a finding has its key planned again, so a repeat needs no plan.
+awaitable<void> Runner::repeat_findings() {
+  while (true) {
+    const auto due = co_await repeats_->take();
+    const auto found = last_findings_.find(due.name);
+    if (found == last_findings_.end() || found->second.events.empty()) {
+      repeats_->forget(due.name);
+    } else {
+      for (const auto& event : found->second.events) record(event, client::Cause());
+      repeats_->add_rate_limited(due.name, client::Cause());
+    }
+    repeats_->done(due.name);
+  }
+}
+
+awaitable<void> Runner::send_all(const Effects& effects, Turn& turn) {
+  const auto& sequences = effects.writes;
   auto& codes = turn.outcome.codes;
   if (sequences.size() == 1) co_return co_await send_sequence(sequences[0], codes[0], turn);
-  std::vector<std::size_t> creating, others;
-  for (std::size_t i = 0; i < sequences.size(); ++i) (creates_objects(sequences[i]) ? creating : others).push_back(i);
+  const std::int64_t batched = std::reduce(effects.batches.begin(), effects.batches.end());
+  std::vector<std::size_t> slow, others;
+  for (std::size_t i = 0; i < sequences.size(); ++i) {
+    const bool is_slow = batched > 0 ? std::cmp_less(i, batched) : creates_objects(sequences[i]);
+    (is_slow ? slow : others).push_back(i);
+  }
+  const auto sizes = batched > 0 ? effects.batches : slow_start_batches(std::ssize(slow));
 
   std::vector<awaitable<void>> batch;
   for (const std::size_t i : others) {
@@ -216,8 +253,8 @@ awaitable<void> Runner::send_all(const std::vector<Sequence>& sequences, Turn& t
     co_await run_all(context_.env, std::move(batch));
     batch.clear();
   }
-  auto next = creating.begin();
-  for (const std::int64_t size : slow_start_batches(std::ssize(creating))) {
+  auto next = slow.begin();
+  for (const std::int64_t size : sizes) {
     for (; std::ssize(batch) < size; ++next) batch.push_back(send_sequence(sequences[*next], codes[*next], turn));
     co_await run_all(context_.env, std::move(batch));
     batch.clear();

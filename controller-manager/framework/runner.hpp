@@ -15,8 +15,9 @@ namespace kubeloop::controller_manager {
 
 class Runner {
  public:
-  // `context` and `queue` must outlive it.
-  Runner(const ControllerContext& context, client::WorkQueue& queue, const char* event_source);
+  // `context` and `queue` must outlive it. `repeats`: the pace at which findings are recorded again, if they are.
+  Runner(const ControllerContext& context, client::WorkQueue& queue, const char* event_source,
+         std::optional<client::RetryDelays> repeats);
 
   // Writes to this informer's kind are awaited from now on, and updates start from its texts if it keeps them.
   void rely_on(AnyInformer& informer);
@@ -37,9 +38,15 @@ class Runner {
 
  private:
   struct Turn;
+  struct Findings {
+    std::string text;  // of all, to recognise them
+    std::vector<Event> events;
+  };
+  bool is_skipped(const Event& event) const;
   void sign_reasons(Effects& effects, const std::string& key) const;
   void record_events(const Effects& effects, const Turn& turn);
-  awaitable<void> send_all(const std::vector<Sequence>& sequences, Turn& turn);
+  awaitable<void> repeat_findings();
+  awaitable<void> send_all(const Effects& effects, Turn& turn);
   awaitable<void> send_sequence(const Sequence& sequence, int& code, Turn& turn);
   awaitable<Result<std::string>> send(const Write& write, client::Cause cause);
   awaitable<Result<std::string>> send_update(const Write& write, client::Cause cause);
@@ -55,8 +62,9 @@ class Runner {
   std::map<std::string_view, const AnyInformer*> read_;
   Expectations expectations_;
   Signal expected_;
-  std::map<std::string, client::Cause> held_;         // by key
-  std::map<std::string, std::string> last_findings_;  // by key, as one text
+  std::map<std::string, client::Cause> held_;      // by key
+  std::map<std::string, Findings> last_findings_;  // by key
+  std::optional<client::WorkQueue> repeats_;       // the keys whose findings are due again
 };
 
 // Batch sizes 1, 2, 4, ... that add up to `count`, so that a refusal costs few requests. Source: slowStartBatch in

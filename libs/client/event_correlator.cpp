@@ -1,4 +1,4 @@
-// Counts similar events and limits how many events each object may cause.
+// Counts similar events and limits how many events of each type an object may cause.
 #include "libs/client/event_correlator.hpp"
 
 #include <algorithm>
@@ -58,7 +58,7 @@ EventVerdict EventCorrelator::observe(const EventFacts& facts, WallTime now, con
   verdict.count = ++written.count;
   verdict.name = written.name;
   verdict.first = written.first;
-  verdict.is_dropped = is_spam(object, now);
+  verdict.is_dropped = is_spam(event_hash({facts.type}, object), now);
   trim(written_);
   return verdict;
 }

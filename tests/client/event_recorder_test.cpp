@@ -180,4 +180,6 @@ TEST_CASE("an object may have a burst of 25 events, and then one more every five
   CHECK(see(correlator, "X", "m", 299s).is_dropped);
   CHECK_FALSE(see(correlator, "X", "m", 301s).is_dropped);
   CHECK(see(correlator, "X", "m", 302s).is_dropped);
+  // Warnings have an allowance of their own.
+  CHECK_FALSE(correlator.observe({web(), "Warning", "X", "m"}, WallTime(302s), "warning").is_dropped);
 }

@@ -342,6 +342,18 @@ TEST_CASE("a paused deployment is scaled but not rolled out, and its progress de
   CHECK(conditions_of(rollout.subject.status)[1] == "Progressing True NewReplicaSetAvailable");
 }
 
+TEST_CASE("a pause leaves the annotations of a set that has the wanted size") {
+  Rollout rollout(deployment(4));
+  rollout.run("a");
+  rollout.subject.spec.strategy = deployment(4, "4").spec.strategy;
+  rollout.subject.spec.paused = true;
+  rollout.run("a");
+  CHECK(rollout.annotation("a", kMaxReplicas) == "5");
+  rollout.subject.spec.replicas = 5;
+  rollout.run("a");
+  CHECK(rollout.annotation("a", kMaxReplicas) == "9");
+}
+
 TEST_CASE("revisionHistoryLimit old sets are kept, those with the highest revisions") {
   auto subject = deployment(1);
   subject.spec.revisionHistoryLimit = 1;

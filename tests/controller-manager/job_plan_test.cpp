@@ -247,7 +247,7 @@ TEST_CASE("suspending and resuming a job") {
   auto t = world.tracking();
   CHECK(types(t.status) == Strings{"Suspended=True JobSuspended"});
   CHECK(t.suspension == "Suspended");
-  CHECK(t.status.startTime.empty());
+  CHECK(t.status.startTime == at(-1h));
   world.job->status = t.status;
   CHECK(world.tracking().suspension.empty());
   world.job->spec.suspend = false;

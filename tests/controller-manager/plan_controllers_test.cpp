@@ -1,5 +1,5 @@
 // Tests what neither the recordings nor the scenarios show of the volume controllers and the small ones: rare paths,
-// long waits, and that a cluster full of waiting objects causes no requests. Source: Kubernetes' controllers.
+// long waits, and that waiting objects cause no requests but their events. Source: Kubernetes' controllers.
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "tests/controller-manager/death_at_write.hpp"
@@ -43,9 +43,12 @@ struct YamlWorld : HubWorld {
     const auto text = try_run(admin.raw("GET", path, "", "", 0));
     return text ? json::parse(*text).value(json::json_pointer(pointer), json()) : json("gone");
   }
-  bool was_told(const std::string& about, const std::string& words) {
-    return std::ranges::any_of(events("default", about), [&](const auto& one) { return one.first.contains(words); });
+  int times_told(const std::string& about, const std::string& words) {
+    int times = 0;
+    for (const auto& [text, count] : events("default", about)) times += text.contains(words) ? count : 0;
+    return times;
   }
+  bool was_told(const std::string& about, const std::string& words) { return times_told(about, words) > 0; }
 };
 
 TEST_CASE("what each reclaim policy makes of a volume") {
@@ -156,7 +159,7 @@ TEST_CASE("a load balancer gets the address that it asks for when that is free")
   CHECK(world.at(kInDefault + "services/b", address) == "172.18.240.1");
 }
 
-TEST_CASE("an autoscaler reads custom metrics, and writes nothing while they stay the same") {
+TEST_CASE("an autoscaler reads custom metrics, and only repeats its warning while they stay the same") {
   YamlWorld world;
   const std::string sets = "/apis/apps/v1/namespaces/default/replicasets/";
   world.add_node("n");
@@ -177,9 +180,68 @@ TEST_CASE("an autoscaler reads custom metrics, and writes nothing while they sta
   CHECK(world.at(sets + "web", "/spec/replicas") == 3);
   CHECK(world.at(kAutoscalerPath + "web", "/status/currentMetrics/0/pods/current/averageValue") == "5");
   CHECK(world.was_told("web", "the server could not find the metric none for pods"));
-  const auto before = std::pair(world.life->transport.writes, world.events("default", "web"));
+  const int writes = world.life->transport.writes, warnings = world.times_told("web", "FailedGetPodsMetric");
   world.run_for(2min);
-  CHECK(before == std::pair(world.life->transport.writes, world.events("default", "web")));
+  CHECK(world.life->transport.writes == writes);
+  CHECK(world.times_told("web", "FailedGetPodsMetric") == warnings + 8);
+}
+
+TEST_CASE("the event of a waiting claim is repeated without a plan, within the spam filter, until it is bound") {
+  YamlWorld world;
+  world.claim("data", "storageClassName: fast");
+  const auto plans = [&] {
+    const std::string metrics = world.life->manager.metrics();
+    const auto at = metrics.find("workqueue_adds_total{name=\"claims\"}");
+    return metrics.substr(at, metrics.find('\n', at) - at);
+  };
+  const std::string plans_before = plans();
+  int writes = 0;
+  world.life->transport.intercepts = [&](const http::Request& request) {
+    writes += request.method != "GET";
+    return std::nullopt;
+  };
+  world.run_for(1min);
+  CHECK(world.times_told("data", "ProvisioningFailed") == 5);
+  world.run_for(69min);
+  CHECK(world.times_told("data", "ProvisioningFailed") > 260);
+  CHECK(writes <= 24 + 70 / 5);
+  CHECK(plans() == plans_before);
+  world.volume("v", "storageClassName: fast, hostPath: {path: /v}");
+  writes = 0;
+  world.run_for(20min);
+  CHECK(writes == 0);
+  world.stop_manager();
+}
+
+TEST_CASE("what Kubernetes retries still has its warning after two hours") {
+  YamlWorld world;
+  const std::string spec = "{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}";
+  const std::string containers = "containers: [{name: c, image: c}]";
+  world.add_kubelet();
+  for (const char* name : {"first", "second"})
+    world.make(kInDefault + "services", name,
+               "spec: {type: LoadBalancer, ports: [{port: 80}], loadBalancerIP: 172.18.240.1}");
+  world.claim("scratch-v");
+  world.make(kInDefault + "pods", "scratch",
+             "spec: {" + containers + ", volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: " + spec + "}}}]}");
+  world.make(kInDefault + "pods", "gpu",
+             "spec: {" + containers + ", resourceClaims: [{name: a, resourceClaimTemplateName: none}]}");
+  world.claim("picky", "selector: {matchLabels: {tier: gold}}");
+  world.make(kAutoscalerPath, "aimless",
+             "spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: none}}");
+  world.claim("data-db-0");
+  world.send("PATCH", kClaimPath + "data-db-0", "{metadata: {finalizers: [example.com/hold]}}");
+  world.send("DELETE", kClaimPath + "data-db-0");
+  world.make("/apis/apps/v1/namespaces/default/statefulsets", "db",
+             "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {" + containers +
+                 "}}, volumeClaimTemplates: [{metadata: {name: data}, spec: " + spec + "}]}");
+  world.run_for(2h);
+  CHECK(world.times_told("second", "SyncLoadBalancerFailed") > 20);
+  CHECK(world.times_told("scratch", "FailedBinding") > 20);
+  CHECK(world.times_told("gpu", "FailedResourceClaimCreation") > 20);
+  CHECK(world.times_told("picky", "ProvisioningFailed") > 20);
+  CHECK(world.times_told("aimless", "FailedGetScale") > 400);
+  CHECK(world.times_told("db", "pvc data-db-0 is being deleted") > 20);
 }
 
 TEST_CASE("a malformed certificate request fails, and is deleted an hour later") {
@@ -202,7 +264,6 @@ TEST_CASE("a malformed certificate request fails, and is deleted an hour later")
 TEST_CASE("while nothing changes, the controllers only renew their watches") {
   YamlWorld world;
   world.add_kubelet();
-  world.claim("waits", "storageClassName: none");
   world.claim("used");
   world.add_pod("p", "n",
                 HubWorld::json::parse(R"({"volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"used"}}]})"));

@@ -14,8 +14,9 @@ struct WorkloadWorld : HubWorld {
   // The numbers of writes that the controller manager had made when the test itself changed something.
   std::set<int> changed_after;
 
-  explicit WorkloadWorld(std::uint64_t seed = 1, std::optional<std::uint64_t> shuffle = std::nullopt)
-      : HubWorld(seed, shuffle) {
+  explicit WorkloadWorld(std::uint64_t seed = 1, std::optional<std::uint64_t> shuffle = std::nullopt,
+                         KubernetesRelease release = {})
+      : HubWorld(seed, shuffle, release) {
     options.controllers = {"replicaset-controller", "deployment-controller", "serviceaccount-controller"};
   }
   void begin() {

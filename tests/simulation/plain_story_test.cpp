@@ -69,6 +69,32 @@ TEST_CASE("each level of detail adds to the one before") {
   CHECK(requests.contains("ClusterRoleBinding system:kube-scheduler"));
 }
 
+TEST_CASE("an Event that is repeated is told once, with its count") {
+  const auto scenario = parse_scenario("claim.yaml", R"(
+apiVersion: kubeloop.dev/v1
+kind: Scenario
+metadata: {name: claim}
+spec:
+  cluster: {nodes: 1}
+  steps:
+  - apply:
+      inline:
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: data}
+        spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+  - sleep: 2m
+)");
+  REQUIRE(scenario);
+  const RunReport report = run_in_virtual_time(*scenario, VirtualRunOptions());
+  for (const auto verbosity : {Verbosity::kPlain, Verbosity::kWrites}) {
+    const std::string text = to_text(report, verbosity);
+    CHECK_MESSAGE(text.contains("\"fast\""), text);
+    CHECK_MESSAGE(text.find("\"fast\"") == text.rfind("\"fast\""), text);
+  }
+  CHECK(to_text(report, Verbosity::kWrites).contains("not found (x"));
+}
+
 TEST_CASE("a taint by admission is told only if that plugin has run") {
   Scenario scenario = scenario_to_tell("pod-creation");
   CHECK(to_text(run_in_virtual_time(scenario, VirtualRunOptions())).contains("the taint was added by admission"));

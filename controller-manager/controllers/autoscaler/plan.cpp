@@ -23,7 +23,7 @@ struct Explainer {
 
   api::ObjectReference about() const { return reference_to(api::kAutoscalers, seen.autoscaler.metadata); }
   void warn(std::string reason, std::string message) {
-    decision.effects.warning(about(), std::move(reason), std::move(message));
+    decision.effects.events.push_back({"Warning", std::move(reason), std::move(message), about()});
   }
   void set(const char* type, bool is_true, std::string reason, std::string message) {
     api::Condition wanted{type, is_true ? "True" : "False", std::move(reason), std::move(message)};

@@ -174,10 +174,7 @@ void scale_sets(const api::Deployment& deployment, SetStates& sets) {
     SetState* only = active.empty() ? nullptr : active.front();
     if (!only && sets.current) only = &*sets.current;
     if (!only && !sets.old.empty()) only = &sets.old.back();
-    if (!only) return;
-    only->replicas = wanted;
-    only->reason = deployment_size_reason(deployment);
-    set_size_annotations(*only, deployment);
+    if (only) scale_set(*only, wanted, deployment, deployment_size_reason(deployment));
     return;
   }
   bool is_saturated = sets.current && sets.current->replicas == wanted &&

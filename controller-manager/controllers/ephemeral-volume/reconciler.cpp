@@ -44,8 +44,10 @@ Effects plan_ephemeral_claim(const api::Pod& pod, const api::Volume& volume, con
 class EphemeralVolumes final : public PlanController {
  public:
   explicit EphemeralVolumes(const ControllerContext& context)
-      : PlanController(context,
-                       {"ephemeral_volume", "ephemeral_volume", context.options.concurrent_ephemeral_volume_syncs}) {
+      : PlanController(context, {.queue = "ephemeral_volume",
+                                 .event_source = "ephemeral_volume",
+                                 .workers = context.options.concurrent_ephemeral_volume_syncs,
+                                 .repeats = client::RetryDelays()}) {
     follow(informers_.pods, [this](const auto& pod, auto cause) { enqueue(pod, cause); });
     follow(informers_.claims, [this](const auto& claim, auto cause) {
       for (const auto& [key, pod] : informers_.pods_by_claim.of(client::key_of(claim))) enqueue(*pod, cause);

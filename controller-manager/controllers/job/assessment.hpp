@@ -28,6 +28,8 @@ struct Assessment {
   std::set<std::string> tracked;  // uids of pods that still have the tracking finalizer
   std::string start_time;         // status.startTime, or now if it is not set
 
+  bool suspension_clears_start = false;  // the gate MutableSchedulingDirectivesForSuspendedJobs; set by the caller
+
   std::optional<PodFailurePolicy> failure_policy;
   IndexSet counted_indexes, succeeded_indexes;  // those in the status; the same with newly succeeded ones
   std::optional<IndexSet> failed_indexes;       // with backoffLimitPerIndex

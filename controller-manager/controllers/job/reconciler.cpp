@@ -6,6 +6,7 @@
 #include "controller-manager/controllers/job/sync_plan.hpp"
 #include "controller-manager/framework/plan_controller.hpp"
 #include "controller-manager/framework/references.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -121,9 +122,13 @@ class Jobs final : public PlanController {
     }
     JobPods pods;
     for (const auto& [name, pod] : owned) pods.push_back(pod);
-    return plan_job(assess(job, std::move(pods), wall()), memory, wall());
+    auto assessment = assess(job, std::move(pods), wall());
+    assessment.suspension_clears_start = suspension_clears_start_;
+    return plan_job(std::move(assessment), memory, wall());
   }
 
+  const bool suspension_clears_start_ =
+      api::FeatureGates(context_.env.release).is_on("MutableSchedulingDirectivesForSuspendedJobs");
   std::map<std::string, std::shared_ptr<JobMemory>> memories_;  // by key; shared with the sync that is under way
 };
 

@@ -34,7 +34,7 @@ void update_suspension(const Assessment& a, Tracking& t, WallTime now) {
     auto wanted = job_condition("Suspended", "True", "JobSuspended", "Job suspended", now);
     if (!set_condition(t.status.conditions, wanted)) return;
     t.suspension = "Suspended";
-    t.status.startTime.clear();
+    if (a.suspension_clears_start) t.status.startTime.clear();
   } else {
     auto wanted = job_condition("Suspended", "False", "JobResumed", "Job resumed", now);
     if (!set_condition(t.status.conditions, wanted)) return;

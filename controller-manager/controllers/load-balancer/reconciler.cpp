@@ -59,7 +59,8 @@ class LoadBalancers final : public PlanController {
       : PlanController(context, {.queue = "service",
                                  .event_source = "service-controller",
                                  .workers = context.options.concurrent_service_syncs,
-                                 .is_add_on = true}) {
+                                 .is_add_on = true,
+                                 .repeats = client::RetryDelays{5s, 5min}}) {
     services_.add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {
       if (after && after->status.loadBalancer.ingress.empty()) return;
       assign(client::key_of(after ? *after : *before), after ? after->status.loadBalancer.ingress[0].ip : "");

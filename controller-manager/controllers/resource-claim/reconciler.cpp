@@ -25,7 +25,10 @@ std::vector<std::string> claims_and_templates_of(const api::Pod& pod) {
 class ResourceClaims final : public PlanController {
  public:
   explicit ResourceClaims(const ControllerContext& context)
-      : PlanController(context, {"resource_claim", "resource_claim", kClaimWorkers}),
+      : PlanController(context, {.queue = "resource_claim",
+                                 .event_source = "resource_claim",
+                                 .workers = kClaimWorkers,
+                                 .repeats = client::RetryDelays()}),
         claims_(informers_.of<api::ResourceClaim>(api::kResourceClaims)),
         templates_(informers_.of<api::ResourceClaimTemplate>(api::kResourceClaimTemplates)) {
     informers_.pods.add_handler([this](const auto& before, const auto& after, auto) { users_.apply(before, after); });

@@ -64,8 +64,8 @@ void SetMember::create(json pod_template, const std::string& revision) {
     if (!claim) continue;
     if (const auto* owner = controller_of_kind(*claim, api::kPods); owner && owner->name == name_) return;
     if (claim->deletionTimestamp.empty()) continue;
-    plan_.events.push_back(
-        {"Warning", "FailedCreate", failure_text("Create") + "pvc " + claim->name + " is being deleted"});
+    plan_.error = Status(409, "Conflict", "pvc " + claim->name + " is being deleted");
+    plan_.events.push_back({"Warning", "FailedCreate", failure_text("Create") + plan_.error->message()});
     return;
   }
   api::ObjectMeta future_pod;

@@ -11,7 +11,7 @@
 namespace kubeloop::controller_manager {
 namespace {
 
-constexpr std::size_t kMostMembersAtOnce = 500;
+constexpr std::int64_t kMostMembersAtOnce = 500;
 
 struct StatefulSetPlanner {
   const api::StatefulSet& set;
@@ -79,20 +79,33 @@ struct StatefulSetPlanner {
     member(ordinal).create(api::parse_document(set.spec.template_.text), status.updateRevision);
   }
 
-  // This step and the next return whether the one after them may begin.
+  // This step and the next two return whether the one after them may begin.
+  bool start_member(std::int64_t ordinal) {
+    const auto* pod = members.contains(ordinal) ? members[ordinal] : nullptr;
+    const bool blocks = is_ordered && (!pod || !is_healthy(*pod));
+    if (!pod) {
+      create(ordinal);
+    } else if (pod->is_terminal()) {
+      member(ordinal).remove(*pod, Reason("pod-ended").with("phase", pod->status.phase));
+    } else {
+      if (pod->status.phase == "Pending") member(ordinal).create_claims();
+      if (!blocks) member(ordinal).repair(*pod);
+    }
+    if (pod && (blocks || is_terminating(*pod))) wait_for(*pod);
+    return !blocks;
+  }
+
+  // Parallel members go in batches of 1, 2, 4, ... ordinals, in which those count too that need no write.
   bool start_members() {
-    for (std::int64_t ordinal = first; ordinal < end && plan.writes.size() < kMostMembersAtOnce; ++ordinal) {
-      const auto* pod = members.contains(ordinal) ? members[ordinal] : nullptr;
-      if (!pod) {
-        create(ordinal);
-      } else if (pod->is_terminal()) {
-        member(ordinal).remove(*pod, Reason("pod-ended").with("phase", pod->status.phase));
-      } else {
-        if (pod->status.phase == "Pending") member(ordinal).create_claims();
-        member(ordinal).repair(*pod);
+    std::int64_t ordinal = first, size = 1;
+    while (ordinal < end && std::ssize(plan.writes) < kMostMembersAtOnce) {
+      const auto before = std::ssize(plan.writes);
+      for (const auto stop = std::min(end, ordinal + size); ordinal < stop; ++ordinal) {
+        if (!start_member(ordinal)) return false;
       }
-      if (pod && (is_terminating(*pod) || (is_ordered && !is_healthy(*pod)))) wait_for(*pod);
-      if (is_ordered && (!pod || !is_healthy(*pod))) return false;
+      if (!is_ordered && std::ssize(plan.writes) > before) plan.batches.push_back(std::ssize(plan.writes) - before);
+      if (plan.error) return false;
+      size = std::min(2 * size, kMostMembersAtOnce);
     }
     return plan.writes.empty();
   }
@@ -142,9 +155,10 @@ struct StatefulSetPlanner {
     }
   }
 
-  void write_status() {
+  void write_status(bool may_complete) {
     status.observedGeneration = set.metadata.generation;
-    if (is_rolling && std::min(status.updatedReplicas, status.readyReplicas) >= set.spec.replicas) {
+    const auto all = set.spec.replicas;
+    if (may_complete && status.replicas == all && status.updatedReplicas == all && status.readyReplicas == all) {
       status.currentRevision = status.updateRevision;
       status.currentReplicas = status.updatedReplicas;
     }
@@ -162,7 +176,7 @@ struct StatefulSetPlanner {
 }  // namespace
 
 Effects plan_stateful_set(const api::StatefulSet& set, const PodsAndRevisions& cluster, const ClaimsByKey& claims,
-                          WallTime now) {
+                          bool completes_on_delete, WallTime now) {
   StatefulSetPlanner planner{set, cluster, claims, now};
   planner.plan.subject = reference_to(api::kStatefulSets, set.metadata);
   bool is_deleted = !set.metadata.deletionTimestamp.empty();
@@ -174,7 +188,7 @@ Effects plan_stateful_set(const api::StatefulSet& set, const PodsAndRevisions& c
       planner.plan.wait = Reason("waits-on-delete");
     planner.shorten_history();
   }
-  planner.write_status();
+  planner.write_status(planner.is_rolling || completes_on_delete);
   return std::move(planner.plan);
 }
 

@@ -9,8 +9,9 @@ namespace kubeloop::controller_manager {
 
 using ClaimsByKey = std::map<std::string, std::shared_ptr<const api::PersistentVolumeClaim>>;
 
+// `completes_on_delete`: the gate StatefulSetOnDeleteCompletes.
 Effects plan_stateful_set(const api::StatefulSet& set, const PodsAndRevisions& cluster, const ClaimsByKey& claims,
-                          WallTime now);
+                          bool completes_on_delete, WallTime now);
 
 // 2 for the pod "web-2" of the set "web"; no value for a name of another form.
 std::optional<std::int64_t> ordinal_in(const api::StatefulSet& set, const std::string& pod_name);
@@ -22,6 +23,7 @@ class SetMember {
   SetMember(const api::StatefulSet& set, std::int64_t ordinal, const ClaimsByKey& claims, Effects& plan);
 
   // Creates the missing claims and then the pod; nothing while a claim of an earlier pod is about to be removed.
+  // A claim that is being deleted is the plan's error.
   void create(nlohmann::json pod_template, const std::string& revision);
   // Creates the missing claims of a pod that waits for them.
   void create_claims();

@@ -3,6 +3,7 @@
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/statefulset/plan.hpp"
 #include "controller-manager/framework/plan_controller.hpp"
+#include "libs/api/flags/feature_gates.hpp"
 
 namespace kubeloop::controller_manager {
 namespace {
@@ -32,8 +33,10 @@ class StatefulSets final : public PlanController {
     const auto set = informers_.stateful_sets.find(key);
     if (!set) return {};
     PodsAndRevisions cluster{informers_.owned_pods, informers_.owned_revisions, informers_.revisions.objects()};
-    return plan_stateful_set(*set, cluster, informers_.claims.objects(), wall());
+    return plan_stateful_set(*set, cluster, informers_.claims.objects(), completes_on_delete_, wall());
   }
+
+  const bool completes_on_delete_ = api::FeatureGates(context_.env.release).is_on("StatefulSetOnDeleteCompletes");
 };
 
 }  // namespace

@@ -13,7 +13,9 @@ namespace {
 class StorageDriver final : public PlanController {
  public:
   explicit StorageDriver(const ControllerContext& context)
-      : PlanController(context, {.queue = "storage_driver", .event_source = "kubeloop-storage-driver"}) {
+      : PlanController(context, {.queue = "storage_driver",
+                                 .event_source = "kubeloop-storage-driver",
+                                 .repeats = client::RetryDelays{1s, 5min}}) {
     read(informers_.nodes);
     control(informers_.claims);
     follow(control(informers_.volumes),

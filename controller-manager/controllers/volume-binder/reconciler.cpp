@@ -1,5 +1,6 @@
 // The persistent volume binder, and the expand controller. The binder has claims ("namespace/name") and volumes
-// ("name") in one queue. Kubernetes looks at all of them every 15 s; here each change queues those that it can affect.
+// ("name") in one queue. Kubernetes looks at all of them every 15 s; here each change queues those that it can affect,
+// and only the events of those that wait are repeated.
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/volume-binder/plan.hpp"
 #include "controller-manager/framework/plan_controller.hpp"
@@ -10,7 +11,10 @@ namespace {
 class VolumeBinder final : public PlanController {
  public:
   explicit VolumeBinder(const ControllerContext& context)
-      : PlanController(context, {.queue = "claims", .event_source = "persistentvolume-controller"}) {
+      : PlanController(context, {.queue = "claims",
+                                 .event_source = "persistentvolume-controller",
+                                 .repeats = client::RetryDelays{context.options.claim_binder_period,
+                                                                context.options.claim_binder_period}}) {
     updates(informers_.claims);
     updates(informers_.volumes);
     control(informers_.claims).add_handler([this](const auto& before, const auto& after, std::uint64_t revision) {

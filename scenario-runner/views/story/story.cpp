@@ -199,18 +199,23 @@ class StoryBuilder {
     lines_.push_back(std::move(line));
   }
 
+  // A repeat only raises the count in the line that has told the Event.
   void add_event(const FlowEvent& event) {
     const auto* change = objects_.find(event.revision, event.object_name());
     if (!change || change->type == "DELETED") return;
     auto object = change->parsed();
-    const json about = object.value("involvedObject", json::object());
-    StoryLine line = line_of(event, "event");
-    line.object = about.value("kind", "") + " " + about.value("name", "");
-    line.about = key_of(about);
-    std::string count = object.value("count", 1) > 1 ? fmt::format(" (x{})", object.value("count", 1)) : "";
-    line.details.push_back(fmt::format("{} {}: {}{}", object.value("type", ""), object.value("reason", ""),
-                                       object.value("message", ""), count));
-    lines_.push_back(std::move(line));
+    const auto text =
+        fmt::format("{} {}: {}", object.value("type", ""), object.value("reason", ""), object.value("message", ""));
+    const auto [told, is_new] = event_lines_.try_emplace(event.object_name() + " " + text, lines_.size());
+    if (is_new) {
+      const json about = object.value("involvedObject", json::object());
+      StoryLine line = line_of(event, "event");
+      line.object = about.value("kind", "") + " " + about.value("name", "");
+      line.about = key_of(about);
+      lines_.push_back(std::move(line));
+    }
+    const int count = object.value("count", 1);
+    lines_[told->second].details = {count > 1 ? fmt::format("{} (x{})", text, count) : text};
   }
 
   // Events refer to objects by kind, the flow log by resource.
@@ -317,6 +322,7 @@ class StoryBuilder {
   std::string first_node_;
   int other_nodes_ = 0;
   std::size_t other_nodes_line_ = 0;
+  std::map<std::string, std::size_t> event_lines_;  // by the Event's name and text
   std::set<std::string> seen_;
   std::set<std::string> user_objects_;  // keys of the objects that the scenario created
 };
