@@ -1,6 +1,8 @@
 // DefaultPreemption: when a pod fits nowhere, looks for nodes on which it would fit without some pods of lower
 // priority, and chooses the node where evicting them does the least harm. The scheduler then nominates the pod and
 // evicts them.
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "scheduler/framework/profile.hpp"
@@ -10,7 +12,8 @@ namespace kubeloop::scheduler {
 
 class DefaultPreemption final : public Plugin, public PostFilterPlugin, public RequeuePlugin {
  public:
-  explicit DefaultPreemption(DefaultPreemptionArgs args) : args_(args) {}
+  DefaultPreemption(DefaultPreemptionArgs args, const api::FeatureGates& gates)
+      : args_(args), reports_placement_(gates.is_on("PreemptionPlacementMessage")) {}
 
   std::string_view name() const override { return "DefaultPreemption"; }
 
@@ -31,6 +34,11 @@ class DefaultPreemption final : public Plugin, public PostFilterPlugin, public R
       }
       std::iter_swap(candidates.begin(), std::ranges::min_element(candidates, does_less_harm));
       for (auto& one : candidates) one.is_among_best = !does_less_harm(candidates.front(), one);
+      if (reports_placement_) {
+        result.status.reasons.push_back(
+            fmt::format("preemption: found a potential placement for pod on node {}, preempting {} victims",
+                        candidates.front().node->name, candidates.front().victims.size()));
+      }
       return result;
     }
     // A filter that stood in the way of preemption may relent before the one that rejected the pod first.
@@ -148,12 +156,13 @@ class DefaultPreemption final : public Plugin, public PostFilterPlugin, public R
   }
 
   const DefaultPreemptionArgs args_;
+  const bool reports_placement_;
   const PluginStatus no_victims_ = PluginStatus::unresolvable("No preemption victims found for incoming pod");
 };
 
 template <>
 std::unique_ptr<Plugin> make_plugin<DefaultPreemption>(const PluginArgs& args) {
-  return std::make_unique<DefaultPreemption>(args.DefaultPreemption);
+  return std::make_unique<DefaultPreemption>(args.DefaultPreemption, args.gates);
 }
 
 }  // namespace kubeloop::scheduler

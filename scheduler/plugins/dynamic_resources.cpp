@@ -19,8 +19,9 @@ class DynamicResources final : public Plugin,
                                public PreBindPlugin,
                                public RequeuePlugin {
  public:
-  explicit DynamicResources(const DynamicResourcesArgs& args)
-      : binding_timeout_(parse_go_duration(args.bindingTimeout).value_or(kDeviceBindingTimeout)) {}
+  DynamicResources(const DynamicResourcesArgs& args, const api::FeatureGates& gates)
+      : binding_timeout_(parse_go_duration(args.bindingTimeout).value_or(kDeviceBindingTimeout)),
+        is_quiet_(gates.is_on("DRAQuietPostFilter")) {}
 
   std::string_view name() const override { return "DynamicResources"; }
 
@@ -46,13 +47,13 @@ class DynamicResources final : public Plugin,
   PostFilterResult post_filter(const PostFilterInput& input) const override {
     const auto* devices = input.state.find<PodDevices>();
     if (devices == nullptr) return {PluginStatus::error("not found")};
-    if (!devices->has_claims()) return {PluginStatus::unschedulable("no new claims to deallocate")};
+    if (!devices->has_claims()) return nothing_done("no new claims to deallocate");
     if (const auto& stale = devices->stale_claim()) {
       return {.status = PluginStatus::unschedulable("deletion of ResourceClaim completed"),
               .writes = deleting_writes(*stale)};
     }
     const auto claim = devices->claim_to_give_up(*input.pod.pod);
-    if (!claim) return {PluginStatus::unschedulable("still not schedulable")};
+    if (!claim) return nothing_done("still not schedulable");
     return {.status = PluginStatus::unschedulable("deallocation of ResourceClaim completed"),
             .writes = {deallocating_write(*claim)}};
   }
@@ -127,12 +128,17 @@ class DynamicResources final : public Plugin,
   }
 
  private:
+  PostFilterResult nothing_done(const char* reason) const {
+    return {is_quiet_ ? PluginStatus::of(PluginStatus::Code::kUnschedulable) : PluginStatus::unschedulable(reason)};
+  }
+
   const Duration binding_timeout_;
+  const bool is_quiet_;
 };
 
 template <>
 std::unique_ptr<Plugin> make_plugin<DynamicResources>(const PluginArgs& args) {
-  return std::make_unique<DynamicResources>(args.DynamicResources);
+  return std::make_unique<DynamicResources>(args.DynamicResources, args.gates);
 }
 
 }  // namespace kubeloop::scheduler

@@ -137,11 +137,13 @@ std::string proxy_in_words(const Moment& moment) {
   const std::string delay =
       span_in_words(1us * std::clamp<std::int64_t>(api::number_at(facts, "delay_us"), 0, INT32_MAX));
   if (member_of(facts, "name") == "lost") {
-    return fmt::format("needs {} to follow, and still sends a request for {} to {}, which has stopped: it is lost",
-                       delay, object_in_words(moment.object), pod);
+    return fmt::format(
+        "is {} late in this cluster (kubeProxyDelay), and still sends a request for {} to {}, which has stopped: it is "
+        "lost",
+        delay, object_in_words(moment.object), pod);
   }
   const std::int64_t lost = api::number_at(facts, "lost");
-  return fmt::format("stops using {}. In the {} that it needed, it sent {} more requests there, and {}", pod, delay,
+  return fmt::format("stops using {}. In the {} that it was late, it sent {} more requests there, and {}", pod, delay,
                      api::number_at(facts, "requests"),
                      lost == 0 ? "all were answered" : fmt::format("{} failed", lost));
 }
