@@ -230,6 +230,7 @@ Scenario perf_scenario(Source& source, Fields& test) {
     if (!config) source.fail(test.pointer("schedulerConfigPath"), config.error().message());
     scenario.components["scheduler"].config = config.value_or("");
   }
+  lift_limits(scenario.components);  // as scheduler_perf does
   return scenario;
 }
 
