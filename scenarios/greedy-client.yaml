@@ -50,7 +50,9 @@ spec:
   steps:
   - load: {template: note, as: greedy, rate: 10000/s, for: 30ms, background: true}
   - create: {template: web, count: 5}
+    at: 0s  # at once, during the flood
   - name: all 5 pods have a node within 20 ms
+    at: 0s
     wait: {objects: pods, selector: app=web, count: 5, condition: PodScheduled, within: 20ms}
     underFaults: false
   - wait: {objects: pods, selector: app=web, count: 5, condition: Ready, within: 60s}

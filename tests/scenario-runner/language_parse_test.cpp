@@ -113,7 +113,7 @@ TEST_CASE("components that are off or have flags") {
   check_scenario_error(components("apiserver: off"), "7:18", "cannot be off from the beginning");
   check_scenario_error(components("etcd: off"), "7:7", "unknown key \"etcd\"");
   check_scenario_error(components("scheduler: {flags: {bind-timeout: 3s}}"), "7:27",
-                       "scheduler has no flag \"bind-timeout\" (known: leader-elect, leader-elect-lease-duration");
+                       "scheduler has no flag \"bind-timeout\" (known: kube-api-burst, kube-api-qps, leader-elect,");
   check_scenario_error(components("controller-manager: {flags: {node-monitor-period: 5}}"), "7:57",
                        "is not a duration");
   check_scenario_error(components("controller-manager: {flags: {unhealthy-zone-threshold: 2}}"), "7:62",

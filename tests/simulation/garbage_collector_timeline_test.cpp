@@ -368,7 +368,7 @@ TEST_CASE("every order of the ready tasks ends in the same state") {
       world.make(fmt::format("grandchild-{}", i), {GcWorld::refer(child, true), GcWorld::refer(owner, i % 2 == 0)});
     }
     world.remove("owner", shuffle % 2 == 0 ? "Background" : "Foreground");
-    world.run_for(5s);
+    world.run_for(20s);  // some hundred requests, at 40 a second
     CHECK(world.names().empty());
   }
 }

@@ -227,7 +227,7 @@ TEST_CASE("suspend and resume") {
   world.run_for(3s);
   CHECK(world.pods("pause").empty());
   CHECK(world.conditions("pause") == Strings{"Suspended=True JobSuspended"});
-  CHECK_FALSE(world.status("pause").contains("startTime"));
+  CHECK(world.status("pause").contains("startTime"));  // until Kubernetes 1.36
   CHECK_FALSE(world.status("pause").contains("failed"));
   world.run_for(60s);
   world.patch_job("pause", R"({"spec":{"suspend":false}})");

@@ -59,8 +59,8 @@ std::vector<Mistake> core_mistakes() {
        "tests/simulation/scenarios/lost-answers.yaml", "step"},
       {"work-queue-loses-busy-key", "a key that is added to the work queue while it is processed is lost",
        "tests/simulation/scenarios/slow-writes.yaml", "workload-status"},
-      {"lease-taken-too-early", "a lease is taken over after half of its duration", "scenarios/control-plane-down.yaml",
-       "lease-takeover"},
+      {"lease-taken-too-early", "a lease is taken over after half of its duration",
+       "tests/simulation/scenarios/restarted-leader.yaml", "lease-takeover"},
   };
 }
 

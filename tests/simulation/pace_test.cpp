@@ -25,6 +25,12 @@ double seconds_of_last_steps(const std::string& cluster, const std::string& step
   return std::chrono::duration<double>(report.steps.back().ended - report.steps.rbegin()[1].started).count();
 }
 
+// `least` is what the limit allows. The rest is for starting, and for writing statuses.
+void check_takes(double seconds, double least) {
+  CHECK(seconds >= least);
+  CHECK(seconds < least + 0.4);
+}
+
 constexpr const char* kCreation = R"(
   - kubectl: create deployment web --image=nginx:1.27 --replicas=200
   - wait: {objects: pods, count: 200, within: 5m}
@@ -38,21 +44,21 @@ constexpr const char* kBinding = R"(
 )";
 
 TEST_CASE("a controller sends 20 requests a second after a burst of 30, unless its flags say otherwise") {
-  CHECK(seconds_of_last_steps("", kCreation) == doctest::Approx(8.5).epsilon(0.05));
+  check_takes(seconds_of_last_steps("", kCreation), 8.5);
   const char* faster = "components: {controller-manager: {flags: {kube-api-qps: 100, kube-api-burst: 50}}}";
-  CHECK(seconds_of_last_steps(faster, kCreation) == doctest::Approx(1.5).epsilon(0.05));
+  check_takes(seconds_of_last_steps(faster, kCreation), 1.5);
   CHECK(seconds_of_last_steps("pace: unlimited", kCreation) < 0.3);
 }
 
 TEST_CASE("the scheduler sends 50 requests a second after a burst of 100; a configuration outranks its flags") {
   const auto with = [](const std::string& setup) { return "components: {scheduler: {start: false, " + setup + "}}"; };
-  CHECK(seconds_of_last_steps(with(""), kBinding) == doctest::Approx(2).epsilon(0.05));
+  check_takes(seconds_of_last_steps(with(""), kBinding), 2);
   const std::string flags = "flags: {kube-api-qps: 10}";
-  CHECK(seconds_of_last_steps(with(flags), kBinding) == doctest::Approx(10).epsilon(0.05));
+  check_takes(seconds_of_last_steps(with(flags), kBinding), 10);
   const std::string config =
       ", config: {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, "
       "clientConnection: {qps: 25}}";
-  CHECK(seconds_of_last_steps(with(flags + config), kBinding) == doctest::Approx(4).epsilon(0.05));
+  check_takes(seconds_of_last_steps(with(flags + config), kBinding), 4);
   CHECK(seconds_of_last_steps("pace: unlimited, " + with(flags + config), kBinding) < 0.3);
 }
 
@@ -88,7 +94,8 @@ TEST_CASE("a step sees what the components have made of the step before it, unle
   CHECK(patient.verdict == Verdict::kAssertion);
   CHECK(patient.steps.size() == 6);
   CHECK(run_paced("", before + "  - {at: 0s, " + check + "}").verdict == Verdict::kPassed);
-  CHECK(run_paced("", before + "  checks:\n  - " + check.substr(check.find('{'))).verdict == Verdict::kAssertion);
+  const std::string named = R"(  checks: [{name: open, reaches: {pod: client, to: "api:80"}}])";
+  CHECK(run_paced("", before + named).verdict == Verdict::kAssertion);
 }
 
 TEST_CASE("a sleep counts towards the pause after a write, and a check needs none after it") {

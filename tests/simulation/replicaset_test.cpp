@@ -275,7 +275,7 @@ TEST_CASE("a thousand pods: each is created once, with few other writes") {
   world.begin();
   int before = world.life->transport.writes;
   world.create(api::kReplicaSets, WorkloadWorld::workload("ReplicaSet", "web", 1000, "nginx"));
-  world.run_for(30s);
+  world.run_for(60s);
   CHECK(world.live_pods().size() == 1000);
   CHECK(world.get(api::kReplicaSets, "web")["status"]["replicas"] == 1000);
   int writes = world.life->transport.writes - before;
@@ -283,6 +283,6 @@ TEST_CASE("a thousand pods: each is created once, with few other writes") {
   // The other writes are status updates, far fewer than pods.
   CHECK(writes < 1400);
   world.scale(api::kReplicaSets, "web", 0);
-  world.run_for(30s);
+  world.run_for(60s);
   CHECK(world.live_pods().empty());
 }

@@ -8,7 +8,7 @@ metadata:
 spec:
   seed: 1
   times: [virtual]
-  cluster: {nodes: 1}
+  cluster: {nodes: 1, pace: unlimited}  # so that the next attempt begins before a binding is seen
   steps:
   - wait: {objects: nodes, condition: Ready, count: 1, within: 60s}
   - wait: {object: serviceaccount/default/default, within: 60s}

@@ -18,5 +18,6 @@ spec:
   steps:
   - apply: {inline: {apiVersion: v1, kind: ConfigMap, metadata: {name: a}}}
   - assert: {object: configmap/default/a, matches: {metadata: {name: a}}}
+    at: 0s
   - create: {template: service, name: "s-{i}", count: 120}
   - wait: {objects: services, selector: app=many, count: 120, within: 60s}
