@@ -113,7 +113,7 @@ TEST_CASE("the dependents of a deleted definition's objects are collected, and i
   for (int i = 0; i < kOwners; ++i) world.add_map(fmt::format("m{}", i), world.add_widget(fmt::format("w{}", i)));
   world.run_for(1s);
   world.send("DELETE", kWidgetDefinition);
-  world.run_for(30s);
+  world.run_for(1min);  // two requests for each, at 40 a second
   CHECK_FALSE(world.exists(kWidgetDefinition));
   CHECK(world.send("GET", kMaps)["items"].size() == 1);  // kube-root-ca.crt
   world.run_for(1min);

@@ -30,7 +30,7 @@ TEST_CASE("a copy of the program alone has the scenarios and the labs") {
 TEST_CASE("in real time, the story has every step too, on a new cluster and on one that runs") {
   const RunningCluster cluster;
   REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
-  const auto fresh = cluster.home.kubeloop({"run", "pod-creation"});
+  const auto fresh = cluster.home.kubeloop({"run", "pod-creation", "--time", "real"});
   CHECK(std::ranges::count(fresh.all(), '\n') <= 30);
   for (const auto& run : {fresh, cluster.home.kubeloop({"run", "pod-creation", "--name", "kubeloop"})}) {
     CHECK_MESSAGE(contains(run.out,

@@ -88,7 +88,7 @@ spec:
   - patch: {object: configmap/default/c, with: {data: {a: "1"}}}
   - sleep: 60s
 )");
-  auto result = home.kubeloop({"run", home.file("s.yaml")});
+  auto result = home.kubeloop({"run", home.file("s.yaml"), "--time", "real"});
   CHECK(result.code == 4);
   CHECK_MESSAGE(contains(result.out,
                          "violated at revision [0-9]+ \\(.*\\): configmap/default/c: data.a is \"2\", "

@@ -115,7 +115,7 @@ TEST_CASE("a scenario with a wrong expectation fails with exit code 4") {
   text.replace(text.find("phase: Running"), 14, "phase: Failed");
   write_text(home.file("wrong.yaml"), text);
   write_text(home.file("web.yaml"), read_text(scenario_path("web")));
-  CHECK(home.kubeloop({"run", home.file("wrong.yaml")}).code == 4);
+  CHECK(home.kubeloop({"run", home.file("wrong.yaml"), "--time", "real"}).code == 4);
   CHECK(home.kubeloop({"run", home.file("wrong.yaml"), "--time", "virtual"}).code == 4);
   CHECK(std::filesystem::is_empty(home.file("state")));  // private clusters leave nothing
 }

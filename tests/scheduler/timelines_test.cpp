@@ -38,6 +38,7 @@ void run_timeline_step(LiveCluster& cluster, const std::string& verb, const std:
 // Every timeline begins with the node n1 in the zone a.
 void run_timeline(const json& steps) {
   LiveCluster cluster;
+  cluster.options.pace.is_unlimited = true;  // or a step's second write would come between two attempts
   cluster.create("nodes/n1", json::parse(R"({"metadata": {"labels": {"zone": "a"}}})"));
   cluster.restart_scheduler();
   for (const auto& step : steps) {
