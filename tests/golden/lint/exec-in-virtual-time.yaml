@@ -1,4 +1,4 @@
-# expect: KL306 9:5 "exec" works only in real time, but "times" also declares virtual
+# expect: KL306 9:5 the step "exec" works only in real time, but "times" also declares virtual
 # meant: times: [real]
 apiVersion: kubeloop.dev/v1
 kind: Scenario
