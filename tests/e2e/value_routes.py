@@ -22,7 +22,7 @@ OTHERS = {
         --explain --fail-if --fault-areas --fault-at --fault-each-write --for --image --ingress-port --jobs
         --keep-annotation --keep-kind --kind --kubeconfig --kubernetes-version --labs --learner --max --minutes
         --name --namespace --node --node-pools --nodes --object --objective --only --out --output --own-queue
-        --owner-pid --pid --pod --pods --port --questions --rate --release-name --removal --remove-node
+        --owner-pid --pace --pid --pod --pods --port --questions --rate --release-name --removal --remove-node
         --remove-zone --report --report-dir --resource --runs --save --scheduler-config --scheduler-name
         --scheduler-timeout --schema --seed --seeds --selector --server --shard --shrink --shuffle --speed
         --stdin-filename --store --subresource --surge --tail --time --track --upgrade-nodes --with --without
