@@ -4,6 +4,8 @@
 
 #include <signal.h>
 
+#include <algorithm>
+
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/etcd_members.hpp"
@@ -105,7 +107,10 @@ awaitable<Result<void>> ProcessCluster::start_component(std::string name) {
   std::erase_if(dead, [this](const std::string& process) {
     return is_daemon_alive(record_, process) && !dying_.contains(process);
   });
-  if (dead.empty()) co_return failure(409, "Conflict", name + " is alive");
+  const auto daemon = record_.daemons.find(name);
+  const bool comes_back_by_itself =
+      daemon != record_.daemons.end() && std::ranges::count(daemon->second.argv, "--leader-elect-rejoin") > 0;
+  if (dead.empty() && !comes_back_by_itself) co_return failure(409, "Conflict", name + " is alive");
   for (const auto& process : dead) {
     auto started = co_await start_process(process);
     if (!started) co_return started;

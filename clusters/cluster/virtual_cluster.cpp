@@ -313,8 +313,12 @@ awaitable<Result<void>> VirtualCluster::start_component(std::string name) {
   if (state_->manifests && name != "kubelet-sim") co_return run_by_static_pod(name);
   Instant deadline = state_->env.clock.now() + kVirtualDeathWait;
   const auto processes = processes_of(state_->options.plane, name);
-  for (const auto& process : processes) state_->killed_by_scenario.erase(process);
+  std::size_t killed = 0;
+  for (const auto& process : processes) killed += state_->killed_by_scenario.erase(process);
   const auto is_alive = [this](const std::string& process) { return state_->is_alive(process); };
+  // With `restarts_dead`, it may have come back by itself.
+  if (state_->options.restarts_dead && killed == 0 && std::ranges::all_of(processes, is_alive) && !processes.empty())
+    co_return Result<void>();
   while (std::ranges::all_of(processes, is_alive)) {
     bool is_armed = state_->instances.contains(name) && state_->instances.at(name)->faults.is_armed();
     if (!is_armed && state_->tasks.live() == 0) co_return failure(409, "Conflict", name + " is alive");

@@ -14,8 +14,7 @@
 namespace kubeloop::simulator {
 namespace {
 
-// For this long after a node's capacity has decreased, the earlier one still counts: the scheduler may not have seen
-// the change yet.
+// For this long the scheduler may not have seen that a node has become smaller, or that a pod was created on it.
 constexpr Duration kSchedulerDelay = std::chrono::minutes(1);
 
 api::Amounts requests_of(const Commit& commit) {
@@ -53,10 +52,12 @@ class NodeCapacity final : public Checker {
   struct Pod {
     std::string node;
     api::Amounts requests;
+    Instant known_from{};  // to the scheduler
   };
   void check_node(const Commit& commit);
   void check_pod(const Commit& commit);
   void check_binding(const Commit& commit, const Pod& pod, const Node& node);
+  api::Quantity unseen_on(const std::string& node, const std::string& resource, Instant now) const;
   void release(const std::string& uid);
 
   std::map<std::string, Node> nodes_;
@@ -107,13 +108,26 @@ void NodeCapacity::check_pod(const Commit& commit) {
   auto it = pods_.find(uid);
   bool is_same = it != pods_.end() && it->second.node == name;
   if (is_same && commit.part("spec") == commit.part_before("spec")) return;
+  bool is_binding = commit.before && commit.field_before("spec.nodeName").empty();
+  Pod pod{name, requests_of(commit), is_binding ? commit.at : commit.at + kSchedulerDelay};
+  if (is_same) {
+    // A resize asks the kubelet for more, which it may never grant.
+    for (auto& [resource, amount] : pod.requests) amount = std::min(amount, amount_of(it->second.requests, resource));
+    pod.known_from = it->second.known_from;
+  }
   release(uid);
   Node& node = nodes_[name];
-  Pod pod{name, requests_of(commit)};
   api::add_amounts(node.used, pod.requests);
-  bool is_binding = commit.before && commit.field_before("spec.nodeName").empty();
   if (is_binding && node.is_known) check_binding(commit, pod, node);
   pods_.emplace(uid, std::move(pod));
+}
+
+api::Quantity NodeCapacity::unseen_on(const std::string& node, const std::string& resource, Instant now) const {
+  api::Amounts unseen;
+  for (const auto& [uid, pod] : pods_) {
+    if (pod.node == node && pod.known_from > now) api::add_amounts(unseen, pod.requests);
+  }
+  return amount_of(unseen, resource);
 }
 
 void NodeCapacity::check_binding(const Commit& commit, const Pod& pod, const Node& node) {
@@ -123,7 +137,7 @@ void NodeCapacity::check_binding(const Commit& commit, const Pod& pod, const Nod
     auto available = amount_of(node.allocatable, resource);
     auto limit = is_recent ? std::max(available, amount_of(node.earlier, resource)) : available;
     auto used = amount_of(node.used, resource);
-    if (used <= limit) continue;
+    if (used <= limit || used <= limit + unseen_on(pod.node, resource, commit.at)) continue;
     report_violation(
         fmt::format("{}, which requests {} of {}, was bound to {} at revision {}: its pods now request {}, it has {}",
                     commit.name(), amount.text(), resource, pod.node, commit.change.revision, used.text(),

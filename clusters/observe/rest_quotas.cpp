@@ -109,6 +109,9 @@ void RestQuotas::check_quota(const RestState& state, const api::ResourceQuota& q
 void RestQuotas::check_budget(const RestState& state, const api::PodDisruptionBudget& budget) {
   bool is_counted = budget.spec.selector && budget.metadata.deletionTimestamp.empty();
   if (!is_counted || !budget.status.disruptedPods.empty()) return;
+  // As in Kubernetes, a budget that cannot be computed, such as a percentage of a DaemonSet, keeps its old counts.
+  const auto* allowed = api::find_condition(budget.status.conditions, "DisruptionAllowed");
+  if (allowed && allowed->reason == "SyncFailed") return;
   auto selector = api::to_label_selector(*budget.spec.selector);
   if (!selector) return;
   std::int64_t healthy = 0;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <boost/asio/cancellation_state.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <exception>
@@ -61,7 +62,8 @@ awaitable<Result<Started>> find_or_start_cluster(const Env& env, boost::asio::io
     up.store.etcd.prefix = fmt::format("/kubeloop/{}-{}", name, env.clock.wall().time_since_epoch().count());
   }
   up.dies_with_parent = !options.keeps_cluster;
-  up.rejoins_elections = false;
+  up.rejoins_elections = std::ranges::any_of(
+      scenario.steps, [](const Step& step) { return std::holds_alternative<FaultStep>(step.action); });
   up.seed = options.seed;
   up.bin_dir = options.bin_dir;
   Progress progress = options.progress;

@@ -68,7 +68,7 @@ VirtualClusterOptions cluster_options(const Scenario& scenario, const VirtualRun
   bool has_steps = std::ranges::any_of(scenario.steps,
                                        [](const Step& step) { return std::holds_alternative<FaultStep>(step.action); });
   out.has_faults = has_plan || has_steps;
-  out.restarts_dead = has_plan;
+  out.restarts_dead = out.has_faults;
   return out;
 }
 

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <boost/asio/cancellation_state.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <exception>
@@ -28,12 +29,20 @@ constexpr Duration kAfterLastFault = std::chrono::seconds(90);
 constexpr Duration kRest = std::chrono::minutes(11);
 constexpr Duration kQuiet = std::chrono::minutes(3);
 constexpr Duration kRestWithin = std::chrono::minutes(40);
+// Where rest is not required, a run also stops waiting for it after this many writes: a controller that keeps replacing
+// refused pods would make tens of thousands of them. Their number is compared with the limit at this interval.
+constexpr std::ptrdiff_t kMostWritesBeforeRest = 3000;
+constexpr Duration kWriteCountInterval = std::chrono::seconds(15);
 // Under faults, steps get this many times their timeout, counted from the healing.
 constexpr int kPatienceUnderFaults = 4;
 
+bool is_activity(const FlowEvent& event) {
+  return event.kind == FlowKind::kCommit && !is_background(event);
+}
+
 std::string last_activity(const std::vector<FlowEvent>& events) {
   for (const auto& event : std::views::reverse(events)) {
-    if (event.kind != FlowKind::kCommit || is_background(event)) continue;
+    if (!is_activity(event)) continue;
     return fmt::format("{}: {} {} -> rev {}", event.actor(), event.verb(), event.object_name(), event.revision);
   }
   return "nothing";
@@ -126,11 +135,14 @@ awaitable<void> VirtualRun::heal_at(Instant at) {
 
 awaitable<void> VirtualRun::wait_for_rest(Instant deadline) {
   Instant beginning = env_.clock.now();
-  for (;;) {
+  const bool is_required = report_.healed != WallTime{};  // only after faults
+  auto counted = std::ssize(flow_.events());
+  for (std::ptrdiff_t writes = 0;;) {
+    writes += std::count_if(flow_.events().begin() + counted, flow_.events().end(), is_activity);
+    counted = std::ssize(flow_.events());
     Instant rest_at = std::max(flow_.last_activity(), beginning) + kRest;
     if (env_.clock.now() >= rest_at) break;
-    if (rest_at > deadline && report_.healed == WallTime{})
-      co_return;  // no faults were injected, so resting is not required
+    if (!is_required && (rest_at > deadline || writes > kMostWritesBeforeRest)) co_return;
     if (rest_at > deadline) {
       report_.verdict = Verdict::kLiveness;
       report_.message = "the cluster never settled (set \"restless: true\" if it never should); its last write was " +
@@ -138,9 +150,10 @@ awaitable<void> VirtualRun::wait_for_rest(Instant deadline) {
       co_return;
     }
     cluster_.skip_heartbeats_until(rest_at);
-    co_await sleep_until(env_, rest_at);
+    const Instant next = is_required ? rest_at : std::min(rest_at, env_.clock.now() + kWriteCountInterval);
+    co_await sleep_until(env_, next);
   }
-  if (report_.healed == WallTime{} && has_open_fault(scenario_, faults_.attempts(), env_.clock.now())) co_return;
+  if (!is_required && has_open_fault(scenario_, faults_.attempts(), env_.clock.now())) co_return;
   RestScope scope;
   scope.has_controllers = cluster_.is_alive("controller-manager");
   scope.has_kubelets = cluster_.is_alive("kubelet-sim");

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <boost/asio/this_coro.hpp>
 #include <exception>
 #include <set>
@@ -425,10 +426,16 @@ bool is_act(const Step& step) {
                     ExplainStep, DiagnoseStep, HealStep, CodeStep>(step);
 }
 
-// `at` counts from the start of the first step. Without it, a step begins when the last act has been `seen`.
-Instant begin_of(const Step& step, Instant first, Instant seen) {
+// When the components have seen the last act, and the change that has ended the last `wait`.
+struct SeenTimes {
+  Instant act, awaited;
+};
+
+// `at` counts from the start of the first step. One wait follows another at once, so that it misses no brief state.
+Instant begin_of(const Step& step, Instant first, SeenTimes seen) {
   if (step.at) return first + *step.at;
-  return is_one_of<SleepStep>(step) ? first : seen;
+  if (is_one_of<SleepStep>(step)) return first;
+  return is_one_of<WaitStep, EventuallyStep>(step) ? seen.act : std::max(seen.act, seen.awaited);
 }
 
 awaitable<void> wait_until(const Env& env, Instant at) {
@@ -441,7 +448,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
   auto prepared = co_await runner.checks().prepare(scenario);
   if (prepared.verdict != Verdict::kPassed) throw std::runtime_error(prepared.message);
   Instant first = env.clock.now();
-  Instant seen = first;
+  SeenTimes seen{first, first};
   for (const auto& step : scenario.steps) {
     if (context.before_step) context.before_step(outcome.steps.size(), first);
     co_await wait_until(env, begin_of(step, first, seen));
@@ -464,7 +471,8 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
     if (runner.checks().record_violation(outcome)) co_return;
     Outcome done = std::move(*ran);
     result.ended = env.clock.wall();
-    if (is_act(step)) seen = env.clock.now() + kTimeToBeSeen;
+    if (is_act(step)) seen.act = env.clock.now() + kTimeToBeSeen;
+    if (is_one_of<WaitStep>(step)) seen.awaited = env.clock.now() + kTimeToBeSeen;
     std::string problem = runner.background().problem();
     if (done.verdict == Verdict::kPassed && !problem.empty()) done = Outcome(Verdict::kError, problem);
     result.verdict = done.verdict;
@@ -484,7 +492,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
       co_return;
     }
   }
-  co_await wait_until(env, seen);
+  co_await wait_until(env, std::max(seen.act, seen.awaited));
   co_await runner.checks().finish(scenario, outcome);
 }
 

@@ -52,6 +52,7 @@ class Draft:
         self.nodes = [f"node-{number}" for number in range(2, self.rng.randint(2, 4) + 1)]
         self.workloads = []
         self.repairs = {}  # by what is out of order: the step that puts it right
+        self.refused = []  # workloads whose pods are replaced without a pause
         self.names = 0
         self.has_witnesses = False
         self.steps = [apply(manifest("v1", "Namespace", "team"),
@@ -99,9 +100,8 @@ class Draft:
         workload = self.new_workload(self.rng.choice(["Deployment", "StatefulSet", "Job"]), "default")
         self.add(apply(workload_manifest(self.rng, workload, refused_pod())),
                  {"sleep": self.rng.choice(["1s", "8s"])})
-        # Only a ReplicaSet replaces them without a back-off, and so at a cost.
-        if workload.kind == "Deployment":
-            self.add(delete(workload.path))
+        if workload.kind != "Job":
+            self.refused.append(workload)
 
     def roll_out(self):
         if workload := self.pick("Deployment", "StatefulSet", "DaemonSet"):
@@ -171,8 +171,11 @@ class Draft:
     def restart(self):
         name = self.rng.choice([*LEADERS, "kubelet-sim", "apiserver"])
         if name not in self.repairs:
-            self.add({"component": {"kill": name}}, {"sleep": self.rng.choice(["1s", "20s", "70s"])},
-                     {"component": {"start": name}})
+            pause = self.rng.choice(["1s", "20s", "70s"])
+            # Without the API server, the leaders lose their Leases and end.
+            ended = [one for one in LEADERS if one not in self.repairs] if name == "apiserver" and pause != "1s" else []
+            self.add({"component": {"kill": name}}, {"sleep": pause},
+                     *({"component": {"start": one}} for one in [name, *ended]))
 
     def fault(self):
         if fault := self.draw_fault():
@@ -191,6 +194,8 @@ class Draft:
         self.add({"sleep": self.rng.choice(["50ms", "1s", "10s", "45s", "2m"])})
 
     def stop_in_quiet_time(self):
+        while self.refused:  # or the time would not be quiet
+            self.add(delete(self.refused.pop().path))
         self.add({"sleep": self.rng.choice(["6m3s", "12m7s", "25m"])})
         self.rng.choice([self.stop_node, self.stop_leader, self.restart, self.look])()
         self.add({"sleep": self.rng.choice(["17s", "70s", "7m"])})

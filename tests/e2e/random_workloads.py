@@ -187,7 +187,8 @@ def workload_manifest(rng, workload, flaw):
             spec = {"schedule": rng.choice(["*/7 * * * *", "@hourly"]), "jobTemplate": {"spec": spec},
                     "concurrencyPolicy": rng.choice(["Allow", "Forbid", "Replace"])}
         return workload.beside(version, workload.kind, **spec)
-    parts += rng.sample(server_fields(rng), rng.randint(0, 2))
+    probes = rng.sample(server_fields(rng), rng.randint(0, 2))
+    parts += [one for one in probes if one["main"].keys().isdisjoint(flaw.get("main", {}))]
     template = pod_template(workload.name, {"image": SERVER}, [*parts, flaw])
     if workload.kind == "Pod":
         return merged(manifest(version, "Pod", workload.name, workload.namespace), template)
