@@ -66,7 +66,7 @@ bool is_warming_up(const Observation& seen, const api::Pod& pod, const api::Metr
 OrWhy<double> request_of(const api::Pod& pod, const api::MetricSource& source) {
   if (source.container.empty() && pod.spec.resources && pod.spec.resources->requests.contains(source.name))
     return milli_of(pod.spec.resources->requests.at(source.name));
-  double sum = 0;
+  std::optional<double> sum;
   for (const auto* list : {&pod.spec.containers, &pod.spec.initContainers}) {
     for (const auto& container : *list) {
       if (list == &pod.spec.initContainers && container.restartPolicy != "Always") continue;
@@ -76,14 +76,15 @@ OrWhy<double> request_of(const api::Pod& pod, const api::MetricSource& source) {
         return std::unexpected(fmt::format("missing request for {} in container {} of Pod {}", source.name,
                                            container.name, pod.metadata.name));
       }
-      sum += milli_of(request);
+      sum = sum.value_or(0) + milli_of(request);
     }
   }
-  return sum;
+  if (sum) return *sum;
+  return std::unexpected(fmt::format("container {} not found in Pod {}", source.container, pod.metadata.name));
 }
 
-// No value if the sample lacks the resource for one of the containers.
-OrWhy<std::optional<double>> sampled_value(const api::MetricSample& sample, const api::MetricSource& source) {
+// No value if the sample lacks the wanted container, or the resource for one of the containers.
+std::optional<double> sampled_value(const api::MetricSample& sample, const api::MetricSource& source) {
   if (source.name.empty()) return milli_of(sample.value);
   std::optional<double> sum;
   for (const auto& [name, usage] : sample.containers) {
@@ -91,11 +92,7 @@ OrWhy<std::optional<double>> sampled_value(const api::MetricSample& sample, cons
     if (!usage.contains(source.name)) return std::nullopt;
     sum = sum.value_or(0) + milli_of(usage.at(source.name));
   }
-  if (sum || source.container.empty()) return sum;
-  return std::unexpected(
-      fmt::format("unable to get metrics for resource {}: failed to get container metrics: container {} not present in "
-                  "metrics for pod {}/{}",
-                  source.name, source.container, sample.metadata.namespace_, sample.metadata.name));
+  return sum;
 }
 
 struct PodGroup {
@@ -119,22 +116,23 @@ OrWhy<PodGroups> group_pods(const Observation& seen, const api::MetricSource& so
   std::map<std::string, const api::MetricSample*> by_pod;
   for (const auto& one : samples) by_pod[source.name.empty() ? one.describedObject.name : one.metadata.name] = &one;
   PodGroups groups;
+  std::string missing_request;  // also of a pod that is not counted
   for (const auto& pod : seen.pods) {
+    const auto request = source.target.averageValue.empty() ? request_of(*pod, source) : 0.0;
+    if (!request && missing_request.empty()) missing_request = request.error();
     if (!pod->metadata.deletionTimestamp.empty() || pod->status.phase == "Failed") continue;
     const auto* sample = by_pod[pod->metadata.name];
     const auto value = sample ? sampled_value(*sample, source) : std::nullopt;
-    if (!value) return std::unexpected(value.error());
-    const auto request = source.target.averageValue.empty() ? request_of(*pod, source) : 0.0;
-    if (!request) return std::unexpected(request.error());
-    if (pod->status.phase == "Pending" || (*value && source.name == "cpu" && is_warming_up(seen, *pod, *sample))) {
-      groups.unready.add({1, 0, *request});
+    if (pod->status.phase == "Pending" || (value && source.name == "cpu" && is_warming_up(seen, *pod, *sample))) {
+      groups.unready.add({1, 0, request.value_or(0)});
     } else {
-      (*value ? groups.measured : groups.unmeasured).add({1, value->value_or(0), *request});
+      (value ? groups.measured : groups.unmeasured).add({1, value.value_or(0), request.value_or(0)});
     }
   }
   if (seen.pods.empty()) return std::unexpected("no pods returned by selector while calculating replica count");
   if (groups.measured.pods == 0)
     return std::unexpected("did not receive metrics for targeted pods (pods might be unready)");
+  if (!missing_request.empty()) return std::unexpected(missing_request);
   return groups;
 }
 
