@@ -189,6 +189,12 @@ void SchedulingQueue::update(const PodInfoPtr& before, const PodInfoPtr& after, 
   const auto& old_nomination = before->pod->status.nominatedNodeName;
   const auto& nomination = after->pod->status.nominatedNodeName;
   if (old_nomination != nomination || !nomination.empty()) nominate(after, nomination, now);
+  // For less important pods, a nominated pod counts as if it were on its node.
+  if (!nomination.empty() && event.actions != action::kUpdateOther) {
+    ClusterEvent for_others = event;
+    for_others.source = EventSource::kAssignedPod;
+    move_all(for_others, now);
+  }
 
   auto it = entries_.find(after->uid());
   if (it == entries_.end()) {

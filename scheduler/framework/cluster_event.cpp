@@ -77,6 +77,7 @@ std::uint32_t node_actions(const api::Node& before, const api::Node& after) {
   if (before.status.allocatable != after.status.allocatable) actions |= action::kUpdateNodeAllocatable;
   if (before.metadata.labels != after.metadata.labels) actions |= action::kUpdateNodeLabel;
   if (is_uncordoned || before.spec.taints != after.spec.taints) actions |= action::kUpdateNodeTaint;
+  if (!before.spec.unschedulable && after.spec.unschedulable) actions |= action::kUpdateOther;
   if (condition_states(before.status.conditions) != condition_states(after.status.conditions)) {
     actions |= action::kUpdateNodeCondition;
   }

@@ -53,18 +53,20 @@ class DefaultPreemption final : public Plugin, public PostFilterPlugin, public R
     static constexpr EventInterest kInterests[] = {
         {EventSource::kAssignedPod, action::kDelete},
         {EventSource::kPendingPod, action::kAny},
-        {EventSource::kNode, action::kDelete | action::kUpdateNodeLabel | action::kUpdateNodeTaint},
+        {EventSource::kNode, action::kDelete | action::kUpdateNodeLabel | action::kUpdateNodeTaint |
+                                 action::kUpdateNodeAllocatable | action::kUpdateOther},
     };
     return kInterests;
   }
 
-  // A nominated pod waits for what happens on its node, unless a more important pod takes its nomination.
+  // A nominated pod waits for what happens on its node, unless its spec changes or it loses its nomination.
   bool is_worth_retrying(const PodInfo& pod, const ClusterEvent& event) const override {
     const auto& nominated = pod.pod->status.nominatedNodeName;
     if (event.source == EventSource::kNode) return event.node_before->metadata.name == nominated;
     const auto& before = *event.pod_before->pod;
-    if (event.source == EventSource::kPendingPod) return nominated.empty() && !before.status.nominatedNodeName.empty();
-    return !nominated.empty() && before.spec.nodeName == nominated;
+    if (event.source == EventSource::kAssignedPod) return !nominated.empty() && before.spec.nodeName == nominated;
+    if (nominated.empty()) return !before.status.nominatedNodeName.empty();
+    return before.metadata.generation != event.pod_after->pod->metadata.generation;
   }
 
  private:

@@ -17,7 +17,7 @@ class VolumeRestrictions final : public Plugin, public PreFilterPlugin, public F
       if (claim == nullptr) return missing_object("persistentvolumeclaim", wanted.name);
       if (std::ranges::count(claim->spec.accessModes, "ReadWriteOncePod") == 0) continue;
       exclusive.keys.push_back(wanted.key);
-      if (snapshot.pods.is_claim_used(wanted.key)) ++exclusive.in_use;
+      if (is_in_use(wanted.key, snapshot)) ++exclusive.in_use;
     }
     if (exclusive.in_use == 0 && pod.disks.empty()) return PluginStatus::skip();
     state.put(std::move(exclusive));
@@ -40,7 +40,7 @@ class VolumeRestrictions final : public Plugin, public PreFilterPlugin, public F
   std::span<const EventInterest> interests() const override {
     static constexpr EventInterest kInterests[] = {
         {EventSource::kAssignedPod, action::kDelete},
-        {EventSource::kNode, action::kAdd},
+        {EventSource::kNode, action::kAdd | action::kDelete},
         {EventSource::kClaim, action::kAdd},
     };
     return kInterests;
@@ -57,6 +57,13 @@ class VolumeRestrictions final : public Plugin, public PreFilterPlugin, public F
     std::vector<std::string> keys;
     int in_use = 0;
   };
+
+  // A pod whose node was deleted holds no claim.
+  static bool is_in_use(const std::string& key, const Snapshot& snapshot) {
+    return snapshot.pods.is_claim_used(key) && std::ranges::any_of(snapshot.nodes, [&](const NodeInfo* node) {
+             return std::ranges::any_of(node->pods, [&](const PodInfoPtr& pod) { return pod->uses_claim(key); });
+           });
+  }
 
   static bool have_disk_conflict(const PodInfo& a, const PodInfo& b) {
     auto conflict = [](const Disk& x, const Disk& y) { return are_conflicting(x, y); };
