@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <iterator>
 #include <nlohmann/json.hpp>
 
 namespace kubeloop::api {
@@ -80,17 +82,26 @@ void FieldSet::put(std::string step, FieldSet part) {
 
 void FieldSet::add(const FieldSet& other) {
   has_itself = has_itself || other.has_itself;
-  for (const auto& [step, part] : other.inside) inside[step].add(part);
+  std::vector<std::pair<std::string, FieldSet>> added;  // each single insertion would move all steps behind it
+  for (const auto& [step, part] : other.inside) {
+    if (const auto it = inside.find(step); it != inside.end()) {
+      it->second.add(part);
+    } else {
+      added.emplace_back(step, part);
+    }
+  }
+  if (added.empty()) return;
+  inside.insert(boost::container::ordered_unique_range, std::make_move_iterator(added.begin()),
+                std::make_move_iterator(added.end()));
 }
 
 void FieldSet::remove(const FieldSet& other) {
   if (other.has_itself) has_itself = false;
   for (const auto& [step, part] : other.inside) {
-    auto it = inside.find(step);
-    if (it == inside.end()) continue;
-    it->second.remove(part);
-    if (it->second.is_empty()) inside.erase(it);
+    if (const auto it = inside.find(step); it != inside.end()) it->second.remove(part);
   }
+  const auto is_gone = [](const auto& entry) { return entry.second.is_empty(); };
+  inside.erase(std::remove_if(inside.begin(), inside.end(), is_gone), inside.end());
 }
 
 FieldSet FieldSet::common_with(const FieldSet& other) const {
