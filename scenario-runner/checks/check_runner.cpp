@@ -1,11 +1,15 @@
-// Runs checks against a live cluster. To wait for a check it polls the hub; checks over a span of time and checks about
-// the past use watches instead. What no watch shows, such as a log, is sampled.
+// Runs checks against a live cluster. A check of the present reads its objects, and a longer wait watches them until it
+// is worth reading again. Checks over a span of time and about the past see every change. What no watch shows, such as
+// a log, is sampled.
 #include "scenario-runner/checks/check_runner.hpp"
+
+#include <boost/asio/this_coro.hpp>
 
 #include "clusters/spec/object_reference.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "scenario-runner/checks/ask_containers.hpp"
 #include "scenario-runner/checks/stale_status.hpp"
+#include "scenario-runner/language/pattern.hpp"
 #include "scenario-runner/language/scenario.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
 
@@ -14,12 +18,62 @@ namespace {
 
 // How long a check that is judged at once waits for a current status, and how often it looks.
 constexpr Duration kStatusTimeout = std::chrono::seconds(3), kStatusInterval = std::chrono::milliseconds(20);
-// Polling intervals: the hub is read again after every commit, and after kPollInterval without one, but not more often
-// than every kMinInterval, or kIntervalPerObject for each object read, so that polling a large cluster stays cheap.
+// A wait looks at its check after every commit, and after kPollInterval without one, but not more often than every
+// kMinInterval, or kIntervalPerObject for each object of the check.
 constexpr Duration kPollInterval = std::chrono::seconds(5);
 constexpr Duration kMinInterval = std::chrono::milliseconds(20);
 constexpr Duration kIntervalPerObject = std::chrono::milliseconds(1);
 constexpr Duration kSampleInterval = std::chrono::seconds(1);
+// Most waits end with their second read, and a watch begins with one more list.
+constexpr int kReadsBeforeWatch = 2;
+// The watch of a hub that has lost its store stays open and silent. So a wait reads again when its time has doubled.
+constexpr Duration kLeastTrustInWatch = std::chrono::seconds(30);
+
+struct WaitPauses {
+  const Env& env;
+  FlowRecord& flow;
+  Instant deadline;
+
+  awaitable<void> until_next_look(std::size_t objects) const {
+    const Instant now = env.clock.now();
+    const Duration pause = std::max(kMinInterval, kIntervalPerObject * static_cast<std::int64_t>(objects));
+    co_await flow.changed().wait_until(env, std::min(deadline, now + kPollInterval));
+    co_await sleep_until(env, std::min(deadline, now + pause));
+  }
+
+  // Passes the looks before `end` at which the watch shows that the check does not hold.
+  awaitable<void> while_failing(SpanCheck& span, ClusterWatch& watch, std::size_t objects, Instant end) const {
+    const auto can_tell = [&] { return env.clock.now() < std::min(end, deadline) && watch.apply_latest(); };
+    co_await until_next_look(objects);
+    if (!can_tell()) co_return;
+    span.begin(watch.view());
+    watch.add(span);
+    while (!span.problem().empty() && !is_undecided(span.problem())) {
+      objects = 0;
+      for (const auto& kind : kinds_of(span.check())) objects += watch.view().objects(view_name_of(kind)).size();
+      co_await until_next_look(objects);
+      if (!can_tell()) co_return;
+    }
+  }
+
+  awaitable<void> until_worth_reading(const Check& check, http::Transport& hub, std::size_t objects,
+                                      Instant end) const {
+    SpanCheck span(check, SpanCheck::Mode::kEventually, env.clock);
+    ClusterWatch watch(env, hub, check);
+    TaskGroup streams(env);
+    watch.start(streams);
+    std::exception_ptr error;
+    try {
+      co_await while_failing(span, watch, objects, end);
+    } catch (...) {
+      error = std::current_exception();
+    }
+    co_await asio::this_coro::throw_if_cancelled(false);
+    co_await streams.stop_and_join();
+    co_await asio::this_coro::throw_if_cancelled(true);
+    if (error) std::rethrow_exception(error);
+  }
+};
 
 }  // namespace
 
@@ -167,8 +221,10 @@ awaitable<Result<CheckResult>> CheckRunner::check_with(ReadView& read, const Che
 }
 
 awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duration within, Instant deadline) {
+  const Instant began = env_.clock.now();
+  const WaitPauses pauses{env_, flow_, deadline};
   ReadView read;
-  for (;;) {
+  for (int reads = 1;; ++reads) {
     auto found = co_await check_with(read, check);
     if (found && found->problem.empty()) found->problem = found->stale;
     if (found && found->problem.empty()) co_return Result<void>();
@@ -178,14 +234,17 @@ awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duratio
     if (now >= deadline) {
       co_return failure(504, "Timeout", "not within " + format_duration(within) + ": " + message);
     }
-    Duration pause = kMinInterval;
-    if (found) pause = std::max(pause, kIntervalPerObject * static_cast<std::int64_t>(found->objects_read));
+    const std::size_t objects = found ? found->objects_read : 0;
     if (check.is_sampled()) {
-      pause = kSampleInterval;
+      co_await sleep_until(env_, std::min(deadline, now + kSampleInterval));
+    } else if (!found || reads < kReadsBeforeWatch || needs_history(check)) {
+      co_await pauses.until_next_look(objects);
     } else {
-      co_await flow_.changed().wait_until(env_, std::min(deadline, now + kPollInterval));
+      read = ReadView();
+      const auto served = co_await with_served_kinds(check);
+      const Check& current = served && *served ? **served : check;
+      co_await pauses.until_worth_reading(current, hub_, objects, now + std::max(kLeastTrustInWatch, now - began));
     }
-    co_await sleep_until(env_, std::min(deadline, now + pause));
   }
 }
 

@@ -5,9 +5,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
+#include "libs/api/codec/json_text.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/text.hpp"
+#include "libs/client/informer.hpp"
+#include "libs/client/json_slices.hpp"
+#include "libs/http/url.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
 
 namespace kubeloop::simulator {
@@ -28,20 +33,29 @@ std::string plural_of(const FlowEvent& event) {
   return object.substr(0, object.find('/'));
 }
 
+std::string selectors_of(const Read& read) {
+  const std::string fields = read.name.empty() ? read.options.field_selector : "metadata.name=" + read.name;
+  if (fields.empty() && read.options.label_selector.empty()) return "";
+  const std::string labels = read.name.empty() ? read.options.label_selector : "";
+  return fmt::format("fieldSelector={}&labelSelector={}", http::url_encode(fields), http::url_encode(labels));
+}
+
 }  // namespace
 
-ClusterWatch::Stream::Stream(const api::Resource& resource)
-    : name(view_name_of(resource)),
-      group(resource.group),
-      version(resource.version),
-      plural(resource.plural),
-      kind(resource.kind),
-      is_namespaced(resource.is_namespaced) {}
+ClusterWatch::Stream::Stream(const Read& read)
+    : name(view_name_of(read.resource)),
+      group(read.resource.group),
+      version(read.resource.version),
+      plural(read.resource.plural),
+      kind(read.resource.kind),
+      is_namespaced(read.resource.is_namespaced),
+      namespace_(read.options.namespace_),
+      selectors(selectors_of(read)) {}
 
 ClusterWatch::ClusterWatch(const Env& env, http::Transport& transport, FlowRecord& flow, bool replays_history)
-    : env_(env), transport_(transport), flow_(flow), replays_history_(replays_history) {
+    : env_(env), transport_(transport), flow_(&flow), replays_history_(replays_history) {
   for (const auto& event : flow.events()) note_flow_event(event);
-  flow_.set_listener([this](const FlowEvent& event) {
+  flow_->set_listener([this](const FlowEvent& event) {
     note_flow_event(event);
     if (event.kind != FlowKind::kCommit) return;
     for (const auto& [id, listener] : listeners_) listener->on_commit(event);
@@ -49,13 +63,37 @@ ClusterWatch::ClusterWatch(const Env& env, http::Transport& transport, FlowRecor
   });
 }
 
+ClusterWatch::ClusterWatch(const Env& env, http::Transport& transport, const Check& check)
+    : env_(env), transport_(transport), only_check_(&check) {}
+
 ClusterWatch::~ClusterWatch() {
-  flow_.set_listener(nullptr);
+  if (flow_ != nullptr) flow_->set_listener(nullptr);
 }
 
 void ClusterWatch::start(TaskGroup& tasks) {
   tasks_ = &tasks;
-  tasks.spawn("apply in order", apply_in_order());
+  if (only_check_ == nullptr) return tasks.spawn("apply in order", apply_in_order());
+  for (const Read& read : reads_of(*only_check_).value_or(std::vector<Read>())) {
+    const auto [stream, is_new] = streams_.emplace(view_name_of(read.resource), Stream(read));
+    if (is_new) {
+      tasks.spawn("watch " + stream->first, follow_stream(&stream->second));
+    } else {
+      stream->second.namespace_ = stream->second.selectors = "";  // one stream must serve both reads
+    }
+  }
+}
+
+bool ClusterWatch::apply_latest() {
+  bool is_complete = !streams_.empty();
+  for (auto& [plural, stream] : streams_) {
+    is_complete = is_complete && stream.is_open;
+    for (const auto& [key, event] : std::exchange(stream.latest, {})) {
+      apply_object(plural, as_in_view(stream, event.object->copy_document()),
+                   event.type == client::WatchEvent::Type::kDeleted, stream.revision);
+    }
+  }
+  for (const auto& [id, listener] : listeners_) listener->on_settled(view_);
+  return is_complete;
 }
 
 void ClusterWatch::remove(ViewListener& listener) {
@@ -83,10 +121,10 @@ awaitable<Result<void>> ClusterWatch::follow(std::vector<api::Resource> kinds) {
   for (const auto& kind : kinds) {
     std::string plural = view_name_of(kind);
     if (streams_.contains(plural)) continue;
-    auto& stream = streams_.emplace(plural, Stream(kind)).first->second;
+    auto& stream = streams_.emplace(plural, Stream(Read(kind, "*", ""))).first->second;
     merge_.follow(plural);
     if (replays_history_) {
-      for (const auto& event : flow_.events()) {
+      for (const auto& event : flow_->events()) {
         if (event.kind != FlowKind::kCommit || plural_of(event) != plural) continue;
         merge_.commit(plural, event.revision);
         times_[event.revision] = event.time;
@@ -116,7 +154,7 @@ awaitable<void> ClusterWatch::catch_up() {
     // Even if the flow log reports nothing, a watch may still deliver an event: look again after kSettle.
     Instant next = std::min(deadline, env_.clock.now() + RevisionMerge::kSettle);
     co_await applied_.wait_until(env_, next);
-    if (flow_.is_full()) co_return;
+    if (flow_->is_full()) co_return;
   }
 }
 
@@ -162,6 +200,7 @@ awaitable<void> ClusterWatch::follow_stream(Stream* stream) {
   for (;;) {
     if (!stream->is_listed) stream->is_listed = co_await list(stream);
     if (stream->is_listed) co_await watch(stream);
+    stream->is_open = false;
     // While a kind is not served, nobody need wait for its events.
     merge_.set_connected(stream->name, stream->is_unserved);
     arrived_.notify();
@@ -191,32 +230,34 @@ awaitable<bool> ClusterWatch::list_unserved(Stream* stream) {
   event.plural = stream->name;
   event.revision = stream->revision = revision_of(json::parse(*any_list, nullptr, false));
   event.is_snapshot = true;
-  event.arrived = env_.clock.now();
-  merge_.push(std::move(event));
-  arrived_.notify();
+  deliver(std::move(event));
   co_return true;
 }
 
 awaitable<bool> ClusterWatch::list(Stream* stream) {
-  auto text = co_await get(stream->resource().path("", ""));
+  const std::string query = stream->selectors.empty() ? "" : "?" + stream->selectors;
+  auto text = co_await get(stream->resource().path(stream->namespace_, "") + query);
   stream->is_unserved = !text && text.error().code() == 404 && api::is_custom_group(stream->group);
   if (stream->is_unserved) co_return co_await list_unserved(stream);
   if (!text) co_return false;
-  auto document = json::parse(*text, nullptr, false);
-  if (!document.is_object() || revision_of(document) == 0) co_return false;
+  const auto metadata = json::parse(client::find_member(*text, "metadata"), nullptr, false);
   MergedEvent event;
   event.plural = stream->name;
-  event.revision = revision_of(document);
+  event.revision = leading_number<std::uint64_t>(text_at(metadata, {"resourceVersion"}));
   event.is_snapshot = true;
-  event.arrived = env_.clock.now();
   std::uint64_t first = UINT64_MAX, last = 0;
-  if (document.contains("items") && document["items"].is_array()) {
-    for (auto& item : document["items"]) {
-      first = std::min(first, revision_of(item));
-      last = std::max(last, revision_of(item));
-      event.objects.push_back(std::move(item));
-    }
-  }
+  bool is_readable = event.revision != 0;
+  const auto take_item = [&](std::string_view item) {
+    json object;
+    if (!api::parse_plain_document(item, object)) object = json::parse(item, nullptr, false);
+    is_readable = is_readable && object.is_object();
+    if (!is_readable) return;
+    first = std::min(first, revision_of(object));
+    last = std::max(last, revision_of(object));
+    event.objects.push_back(as_in_view(*stream, std::move(object)));
+  };
+  const std::string_view items = client::find_member(*text, "items");
+  if ((items != "null" && !client::for_each_element(items, take_item)) || !is_readable) co_return false;
   if (replays_history_ && !stream->is_in_view) {
     constexpr std::uint64_t kOldest = 2;  // the hub compacts revision 1 at once
     stream->in_view_at = last;
@@ -226,16 +267,15 @@ awaitable<bool> ClusterWatch::list(Stream* stream) {
     }
   }
   stream->revision = event.revision;
-  merge_.push(std::move(event));
-  arrived_.notify();
+  deliver(std::move(event));
   co_return true;
 }
 
 awaitable<void> ClusterWatch::watch(Stream* stream) {
   const std::string& plural = stream->name;
-  http::Request request("GET",
-                        stream->resource().path("", "") +
-                            "?watch=true&allowWatchBookmarks=true&resourceVersion=" + std::to_string(stream->revision));
+  http::Request request("GET", fmt::format("{}?watch=true&allowWatchBookmarks=true&resourceVersion={}{}{}",
+                                           stream->resource().path(stream->namespace_, ""), stream->revision,
+                                           stream->selectors.empty() ? "" : "&", stream->selectors));
   request.headers.add("User-Agent", "kubeloop-recorder");
   request.headers.add("Accept", "application/json");
   auto response = co_await transport_.send(std::move(request));
@@ -247,6 +287,7 @@ awaitable<void> ClusterWatch::watch(Stream* stream) {
     if (response->code == 410) stream->is_listed = replays_history_ = false;
     co_return;
   }
+  stream->is_open = true;
   merge_.set_connected(plural, true);
   if (replays_history_ && stream->in_view_at == 0) stream->is_in_view = true;
   arrived_.notify();
@@ -262,21 +303,40 @@ awaitable<void> ClusterWatch::watch(Stream* stream) {
 }
 
 bool ClusterWatch::accept_event(Stream& stream, const client::WatchEvent& event) {
-  auto object = event.object->copy_document();
-  if (!object.is_object()) return false;
-  std::uint64_t revision = revision_of(object);
+  const auto head = event.object->view<api::AnyObject>(api::Depth::kOutline);
+  if (!head) return false;
+  const auto revision = leading_number<std::uint64_t>((*head)->metadata.resourceVersion);
   if (revision <= stream.revision) return true;  // already seen before the stream was restarted
   stream.revision = revision;
   if (event.type == client::WatchEvent::Type::kBookmark) return true;
+  if (only_check_ != nullptr) {
+    stream.latest.insert_or_assign(client::key_of(**head), event);
+    return true;
+  }
   MergedEvent merged;
   merged.plural = stream.name;
   merged.revision = revision;
   merged.is_deletion = event.type == client::WatchEvent::Type::kDeleted;
-  merged.objects.push_back(std::move(object));
-  merged.arrived = env_.clock.now();
-  merge_.push(std::move(merged));
-  arrived_.notify();
+  merged.objects.push_back(as_in_view(stream, event.object->copy_document()));
+  deliver(std::move(merged));
   return true;
+}
+
+json ClusterWatch::as_in_view(const Stream& stream, json object) const {
+  if (!object.contains("kind")) object["kind"] = stream.kind;
+  if (!object.contains("apiVersion")) object["apiVersion"] = stream.resource().api_version();
+  if (only_check_ != nullptr) return reduced_for(*only_check_, std::move(object));
+  return object;
+}
+
+void ClusterWatch::deliver(MergedEvent event) {
+  if (only_check_ != nullptr) {  // a list, which is newer than all that was held back
+    streams_.at(event.plural).latest.clear();
+    return apply(std::move(event));
+  }
+  event.arrived = env_.clock.now();
+  merge_.push(std::move(event));
+  arrived_.notify();
 }
 
 void ClusterWatch::apply(MergedEvent event) {
@@ -323,9 +383,6 @@ void ClusterWatch::apply_object(const std::string& plural, json object, bool is_
   if (!before && is_deletion) before = object;
   if (before) change.before = &*before;
   if (!is_deletion) {
-    const Stream& stream = streams_.at(plural);
-    if (!object.contains("kind")) object["kind"] = stream.kind;
-    if (!object.contains("apiVersion")) object["apiVersion"] = stream.resource().api_version();
     view_.put(plural, std::move(object));
     change.after = view_.find(plural, change.key);
   }

@@ -1,7 +1,7 @@
 // Watches the kinds that checks need, and passes every change of their objects to its listeners in order of revisions,
 // also across kinds (revision_merge.hpp says what is guaranteed). It lists, watches from there, and resumes after a
-// broken stream; after 410 Gone it lists again, and missed_changes() reports the gap. Owned by CheckRunner; its
-// requests do not appear in the story.
+// broken stream; after 410 Gone it lists again, and missed_changes() reports the gap. Its requests do not appear in the
+// story.
 #pragma once
 #include <map>
 #include <set>
@@ -16,6 +16,7 @@
 #include "libs/base/task_group.hpp"
 #include "libs/client/api_client.hpp"
 #include "libs/http/transport.hpp"
+#include "scenario-runner/checks/read_view.hpp"
 #include "scenario-runner/checks/revision_merge.hpp"
 
 namespace kubeloop::simulator {
@@ -35,6 +36,9 @@ class ClusterWatch {
   // `transport` and `flow` must outlive the watch. With `replays_history` it begins with the changes that the hub still
   // has, instead of with the current objects.
   ClusterWatch(const Env& env, http::Transport& transport, FlowRecord& flow, bool replays_history = false);
+  // Follows only the objects that `check` reads, and only their latest states: changes are held back until
+  // apply_latest(). `check` must outlive the watch.
+  ClusterWatch(const Env& env, http::Transport& transport, const Check& check);
   ~ClusterWatch();
   ClusterWatch(const ClusterWatch&) = delete;
 
@@ -44,6 +48,9 @@ class ClusterWatch {
   awaitable<Result<void>> follow(std::vector<api::Resource> kinds);
   // Waits until the view has everything that has been written by now, for at most kTimeout.
   awaitable<void> catch_up();
+
+  // For the watch of one check. False if the view may be incomplete, because a stream is not open.
+  bool apply_latest();
 
   const ClusterView& view() const { return view_; }
   // `listener` receives the changes from now on. Remove it before it is destroyed.
@@ -59,13 +66,17 @@ class ClusterWatch {
     std::string name;  // in the view
     std::string group, version, plural, kind;
     bool is_namespaced = false;
+    std::string namespace_;    // "" = all
+    std::string selectors;     // as parameters of a query
+    bool is_open = false;
     bool is_unserved = false;  // a custom kind whose last request got a 404
     bool is_listed = false;
     bool is_in_view = false;
     std::uint64_t revision = 0;    // last one received
     std::uint64_t in_view_at = 0;  // the view is complete from this revision on
+    std::map<std::string, client::WatchEvent> latest;  // by key: held back until apply_latest()
 
-    explicit Stream(const api::Resource& resource);
+    explicit Stream(const Read& read);
     api::Resource resource() const { return {group, version, plural, kind, is_namespaced}; }
   };
 
@@ -79,6 +90,8 @@ class ClusterWatch {
   awaitable<Result<std::string>> get(std::string target);
   // False when the event cannot be read; the stream is then restarted.
   bool accept_event(Stream& stream, const client::WatchEvent& event);
+  [[nodiscard]] nlohmann::json as_in_view(const Stream& stream, nlohmann::json object) const;
+  void deliver(MergedEvent event);
   void apply(MergedEvent event);
   void apply_snapshot(const MergedEvent& event, Stream& stream);
   void apply_object(const std::string& plural, nlohmann::json object, bool is_deletion, std::uint64_t revision);
@@ -86,8 +99,9 @@ class ClusterWatch {
 
   const Env& env_;
   http::Transport& transport_;
-  FlowRecord& flow_;
-  bool replays_history_;
+  FlowRecord* flow_ = nullptr;         // exactly one of these two is set
+  const Check* only_check_ = nullptr;
+  bool replays_history_ = false;
   TaskGroup* tasks_ = nullptr;
   ClusterView view_;
   RevisionMerge merge_;

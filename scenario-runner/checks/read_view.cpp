@@ -16,17 +16,6 @@ namespace {
 
 using nlohmann::json;
 
-// One request: gets the object when there is a name, else lists.
-struct Read {
-  api::Resource resource;
-  std::string name;
-  client::ListOptions options;
-
-  Read(const api::Resource& r, const std::string& namespace_, const std::string& selector) : resource(r) {
-    options.label_selector = selector;
-    if (r.is_namespaced && namespace_ != "*") options.namespace_ = namespace_.empty() ? "default" : namespace_;
-  }
-};
 using Reads = std::vector<Read>;
 
 Read read_events_about(const ObjectPath& object) {
@@ -105,9 +94,9 @@ void copy_like(const json& shape, const json& object, json& out) {
   }
 }
 
-// A document takes some 25 KB. To be counted, an object needs only the parts that give it the same result.
 json reduced_for_count(json object, const Expectation& expected) {
-  static const json kIdentity = {{"kind", true}, {"metadata", {{"name", true}, {"namespace", true}}}};
+  static const json kIdentity = {{"kind", true},
+                                 {"metadata", {{"name", true}, {"namespace", true}, {"resourceVersion", true}}}};
   static const json kLabels = {{"metadata", {{"labels", true}}}};
   static const json kVerdict = {{"type", true}, {"status", true}};
   if (expected.is_rolled_out || !stale_status_of(object, expected).empty()) return object;
@@ -126,6 +115,21 @@ json reduced_for_count(json object, const Expectation& expected) {
 
 }  // namespace
 
+Read::Read(const api::Resource& kind, const std::string& namespace_, const std::string& selector) : resource(kind) {
+  options.label_selector = selector;
+  if (kind.is_namespaced && namespace_ != "*") options.namespace_ = namespace_.empty() ? "default" : namespace_;
+}
+
+Result<Reads> reads_of(const Check& check) {
+  return std::visit(PlanReads{}, check.what);
+}
+
+json reduced_for(const Check& check, json object) {
+  const auto* expected = std::get_if<Expectation>(&check.what);
+  if (expected == nullptr || !expected->count || expected->expression || !expected->event_reason.empty()) return object;
+  return reduced_for_count(std::move(object), *expected);
+}
+
 bool ReadView::add(const Check& check, const api::Resource& resource, std::string_view text, Texts& before) {
   const std::size_t hash = std::hash<std::string_view>()(text);
   if (auto known = before.extract(hash); !known.empty()) {
@@ -139,9 +143,7 @@ bool ReadView::add(const Check& check, const api::Resource& resource, std::strin
   if (!object.contains("apiVersion")) object["apiVersion"] = resource.api_version();
   const std::string plural = view_name_of(resource);
   texts_.emplace(hash, ObjectKey(plural, key_of(object)));
-  const auto* expected = std::get_if<Expectation>(&check.what);
-  const bool is_only_counted = expected && expected->count && !expected->expression && expected->event_reason.empty();
-  if (is_only_counted && std::ssize(texts_) > kObjectsPerPage) object = reduced_for_count(std::move(object), *expected);
+  if (std::ssize(texts_) > kObjectsPerPage) object = reduced_for(check, std::move(object));
   view_.put(plural, std::move(object));
   return true;
 }
@@ -179,7 +181,7 @@ void ReadView::drop_missing(const Texts& before) {
 }
 
 awaitable<Result<void>> ReadView::read_all(client::ApiClient& client, const Check& check, Texts& before) {
-  auto reads = std::visit(PlanReads{}, check.what);
+  auto reads = reads_of(check);
   if (!reads) co_return std::unexpected(reads.error());
   for (const auto& read : *reads) {
     if (read.name.empty()) {

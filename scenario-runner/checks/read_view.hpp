@@ -1,15 +1,29 @@
 // Reads from the hub exactly the objects that one check needs now: an object, a list by selector, the events about an
-// object. If this takes several requests, their answers may be of different revisions. Used by CheckRunner, which
-// polls.
+// object. If this takes several requests, their answers may be of different revisions. Used by CheckRunner.
 #pragma once
 #include <string>
 #include <unordered_map>
+#include <vector>
 
 #include "clusters/spec/cluster_view.hpp"
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/language/check.hpp"
 
 namespace kubeloop::simulator {
+
+// Some objects of one kind: the one with `name`, or without a name those that `options` select.
+struct Read {
+  api::Resource resource;
+  std::string name;
+  client::ListOptions options;
+
+  Read(const api::Resource& kind, const std::string& namespace_, const std::string& selector);
+};
+
+// Empty for a check that the present objects do not answer. 400 when it names an unknown kind.
+Result<std::vector<Read>> reads_of(const Check& check);
+// A document takes some 25 KB. If the check only counts objects, this keeps the parts that give it the same result.
+nlohmann::json reduced_for(const Check& check, nlohmann::json object);
 
 // Can be read repeatedly; objects whose text has not changed are not parsed again.
 class ReadView {
