@@ -32,6 +32,25 @@ TEST_CASE("IndexSet parses, prints and combines completion indexes") {
   CHECK(set.text() == "1-5");
 }
 
+TEST_CASE("a pod that has ended and is counted affects its job only if a policy fails the job for it") {
+  World world;
+  world.job->spec.podFailurePolicy.text =
+      R"({"rules":[{"action":"FailJob","onExitCodes":{"operator":"In","values":[42]}}]})";
+  for (const char* phase : {"Pending", "Running", "Succeeded", "Failed"}) {
+    CAPTURE(phase);
+    const auto pod = world.add(phase);
+    CHECK(affects_job(*pod, *world.job));
+    pod->metadata.finalizers.clear();
+    CHECK(affects_job(*pod, *world.job) == !pod->is_terminal());
+  }
+  const auto fatal = world.add("Failed");
+  World::end(*fatal, 0s, 42);
+  fatal->metadata.finalizers.clear();
+  CHECK(affects_job(*fatal, *world.job));
+  REQUIRE(world.assessment().ending.has_value());
+  CHECK(world.assessment().ending->reason == "PodFailurePolicy");
+}
+
 TEST_CASE("an Indexed job creates one pod for each index and counts successes by index") {
   World world;
   world.job->spec.completionMode = "Indexed";

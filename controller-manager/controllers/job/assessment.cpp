@@ -2,6 +2,8 @@
 #include "controller-manager/controllers/job/assessment.hpp"
 
 #include <algorithm>
+#include <ranges>
+#include <tuple>
 
 #include "controller-manager/controllers/job/policies.hpp"
 #include "libs/api/time.hpp"
@@ -161,6 +163,16 @@ void judge_indexes(Assessment& a, WallTime now) {
   if (message) a.ending = job_condition("SuccessCriteriaMet", "True", "SuccessPolicy", std::move(*message), now);
 }
 
+void sort_by_index(JobPods& pods) {
+  std::vector<std::pair<std::int64_t, OwnedPods::Ptr>> indexed;
+  for (auto& pod : pods) {
+    const std::int64_t index = completion_index(*pod).value_or(-1);
+    indexed.emplace_back(index, std::move(pod));
+  }
+  std::ranges::sort(indexed, {}, [](const auto& entry) { return std::tie(entry.first, entry.second->metadata.name); });
+  std::ranges::move(std::views::values(indexed), pods.begin());
+}
+
 }  // namespace
 
 api::Condition job_condition(std::string type, std::string status, std::string reason, std::string message,
@@ -174,16 +186,16 @@ api::Condition job_condition(std::string type, std::string status, std::string r
   return condition;
 }
 
+bool affects_job(const api::Pod& pod, const api::Job& job) {
+  if (!pod.is_terminal() || is_tracked(pod)) return true;
+  return is_failed(pod, job) && !judge_failure(pod_failure_policy_of(job), pod).fails_job.empty();
+}
+
 Assessment assess(JobPtr job, JobPods pods, WallTime now) {
   Assessment a;
   a.job = std::move(job);
   a.pods = std::move(pods);
-  if (is_indexed(*a.job)) {
-    auto index = [](const OwnedPods::Ptr& pod) { return completion_index(*pod).value_or(-1); };
-    std::ranges::sort(a.pods, [&](const auto& x, const auto& y) {
-      return std::pair(index(x), x->metadata.name) < std::pair(index(y), y->metadata.name);
-    });
-  }
+  if (is_indexed(*a.job)) sort_by_index(a.pods);
   a.failure_policy = pod_failure_policy_of(*a.job);
   a.start_time = a.job->status.startTime;
   if (a.start_time.empty() && !is_suspended(*a.job)) a.start_time = api::format_time(now);

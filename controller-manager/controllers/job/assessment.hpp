@@ -42,6 +42,9 @@ struct Assessment {
   std::optional<Duration> deadline_in;  // time left of spec.activeDeadlineSeconds
 };
 
+// False for a pod that has ended and is counted in the job's status: assess() need not get it.
+bool affects_job(const api::Pod& pod, const api::Job& job);
+
 Assessment assess(JobPtr job, JobPods pods, WallTime now);
 
 api::Condition job_condition(std::string type, std::string status, std::string reason, std::string message,

@@ -70,7 +70,14 @@ class Jobs final : public PlanController {
   }
 
  private:
+  bool is_open(const api::Pod& pod) const {
+    if (!controller_of_kind(pod.metadata, api::kJobs)) return false;
+    const auto job = job_of(pod, informers_);
+    return !job || affects_job(pod, *job) || !is_claimed_by(*job, pod);
+  }
+
   void on_pod_change(const OwnedPods::Ptr& before, const OwnedPods::Ptr& after, client::Cause cause) {
+    open_pods_.apply(before, after && is_open(*after) ? after : nullptr);
     for (const auto* pod : {before.get(), after.get()}) {
       if (const auto job = pod ? job_of(*pod, informers_) : nullptr)
         queue_.add_after(client::key_of(*job), kJobBatchPeriod, cause);
@@ -108,7 +115,7 @@ class Jobs final : public PlanController {
       return {};
     }
     const auto memory = memories_.try_emplace(key, std::make_shared<JobMemory>()).first->second;
-    const auto& owned = informers_.owned_pods.of(job->metadata.uid);
+    const auto& owned = open_pods_.of(job->metadata.uid);
     if (job->metadata.deletionTimestamp.empty()) {
       Effects claims;
       if (memory->may_adopt) {
@@ -130,6 +137,7 @@ class Jobs final : public PlanController {
   const bool suspension_clears_start_ =
       api::FeatureGates(context_.env.release).is_on("MutableSchedulingDirectivesForSuspendedJobs");
   std::map<std::string, std::shared_ptr<JobMemory>> memories_;  // by key; shared with the sync that is under way
+  OwnedIndex<api::Pod> open_pods_;  // the pods of Jobs, without those that no sync needs any more
 };
 
 }  // namespace
