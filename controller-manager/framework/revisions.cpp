@@ -25,6 +25,11 @@ RevisionOwner::RevisionOwner(const api::Resource& kind, const api::ObjectMeta& s
 
 void RevisionOwner::plan_ownership(const api::SelectorSpec& selector, Effects& plan,
                                    const std::function<bool(const std::string&)>& may_own) const {
+  plan_ownership(selector, cluster_.pods.of(set_.uid), plan, may_own);
+}
+
+void RevisionOwner::plan_ownership(const api::SelectorSpec& selector, const OwnedPods::Pods& own, Effects& plan,
+                                   const std::function<bool(const std::string&)>& may_own) const {
   auto labels = api::to_label_selector(selector);
   if (!labels) return;
   auto claim = [&](const api::Resource& kind, const api::ObjectMeta& object) {
@@ -34,8 +39,7 @@ void RevisionOwner::plan_ownership(const api::SelectorSpec& selector, Effects& p
   for (const auto* revision : history_) claim(api::kControllerRevisions, revision->metadata);
   for (const auto& [key, revision] : cluster_.revisions.orphans(set_.namespace_))
     claim(api::kControllerRevisions, revision->metadata);
-  for (const auto& [key, pod] : in_namespace(cluster_.pods.of(set_.uid), set_.namespace_))
-    claim(api::kPods, pod->metadata);
+  for (const auto& [key, pod] : in_namespace(own, set_.namespace_)) claim(api::kPods, pod->metadata);
   for (const auto& [key, pod] : cluster_.pods.orphans(set_.namespace_)) claim(api::kPods, pod->metadata);
 }
 

@@ -29,6 +29,9 @@ class RevisionOwner {
   // matches only if `may_own`, where given, accepts its name.
   void plan_ownership(const api::SelectorSpec& selector, Effects& plan,
                       const std::function<bool(const std::string&)>& may_own = nullptr) const;
+  // The same, if the selector is known to match all of its own pods but `own`.
+  void plan_ownership(const api::SelectorSpec& selector, const OwnedPods::Pods& own, Effects& plan,
+                      const std::function<bool(const std::string&)>& may_own = nullptr) const;
 
   struct Naming {
     std::string hash_label;

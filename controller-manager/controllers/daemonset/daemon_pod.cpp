@@ -33,7 +33,7 @@ DaemonPod::DaemonPod(const api::DaemonSet& set, std::string_view hash)
       document_(owned_pod(api::parse_document(set.spec.template_.text), api::kDaemonSets, set.metadata)) {
   json &labels = document_["metadata"]["labels"], &tolerations = document_["spec"]["tolerations"];
   labels[kRevisionLabel] = hash;
-  auto generation = entry_of(set.metadata.annotations, "deprecated.daemonset.template.generation");
+  auto generation = entry_of(set.metadata.annotations, kTemplateGenerationAnnotation);
   if (!generation.empty()) labels[kTemplateGenerationLabel] = generation;
   for (const char* trouble : {"not-ready", "unreachable"}) tolerate_always(tolerations, trouble, "NoExecute");
   for (const char* trouble : {"disk-pressure", "memory-pressure", "pid-pressure", "unschedulable"}) {

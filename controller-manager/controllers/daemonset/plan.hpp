@@ -2,23 +2,17 @@
 // it must not have. When that is settled, a rolling update replaces outdated pods within maxUnavailable or maxSurge.
 // Pure. Source: Kubernetes' daemon_controller and its update.go.
 #pragma once
+#include "controller-manager/controllers/daemonset/tally.hpp"
 #include "controller-manager/framework/revisions.hpp"
-#include "libs/api/views/node.hpp"
 
 namespace kubeloop::controller_manager {
 
-using NodesByName = std::map<std::string, std::shared_ptr<const api::Node>>;
+inline constexpr const char* kTemplateGenerationAnnotation = "deprecated.daemonset.template.generation";
 
-// Slows the replacement of failed pods on one node, whose kubelet may refuse every new one at once.
-struct DaemonBackoff {
-  WallTime since;
-  Duration delay{};
-};
-using DaemonBackoffs = std::map<std::string, DaemonBackoff>;  // by node
-
-// Updates `backoffs`, which the caller keeps for the set's next plan.
+// Updates `tally`. The caller keeps it for the next plan of this generation of the set, and opens in it each node that
+// changes.
 Effects plan_daemon_set(const api::DaemonSet& set, const PodsAndRevisions& cluster, const NodesByName& nodes,
-                        DaemonBackoffs& backoffs, WallTime now);
+                        DaemonTally& tally, WallTime now);
 
 // The pod that a DaemonSet wants on its nodes (daemon_pod.cpp).
 class DaemonPod {

@@ -17,19 +17,31 @@ class DaemonSets final : public PlanController {
       if (before && after && before->metadata.labels == after->metadata.labels &&
           before->spec.taints == after->spec.taints)
         return;
+      for (auto& [uid, tally] : tallies_) tally.open_nodes.insert((after ? after : before)->metadata.name);
       for (const auto& [key, set] : informers_.daemon_sets.objects()) {
         // As in Kubernetes, a set goes on counting a deleted node until the pod garbage collector removes its pod.
         if (after || !has_pod_on(*set, *before)) queue_owner(key, revision);
       }
     });
-    // A changed set may no longer have the fault that made its pods fail.
     informers_.daemon_sets.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
-      if (before && (!after || after->metadata.generation != before->metadata.generation))
-        backoffs_.erase(client::key_of(*before));
+      // A changed set may no longer have the fault that made its pods fail, so their back-offs go too.
+      const bool is_same = before && after && after->metadata.uid == before->metadata.uid &&
+                           after->metadata.generation == before->metadata.generation;
+      if (before && !is_same) tallies_.erase(before->metadata.uid);
+    });
+    informers_.pods.add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      if (DaemonTally* tally = tally_of(before)) tally->apply(before, nullptr);
+      if (DaemonTally* tally = tally_of(after)) tally->apply(nullptr, after);
     });
   }
 
  private:
+  DaemonTally* tally_of(const OwnedPods::Ptr& pod) {
+    const auto* owner = pod ? api::controller_of(pod->metadata) : nullptr;
+    const auto found = owner != nullptr ? tallies_.find(owner->uid) : tallies_.end();
+    return found == tallies_.end() ? nullptr : &found->second;
+  }
+
   bool has_pod_on(const api::DaemonSet& set, const api::Node& node) const {
     const auto& own = informers_.owned_pods.of(set.metadata.uid);
     return std::ranges::any_of(informers_.pods_by_node.on(node.metadata.name),
@@ -40,10 +52,11 @@ class DaemonSets final : public PlanController {
     const auto set = informers_.daemon_sets.find(key);
     if (!set) return {};
     PodsAndRevisions cluster{informers_.owned_pods, informers_.owned_revisions, informers_.revisions.objects()};
-    return plan_daemon_set(*set, cluster, informers_.nodes.objects(), backoffs_[key], wall());
+    auto& tally = tallies_.try_emplace(set->metadata.uid, informers_.owned_pods.of(set->metadata.uid)).first->second;
+    return plan_daemon_set(*set, cluster, informers_.nodes.objects(), tally, wall());
   }
 
-  std::map<std::string, DaemonBackoffs> backoffs_;  // by "namespace/name"
+  std::map<std::string, DaemonTally> tallies_;  // by the uid of the set
 };
 
 }  // namespace
