@@ -40,13 +40,8 @@ std::vector<TimeNeed> needs_of_options(const RunCommand& command) {
   return needs;
 }
 
-// A workload of scheduler_perf measures its throughput only in real time. It can do without, unless it has a threshold.
-std::optional<TimeNeed> need_of_benchmark(const simulator::Scenario& scenario, bool is_time_open) {
-  if (!simulator::is_perf_workload(scenario)) return std::nullopt;
-  if (std::get<simulator::PerfStep>(scenario.steps.front().action).operation->threshold > 0)
-    return TimeNeed{StepTime::kReal, "its threshold"};
-  if (is_time_open) return TimeNeed{StepTime::kReal, "its measurements"};
-  return std::nullopt;
+bool has_threshold(const simulator::Scenario& workload) {
+  return std::get<simulator::PerfStep>(workload.steps.front().action).operation->threshold > 0;
 }
 
 std::string time_conflict_text(const simulator::TimeConflict& conflict) {
@@ -69,12 +64,16 @@ std::expected<TimeChoice, std::string> choose_time(const RunCommand& command, co
   std::vector<TimeNeed> needs = needs_of_options(command);
   const bool is_time_open = needs.empty();
   std::ranges::move(simulator::time_needs(scenario), std::back_inserter(needs));
-  if (auto need = need_of_benchmark(scenario, is_time_open); need && command.measures_throughput)
-    needs.push_back(std::move(*need));
+  // A workload of scheduler_perf measures its throughput only in real time. Virtual time tests its decisions.
+  const bool is_benchmark = command.measures_throughput && simulator::is_perf_workload(scenario);
+  if (is_benchmark && is_time_open) needs.push_back({StepTime::kReal, "its measurements"});
   const auto decided = simulator::deciding_need(needs);
   if (!decided) return std::unexpected(scenario.name + ": " + time_conflict_text(decided.error()));
   const std::optional<TimeNeed>& need = *decided;
-  if (!need || !need->is_real()) return TimeChoice();
+  if (!need || !need->is_real()) {
+    if (!is_benchmark || !has_threshold(scenario)) return TimeChoice();
+    return TimeChoice{.note = scenario.name + ": virtual time has no throughput, so its threshold is not checked"};
+  }
   return TimeChoice{.is_virtual = false,
                     .note = is_time_open ? scenario.name + " runs in real time, because of " + need->text() : ""};
 }

@@ -15,7 +15,7 @@ bool needs_real_time(const RunCommand& command);
 
 struct TimeChoice {
   bool is_virtual = true;
-  std::string note{};  // why the scenario gets real time; "" if an option has asked for it
+  std::string note{};  // why the scenario gets real time that no option has asked for, or what it does without
 };
 
 // Fails with a sentence that names a part which could not take effect.

@@ -154,6 +154,7 @@ TEST_CASE_FIXTURE(RegressionHome, "a broken dump gives one line and no files") {
 TEST_CASE_FIXTURE(RegressionHome, "a workload file of scheduler_perf runs and can be recorded") {
   const std::string workloads = source_folder() + "/tests/golden/scheduler-perf/performance-config.yaml";
   expect(0, {"run", workloads, "--twice", "-l", "short"}, "9 steps\n  2 pods scheduled\n");
+  expect(0, {"run", workloads, "--time", "virtual", "-l", "short"}, "its threshold is not checked");
   expect(5, {"run", workloads, "--time", "virtual", "--set", "workload=TooFew"}, "pod set-0/pod-2-1 has no node");
   const std::string recording = run(0, {"sched", "record", workloads, "-l", "short"});
   CHECK(recording.contains(R"("namespace-4/pod-4-1","node":"node-0-1")"));  // by its zone
