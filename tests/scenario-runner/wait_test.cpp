@@ -29,7 +29,9 @@ spec:
           spec: {restartPolicy: Never, containers: [{name: main, image: "busybox:1.36", command: [sleep, "70"]}]}
   - )" + steps);
   REQUIRE_MESSAGE(scenario.has_value(), scenario.error().message());
-  return run_in_virtual_time(*scenario, {});
+  VirtualRunOptions options;
+  options.plays_all_heartbeats = true;  // so that only the steps make a difference in the number of requests
+  return run_in_virtual_time(*scenario, options);
 }
 
 void check_last_step_ends(const RunReport& report, Verdict verdict, Duration after) {

@@ -91,8 +91,13 @@ void FieldSet::add(const FieldSet& other) {
     }
   }
   if (added.empty()) return;
-  inside.insert(boost::container::ordered_unique_range, std::make_move_iterator(added.begin()),
-                std::make_move_iterator(added.end()));
+  // Boost 1.81 loses keys when it inserts a range that is moved.
+  auto steps = inside.extract_sequence();
+  const auto first_added =
+      steps.insert(steps.end(), std::make_move_iterator(added.begin()), std::make_move_iterator(added.end()));
+  std::inplace_merge(steps.begin(), first_added, steps.end(),
+                     [](const auto& a, const auto& b) { return a.first < b.first; });
+  inside.adopt_sequence(boost::container::ordered_unique_range, std::move(steps));
 }
 
 void FieldSet::remove(const FieldSet& other) {

@@ -9,7 +9,7 @@ metadata:
   labels: {suite: lessons}
 spec:
   times: [virtual]
-  cluster: {nodes: 3}
+  cluster: {nodes: 3, pace: unlimited}
   templates:
     web:
       apiVersion: apps/v1
@@ -26,8 +26,8 @@ spec:
   - create: {template: web, name: slow, count: 1, set: {spec.replicas: 3, spec.minReadySeconds: 30, spec.selector.matchLabels.app: slow, spec.template.metadata.labels.app: slow}}
   - wait: {objects: deployments, condition: Available, count: 4, within: 2m}
   - wait: {objects: pods, condition: Ready, count: 20, within: 2m}
-  # Pods that are being deleted do not count. The limit binds the replicas of the ReplicaSets: under faults, the old one
-  # may delete its pods after the new one has created some.
+  # Pods that are being deleted do not count. The limit binds the replicas of the ReplicaSets: under faults or a rate limit,
+  # the old one may delete its pods after the new one has created some.
   - underFaults: false
     never: {objects: pods, selector: app=three, matches: {metadata: {deletionTimestamp: null}}, count: {$gt: 4}}
   - underFaults: false
