@@ -8,27 +8,15 @@
 namespace kubeloop::kubelet_sim {
 namespace {
 
-enum class Sizing { kGranted, kInForce };
-
-// A pod that has nothing but its resources.
-api::Pod sized_pod(const PodState& state, const Observation& observed, Sizing sizing) {
-  const api::PodSpec& spec = observed.pod->spec;
-  const PodRuntime& runtime = *observed.pod_runtime;
-  const auto sized = [&](const api::Container& container) {
-    api::Container one;
-    one.restartPolicy = container.restartPolicy;
-    const auto granted = state.granted.find(container.name);
-    one.resources = granted == state.granted.end() ? container.resources : granted->second;
-    const auto* record = runtime.latest(container.name);
-    if (sizing == Sizing::kInForce && record && record->is_running(observed.now)) one.resources = record->resources;
-    return one;
-  };
-  api::Pod pod;
-  for (const auto& container : spec.initContainers) pod.spec.initContainers.push_back(sized(container));
-  for (const auto& container : spec.containers) pod.spec.containers.push_back(sized(container));
-  pod.spec.overhead = spec.overhead;
-  pod.spec.resources = state.granted.empty() ? spec.resources : state.granted_to_pod;
-  if (sizing == Sizing::kInForce) pod.spec.resources = runtime.resources;
+// `pod` has what it was granted.
+api::Pod with_resources_in_force(api::Pod pod, const Observation& observed) {
+  pod.spec.resources = observed.pod_runtime->resources;
+  for (auto* list : {&pod.spec.containers, &pod.spec.initContainers}) {
+    for (auto& container : *list) {
+      const auto* record = observed.pod_runtime->latest(container.name);
+      if (record && record->is_running(observed.now)) container.resources = record->resources;
+    }
+  }
   return pod;
 }
 
@@ -56,11 +44,22 @@ api::ResourceRequirements cgroup_resources(const api::Pod& pod) {
 
 }  // namespace
 
+api::Pod with_granted_resources(api::Pod pod, const PodState& state) {
+  if (!state.granted.empty()) pod.spec.resources = state.granted_to_pod;
+  for (auto* list : {&pod.spec.containers, &pod.spec.initContainers}) {
+    for (auto& container : *list) {
+      const auto granted = state.granted.find(container.name);
+      if (granted != state.granted.end()) container.resources = granted->second;
+    }
+  }
+  return pod;
+}
+
 void set_pod_resources(api::PodStatus& status, const PodState& state, const Observation& observed) {
-  const api::Pod granted = sized_pod(state, observed, Sizing::kGranted);
+  const api::Pod granted = with_granted_resources(*observed.pod, state);
   status.allocatedResources = stored_amounts(api::pod_requests(granted));
   if (status.phase == "Running") {
-    status.resources = cgroup_resources(sized_pod(state, observed, Sizing::kInForce));
+    status.resources = cgroup_resources(with_resources_in_force(granted, observed));
   } else {
     status.resources = api::ResourceRequirements{.requests = status.allocatedResources,
                                                  .limits = stored_amounts(api::pod_limits(granted))};

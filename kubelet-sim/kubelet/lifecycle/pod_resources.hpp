@@ -5,6 +5,9 @@
 
 namespace kubeloop::kubelet_sim {
 
+// The pod with the resources that the node has granted it, instead of those that its spec asks for.
+api::Pod with_granted_resources(api::Pod pod, const PodState& state);
+
 // Sets `allocatedResources` to what the node has granted, and `resources` to what is in force. `status` must have its
 // phase.
 void set_pod_resources(api::PodStatus& status, const PodState& state, const Observation& observed);

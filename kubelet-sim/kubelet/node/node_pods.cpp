@@ -137,7 +137,7 @@ PodList NodePods::others_than(const api::Pod& pod) const {
   const auto own = workers_.find(identity_of(pod));
   for (const auto& [uid, worker] : workers_) {
     if ((own == workers_.end() || worker != own->second) && worker->uses_node_resources() && !worker->is_deleted())
-      others.push_back(worker->pod().get());
+      others.push_back(&worker->granted_pod());
   }
   return others;
 }

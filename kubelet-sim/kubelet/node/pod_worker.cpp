@@ -2,6 +2,7 @@
 #include "kubelet-sim/kubelet/node/pod_worker.hpp"
 
 #include "kubelet-sim/kubelet/lifecycle/lifecycle.hpp"
+#include "kubelet-sim/kubelet/lifecycle/pod_resources.hpp"
 #include "kubelet-sim/kubelet/lifecycle/pod_status.hpp"
 #include "kubelet-sim/runtime/container_usage.hpp"
 #include "kubelet-sim/runtime/env_files.hpp"
@@ -139,6 +140,8 @@ bool PodWorker::wants_resize() const {
 
 void PodWorker::set_resize_refusal(std::optional<Rejection> refusal) {
   resize_refusal_ = refusal ? Boxed(std::move(*refusal)) : Boxed<Rejection>();
+  before_resize_ =
+      resize_refusal_ ? std::make_shared<const api::Pod>(with_granted_resources(*pod_, state_)) : nullptr;
   state_.is_sync_requested = true;
   look_again();
 }

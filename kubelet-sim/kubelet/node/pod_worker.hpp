@@ -44,6 +44,8 @@ class PodWorker : public std::enable_shared_from_this<PodWorker> {
                     client::Cause cause = client::Cause());
 
   const PodPtr& pod() const { return pod_; }
+  // The pod as it counts against the node: while a resize is refused, with the resources that it was granted.
+  const api::Pod& granted_pod() const { return before_resize_ && wants_resize() ? *before_resize_ : *pod_; }
   bool is_evicted() const { return eviction_.has_value(); }
   bool is_deleted() const { return is_gone_; }
   // Whether its requests count against the node's resources: it is admitted and has not ended.
@@ -66,6 +68,7 @@ class PodWorker : public std::enable_shared_from_this<PodWorker> {
   NodeContext& context_;
   OnFinished on_finished_;
   PodPtr pod_;
+  PodPtr before_resize_;  // set with `resize_refusal_`
   bool is_gone_ = false;
   bool is_taken_over_ = false;
   bool is_ahead_of_watch_ = false;  // `pod_` was read, and the watch has not reached it yet
