@@ -207,7 +207,7 @@ class Programs(unittest.TestCase):
             ([START], {"serviceAccount": "a/b/c"}, [], 1, "NAMESPACE/NAME"),
             ([START], {"serviceAccount": "nobody"}, [], 1, "default/nobody does not exist"),
             ([START, exists("a")], {"command": ["no-such-program"]}, [], 1, "No such file"),
-            ([START], {}, ["--time=virtual"], 2, "because it starts programs"),
+            ([START], {}, ["--time=virtual"], 2, 'the step "program" in line 1 needs real time'),
             ([START], {}, ["--fault-each-write=other"], 2, 'no program "other"'),
             ([START], {}, ["--fault-each-write=mine", "--fault-at=kill:0"], 2, "writes count from 1"),
         ]:
@@ -219,9 +219,10 @@ class Programs(unittest.TestCase):
             self.write(f"{CREATE} a", START, exists("a"), {"assert": {"controlLoops": {"actor": actor}}})
             self.assertEqual("no client named" in self.reports(code=code)[0].get("message", ""), code == 4)
 
-    def test_real_time_says_that_it_injects_no_planned_fault(self):
+    def test_real_time_refuses_a_planned_fault(self):
         self.write_spec(faults=[{"at": "0s", "disk": "full"}], steps=[{"assert": {"object": "namespace/default"}}])
-        self.assertIn("spec.faults are not injected", self.home.kubeloop("run", "s.json", with_stderr=True))
+        self.assertIn("spec.faults needs virtual time",
+                      self.home.kubeloop("run", "s.json", "--time=real", code=2, with_stderr=True))
 
     def test_the_kinds_of_a_running_cluster_count(self):
         self.home.create_cluster("own", "--nodes=1", "--store=memory")

@@ -81,8 +81,8 @@ class Stories(unittest.TestCase):
         text = story_of_steps([{"apply": pod(container)}, READY, {"delete": {"object": "pod/default/web"}},
                                {"sleep": "1m"}])
         self.assertRegex(text, r"Given: the pod web .* 0.0s The user deletes the pod web, .* grace period of 30s\. "
-                               r"1.0s The kubelet .* preStop hook .* takes 15s\. 16.0s It sends SIGTERM .* "
-                               "31.0s It kills .* SIGKILL")
+                               r"0.8s The kubelet .* preStop hook .* takes 15s\. 15.8s It sends SIGTERM .* "
+                               "30.8s It kills .* SIGKILL")
         self.assertNotIn("authenticates", text)
 
     def test_what_does_not_happen_is_told(self):
