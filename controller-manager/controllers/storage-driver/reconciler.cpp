@@ -1,5 +1,6 @@
 // Runs the simulated storage drivers on claims, volumes and attachments, and gives a new cluster its default class.
 #include <algorithm>
+#include <map>
 
 #include "controller-manager/controllers/factories.hpp"
 #include "controller-manager/controllers/storage-driver/plan.hpp"
@@ -8,6 +9,9 @@
 
 namespace kubeloop::controller_manager {
 namespace {
+
+// Making a volume for a selected node takes time. Meanwhile the scheduler sends the claim's other pods to that node.
+constexpr Duration kProvisioningTime = 500ms;
 
 // The three kinds share a queue: keys of claims have a slash, and the names of attachments are hashes.
 class StorageDriver final : public PlanController {
@@ -37,6 +41,7 @@ class StorageDriver final : public PlanController {
     if (auto attachment = attachments_.find(key)) return plan_attaching(*attachment);
     if (auto volume = informers_.volumes.find(key)) return plan_disposal(*volume);
     const auto claim = informers_.claims.find(key);
+    const auto provisioning = provisioned_at_.extract(key);
     if (!claim) return {};
     if (auto volume = informers_.volumes.find(claim->spec.volumeName)) {
       const bool is_mounted = std::ranges::any_of(
@@ -46,9 +51,14 @@ class StorageDriver final : public PlanController {
     const auto class_ = informers_.storage_classes.find(api::class_of(*claim));
     if (!class_ || !claim->spec.volumeName.empty() || informers_.volumes.find(volume_name_for(*claim))) return {};
     const auto node = informers_.nodes.find(entry_of(claim->metadata.annotations, api::kSelectedNode));
-    return plan_provisioning(*claim, *class_, node.get());
+    const Instant now = context_.env.clock.now();
+    const Instant due = provisioning ? provisioning.mapped() : now + kProvisioningTime;
+    if (!node || now >= due) return plan_provisioning(*claim, *class_, node.get());
+    provisioned_at_.emplace(key, due);
+    return Effects().again_within(due - now);
   }
 
+  std::map<std::string, Instant> provisioned_at_;  // by the key of the claim
   Informer<api::VolumeAttachment>& attachments_ =
       control(informers_.of<api::VolumeAttachment>(api::kVolumeAttachments));
 };
