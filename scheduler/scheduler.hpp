@@ -93,19 +93,21 @@ class Scheduler {
   awaitable<void> keep_pace();
   void carry_out(QueuedPtr queued, Verdict verdict, const ExtenderRound& round);
   bool should_skip(const QueuedPod& queued);
-  void assume_and_bind(QueuedPtr queued, Verdict verdict, client::Cause cause);
-  awaitable<void> bind(std::shared_ptr<Binding> binding);
-  awaitable<Result<void>> prepare_binding(std::shared_ptr<Binding> binding, const PreBindPlugin* plugin);
-  awaitable<Result<void>> send_binding(std::shared_ptr<Binding> binding);
   awaitable<Result<std::string>> send(ApiWrite write, client::Cause cause);
   void fail_attempt(const QueuedPtr& queued, FailureStatus failure, client::Cause cause);
   PodPtr put_back(const QueuedPtr& queued);
   PodPtr present_version(const PodInfo& pod) const;
-  awaitable<bool> is_bound_after_all(std::shared_ptr<Binding> binding);
-  void fail_binding(Binding& binding, const Status& error);
   awaitable<void> write_status(PodPtr pod, std::string patch, client::Cause cause);
   awaitable<void> send_and_forget(ApiWrite write, client::Cause cause);
   awaitable<void> post_note(std::string note, client::Cause cause);
+
+  // In scheduler_binding.cpp.
+  void assume_and_bind(QueuedPtr queued, Verdict verdict, client::Cause cause);
+  awaitable<void> bind(std::shared_ptr<Binding> binding);
+  awaitable<Result<void>> prepare_binding(std::shared_ptr<Binding> binding, const PreBindPlugin* plugin);
+  awaitable<Result<void>> send_binding(std::shared_ptr<Binding> binding);
+  awaitable<bool> is_bound_after_all(std::shared_ptr<Binding> binding);
+  void fail_binding(Binding& binding, const Status& error);
 
   // In scheduler_preemption.cpp.
   struct Preemptor;

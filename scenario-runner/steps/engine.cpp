@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <boost/asio/this_coro.hpp>
 #include <exception>
 #include <set>
@@ -18,6 +17,7 @@
 #include "scenario-runner/steps/check_steps.hpp"
 #include "scenario-runner/steps/installer.hpp"
 #include "scenario-runner/steps/kubectl.hpp"
+#include "scenario-runner/steps/step_times.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -87,8 +87,6 @@ constexpr Duration kRetryInterval = std::chrono::milliseconds(500);
 constexpr Duration kRetryTime = std::chrono::minutes(1);
 // After a heal step the cluster counts as recovered when nothing but background writes has happened for this long.
 constexpr Duration kHealedQuiet = std::chrono::seconds(10);
-// Until the components have seen a write and have answered it: they batch some of their work for 100 ms.
-constexpr Duration kTimeToBeSeen = std::chrono::milliseconds(200);
 constexpr Duration kTimeoutDiagnosisTime = std::chrono::seconds(5);
 
 // "shop.yaml", or "a.yaml and 2 more" for several files.
@@ -415,43 +413,16 @@ awaitable<Outcome> run_with_retries(Runner& runner, const StepContext& context, 
   }
 }
 
-template <class... Actions>
-bool is_one_of(const Step& step) {
-  return (std::holds_alternative<Actions>(step.action) || ...);
-}
-
-// Whether the step may change the cluster.
-bool is_act(const Step& step) {
-  return !is_one_of<WaitStep, AssertStep, InvariantStep, EventuallyStep, SustainedStep, SleepStep, BarrierStep,
-                    ExplainStep, DiagnoseStep, HealStep, CodeStep>(step);
-}
-
-// When the components have seen the last act, and the change that has ended the last `wait`.
-struct SeenTimes {
-  Instant act, awaited;
-};
-
-// `at` counts from the start of the first step. One wait follows another at once, so that it misses no brief state.
-Instant begin_of(const Step& step, Instant first, SeenTimes seen) {
-  if (step.at) return first + *step.at;
-  if (is_one_of<SleepStep>(step)) return first;
-  return is_one_of<WaitStep, EventuallyStep>(step) ? seen.act : std::max(seen.act, seen.awaited);
-}
-
-awaitable<void> wait_until(const Env& env, Instant at) {
-  if (at > env.clock.now()) co_await sleep_until(env, at);
-}
-
 awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenario& scenario,
                         const std::function<void(const Step&)>& on_step, ScenarioOutcome& outcome) {
   const Env& env = context.env;
   auto prepared = co_await runner.checks().prepare(scenario);
   if (prepared.verdict != Verdict::kPassed) throw std::runtime_error(prepared.message);
   Instant first = env.clock.now();
-  SeenTimes seen{first, first};
+  StepTimes times(first);
   for (const auto& step : scenario.steps) {
     if (context.before_step) context.before_step(outcome.steps.size(), first);
-    co_await wait_until(env, begin_of(step, first, seen));
+    if (const Instant at = times.begin_of(step); at > env.clock.now()) co_await sleep_until(env, at);
     const bool is_left_out = is_skipped(context, step);
     if (on_step && !is_left_out) on_step(step);
     StepOutcome result;
@@ -471,8 +442,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
     if (runner.checks().record_violation(outcome)) co_return;
     Outcome done = std::move(*ran);
     result.ended = env.clock.wall();
-    if (is_act(step)) seen.act = env.clock.now() + kTimeToBeSeen;
-    if (is_one_of<WaitStep>(step)) seen.awaited = env.clock.now() + kTimeToBeSeen;
+    times.note_end(step, env.clock.now());
     std::string problem = runner.background().problem();
     if (done.verdict == Verdict::kPassed && !problem.empty()) done = Outcome(Verdict::kError, problem);
     result.verdict = done.verdict;
@@ -492,7 +462,7 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
       co_return;
     }
   }
-  co_await wait_until(env, std::max(seen.act, seen.awaited));
+  if (times.all_seen() > env.clock.now()) co_await sleep_until(env, times.all_seen());
   co_await runner.checks().finish(scenario, outcome);
 }
 

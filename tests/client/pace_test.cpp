@@ -3,6 +3,8 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
+
 #include "clusters/sim_loop.hpp"
 #include "libs/base/task_group.hpp"
 

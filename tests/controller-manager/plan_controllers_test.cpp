@@ -223,7 +223,8 @@ TEST_CASE("what Kubernetes retries still has its warning after two hours") {
                "spec: {type: LoadBalancer, ports: [{port: 80}], loadBalancerIP: 172.18.240.1}");
   world.claim("scratch-v");
   world.make(kInDefault + "pods", "scratch",
-             "spec: {" + containers + ", volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: " + spec + "}}}]}");
+             "spec: {" + containers + ", volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: " + spec +
+                 "}}}]}");
   world.make(kInDefault + "pods", "gpu",
              "spec: {" + containers + ", resourceClaims: [{name: a, resourceClaimTemplateName: none}]}");
   world.claim("picky", "selector: {matchLabels: {tier: gold}}");
