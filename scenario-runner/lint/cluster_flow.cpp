@@ -102,10 +102,12 @@ class ClusterFlowLint {
     if (!start.empty()) {
       bool was_dead = false;
       for (const auto& process : processes_named(start)) was_dead = dead_.erase(process) > 0 || was_dead;
-      if (!was_dead && is_known)
+      const bool may_have_ended = was_server_killed_ && (start == "scheduler" || start == "controller-manager");
+      if (!was_dead && is_known && !may_have_ended)
         source_.fail("KL302", step.pointer + "/start", start + " is already running: nothing has killed it");
     }
     if (kill.empty()) return;
+    was_server_killed_ = was_server_killed_ || kill.starts_with("apiserver") || kill.starts_with("etcd");
     bool was_alive = false;
     int line = 0;
     for (const auto& process : processes_named(kill)) {
@@ -175,6 +177,7 @@ class ClusterFlowLint {
   std::map<std::string, int> dead_;     // component -> line of the step that killed it; 0 = off from the beginning
   bool is_certain_ = true;              // false after an exec step, whose program may have done anything
   bool is_under_faults_ = false;
+  bool was_server_killed_ = false;  // then the leaders may have lost their Leases, and ended
 };
 
 }  // namespace

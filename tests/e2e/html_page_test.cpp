@@ -103,7 +103,7 @@ TEST_CASE("a report file that cannot be written is an error before anything runs
   auto twice = home.kubeloop({"run", scenario_path("pod-creation"), "--report", "html=x", "--report", "json=x"});
   CHECK(twice.code == 2);
   // A run that cannot begin replaces the report of an earlier one.
-  write_text(home.file("kept.xml"), "before");
+  write_text(home.file("kept.xml"), R"(<?xml version="1.0"?><testsuites/>)");
   auto wrong = home.kubeloop({"run", scenario_path("no-such"), "--report", "junit=" + home.file("kept.xml")});
   CHECK(wrong.code == 1);
   CHECK(contains(read_text(home.file("kept.xml")), "<error "));

@@ -122,6 +122,11 @@ class ShortenedScenarios(unittest.TestCase):
         for start in ([], [{"component": {"start": "scheduler"}}]):
             self.assertEqual(problem_of(scenario_with(*freeze, *start, server("Pod", "web"), ready("web"))), "")
 
+    def test_the_leaders_are_started_again_after_an_outage_of_the_api_server(self):
+        starts = [{"component": {"start": name}} for name in ("apiserver", "scheduler", "controller-manager")]
+        self.assertEqual(problem_of(scenario_with(
+            {"component": {"kill": "apiserver"}}, {"sleep": "70s"}, *starts, server("Pod", "web"), ready("web"))), "")
+
     def test_a_run_ends_while_refused_pods_are_replaced(self):
         # The horizon stands in for a limit on the work: half an hour would be 18,000 pods.
         for kind in ("Deployment", "StatefulSet"):

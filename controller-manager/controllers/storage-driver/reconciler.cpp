@@ -10,8 +10,9 @@
 namespace kubeloop::controller_manager {
 namespace {
 
-// Making a volume for a selected node takes time. Meanwhile the scheduler sends the claim's other pods to that node.
-constexpr Duration kProvisioningTime = 500ms;
+// Making a volume for a selected node takes longer than the scheduler's first back-off, as in a real cluster. So the
+// other pods of the claim go to that node too.
+constexpr Duration kProvisioningTime = 1500ms;
 
 // The three kinds share a queue: keys of claims have a slash, and the names of attachments are hashes.
 class StorageDriver final : public PlanController {
