@@ -4,7 +4,7 @@ kubeloop_library(kubeloop_playground features/playground kubeloop_features)
 kubeloop_embed(kubeloop_playground built_in "the labs, questions and scenarios" labs/* questions/* scenarios/*)
 
 # These matter less for speed than the API server and its libraries, and -Oz makes them a quarter smaller.
-foreach(library os cel scheduler controller_manager kubelet_sim clusters scenario_runner python toolbox web
+foreach(library os cel etcd client scheduler controller_manager kubelet_sim clusters scenario_runner python toolbox web
                 toolbox_clusters manifests scheduling labs playground toml)
   target_compile_options(kubeloop_${library} PRIVATE -Oz)
 endforeach()
