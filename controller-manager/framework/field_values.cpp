@@ -75,6 +75,7 @@ std::optional<json> condition_change(const std::vector<api::Condition>& current,
   change["status"] = wanted.status;
   if (!wanted.reason.empty()) change["reason"] = wanted.reason;
   if (!wanted.message.empty()) change["message"] = wanted.message;
+  if (wanted.observed_generation != 0) change["observedGeneration"] = wanted.observed_generation;
   if (!is_same_status) change["lastTransitionTime"] = api::format_time(now);
   return change;
 }

@@ -33,7 +33,8 @@ nlohmann::json conditions_json(const std::vector<api::Condition>& conditions);
 
 struct WantedCondition {
   std::string type, status;
-  std::string reason, message;  // kept unchanged when empty
+  std::string reason, message;           // kept unchanged when empty
+  std::int64_t observed_generation = 0;  // 0: none
 };
 
 // The entry for a strategic merge patch that changes `current` to `wanted`; no value if it already matches.

@@ -245,6 +245,18 @@ TEST_CASE("what Kubernetes retries still has its warning after two hours") {
   CHECK(world.times_told("db", "pvc data-db-0 is being deleted") > 20);
 }
 
+TEST_CASE("the active Jobs of a CronJob do not change its last schedule time") {
+  const std::string path = "/apis/batch/v1/namespaces/default/cronjobs/";
+  YamlWorld world;
+  world.make(path, "tick", R"(spec: {schedule: "* * * * *", jobTemplate: {spec: {template: {spec: {
+    restartPolicy: Never, containers: [{name: main, image: app}]}}}}})");
+  world.run_for(130s);
+  REQUIRE(world.at(path + "tick", "/status/active").size() == 2);
+  world.send("PATCH", path + "tick/status", "{status: {lastScheduleTime: '2025-12-31T23:59:00Z'}}");
+  CHECK(world.at(path + "tick", "/status/lastScheduleTime") == "2025-12-31T23:59:00Z");
+  CHECK(world.at(path + "tick", "/status/active").size() == 2);
+}
+
 TEST_CASE("a malformed certificate request fails, and is deleted an hour later") {
   YamlWorld world;
   const std::string path = "/apis/certificates.k8s.io/v1/certificatesigningrequests/";

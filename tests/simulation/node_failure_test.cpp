@@ -67,6 +67,7 @@ TEST_CASE("a node without heartbeats is Unknown and tainted after 50 to 55 s; ev
   CHECK(target["status"] == "True");
   CHECK(target["reason"] == "DeletionByTaintManager");
   CHECK(target["message"] == "Taint manager: deleting due to NoExecute taint");
+  CHECK(target["observedGeneration"] == 1);
   world.run_for(1s);
   auto node_events = world.events("default", "node-1");
   CHECK(node_events["Normal NodeNotReady Node node-1 status is now: NodeNotReady (node-controller)"] == 1);

@@ -91,15 +91,26 @@ struct CronJobPlanner {
     });
   }
 
-  // Times in a status are in UTC, so they can be compared as text.
-  void note_job(const api::Job& job) {
+  // "" for a Job that was not made for a time. Times in a status are in UTC, so they can be compared as text.
+  std::string scheduled_time_of(const api::Job& job) const {
+    const auto time = api::parse_time(entry_of(job.metadata.annotations, kScheduledAt));
+    return time && job.metadata.name == job_name(*time) ? api::format_time(*time) : "";
+  }
+
+  void note_jobs() {
+    std::string latest = status.lastScheduleTime;
+    const auto own = in_namespace(jobs, cron_job.metadata.namespace_);
+    for (const auto& [key, job] : own) latest = std::max(latest, scheduled_time_of(*job));
+    for (const auto& [key, job] : own) note_job(*job, latest);
+  }
+
+  void note_job(const api::Job& job, const std::string& latest) {
     const auto& metadata = job.metadata;
-    auto time = api::parse_time(entry_of(metadata.annotations, kScheduledAt));
-    bool is_latest = time && metadata.name == job_name(*time) && api::format_time(*time) >= status.lastScheduleTime;
-    if (is_latest) status.lastScheduleTime = api::format_time(*time);
     status.lastSuccessfulTime = std::max(status.lastSuccessfulTime, job.status.completionTime);
-    if (!ending_of(job).empty() || std::ranges::count(status.active, metadata.uid, &api::ObjectReference::uid) > 0)
-      return;
+    if (std::ranges::count(status.active, metadata.uid, &api::ObjectReference::uid) > 0) return;
+    const bool is_latest = !latest.empty() && scheduled_time_of(job) == latest;
+    if (is_latest) status.lastScheduleTime = latest;
+    if (!ending_of(job).empty()) return;
     if (is_latest) {
       status.active.push_back(reference_to(api::kJobs, metadata));
       status.active.back().resourceVersion = metadata.resourceVersion;
@@ -183,7 +194,7 @@ Effects plan_cron_job(const api::CronJob& cron_job, const OwnedIndex<api::Job>::
   CronJobPlanner planner{cron_job, jobs, now};
   planner.plan.subject = reference_to(api::kCronJobs, cron_job.metadata);
   planner.forget_inactive_jobs();
-  for (const auto& [key, job] : in_namespace(jobs, cron_job.metadata.namespace_)) planner.note_job(*job);
+  planner.note_jobs();
   if (json status = cron_status_json(planner.status); status != cron_status_json(cron_job.status)) {
     planner.plan.add(update_status(api::kCronJobs, cron_job.metadata, std::move(status)));
   } else if (cron_job.metadata.deletionTimestamp.empty()) {

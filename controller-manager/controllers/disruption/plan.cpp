@@ -138,6 +138,7 @@ nlohmann::json stale_reset_patch(const api::Pod& pod, WallTime now) {
   json condition = json::object();
   condition["type"] = "DisruptionTarget";
   condition["status"] = "False";
+  condition["observedGeneration"] = pod.metadata.generation;
   condition["reason"] = nullptr;
   condition["message"] = nullptr;
   condition["lastTransitionTime"] = api::format_time(now);

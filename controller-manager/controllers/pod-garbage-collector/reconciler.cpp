@@ -69,9 +69,10 @@ class PodGarbageCollector final : public PlanController {
     const auto& pods = informers_.pods.objects();
     Effects effects;
     const auto collect = [&](const std::vector<std::string>& keys, const char* rule, bool marks_failed,
-                             const std::optional<WantedCondition>& condition) {
+                             std::optional<WantedCondition> condition) {
       for (const auto& key : keys) {
         const api::Pod& pod = *pods.at(key);
+        if (condition) condition->observed_generation = pod.metadata.generation;
         effects.writes.push_back(marks_failed && !pod.is_terminal() ? set_pod_status(pod, condition, "Failed", wall())
                                                                     : Sequence());
         effects.append(

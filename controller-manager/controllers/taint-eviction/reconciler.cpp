@@ -17,7 +17,7 @@ constexpr std::int64_t kLongestSeconds = 100LL * 365 * 24 * 3600;
 
 Effects plan_taint_eviction(const api::Pod& pod, const Reason& reason, WallTime now) {
   const WantedCondition condition{"DisruptionTarget", "True", "DeletionByTaintManager",
-                                  "Taint manager: deleting due to NoExecute taint"};
+                                  "Taint manager: deleting due to NoExecute taint", pod.metadata.generation};
   Effects effects;
   for (auto& write : set_pod_status(pod, condition, "", now)) effects.append(std::move(write));
   auto deletion = Write::remove(api::kPods, any_revision(pod.metadata)).because(reason);
