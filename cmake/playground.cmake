@@ -17,7 +17,9 @@ foreach(library base http api apiserver)
 endforeach()
 set_target_properties(engine PROPERTIES SUFFIX .mjs)
 # These passes remove what the conversion to 32-bit memory leaves. Binaryen's whole -Os would take much longer.
-set(passes duplicate-function-elimination,optimize-instructions,simplify-locals,vacuum,reorder-functions)
+set(passes duplicate-function-elimination optimize-instructions simplify-locals remove-unused-brs merge-blocks
+           reorder-locals vacuum reorder-functions)
+list(JOIN passes , passes)
 target_link_options(engine PRIVATE -O1 --no-entry -Wno-version-check
                     -sJSPI -sJSPI_EXPORTS=serve_call,fiber_begin -sMODULARIZE -sEXPORT_ES6 -sENVIRONMENT=worker,node
                     -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=2GB -sSTACK_SIZE=8MB -sSTACK_OVERFLOW_CHECK=0
