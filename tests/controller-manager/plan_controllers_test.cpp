@@ -257,6 +257,20 @@ TEST_CASE("the active Jobs of a CronJob do not change its last schedule time") {
   CHECK(world.at(path + "tick", "/status/active").size() == 2);
 }
 
+TEST_CASE("a surge deletes an unavailable daemon pod on a node that takes no new one") {
+  const std::string path = "/apis/apps/v1/namespaces/default/daemonsets/";
+  YamlWorld world;
+  world.add_node("open");
+  world.add_node("reserved");
+  world.make(path, "agent", R"(spec: {selector: {matchLabels: {app: agent}},
+    updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}},
+    template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: main, image: "app:1"}]}}})");
+  world.send("PATCH", "/api/v1/nodes/reserved", "{spec: {taints: [{key: busy, effect: NoSchedule}]}}");
+  REQUIRE(world.at(kInDefault + "pods", "/items").dump().contains("reserved"));
+  world.send("PATCH", path + "agent", R"({spec: {template: {spec: {containers: [{name: main, image: "app:2"}]}}}})");
+  CHECK_FALSE(world.at(kInDefault + "pods", "/items").dump().contains("reserved"));
+}
+
 TEST_CASE("a malformed certificate request fails, and is deleted an hour later") {
   YamlWorld world;
   const std::string path = "/apis/certificates.k8s.io/v1/certificatesigningrequests/";

@@ -146,7 +146,8 @@ struct DaemonSetPlanner {
     for (const auto& [node, place] : places) {
       if (!place.outdated || has_successor(place)) continue;
       if (surges && !place.should_start) {
-        if (tally.total.available == tally.total.desired) remove(place.outdated, "node-unsuitable");
+        if (!is_available(place.outdated) || tally.total.available == tally.total.desired)
+          remove(place.outdated, "node-unsuitable");
       } else if (!is_available(place.outdated) || budget-- > 0) {
         surges ? create(node, "daemon-surge") : remove(place.outdated, "daemon-outdated");
       } else if (!plan.wait) {
