@@ -156,8 +156,7 @@ bool CheckSteps::record_violation(ScenarioOutcome& outcome) const {
   return true;
 }
 
-awaitable<void> CheckSteps::wait_for_spans() {
-  Instant end{};
+awaitable<void> CheckSteps::wait_for_spans(Instant end) {
   for (const auto& background : background_checks_) {
     if (background.span && background.span->end()) end = std::max(end, *background.span->end());
   }
@@ -165,7 +164,8 @@ awaitable<void> CheckSteps::wait_for_spans() {
 }
 
 awaitable<void> CheckSteps::finish(const Scenario& scenario, ScenarioOutcome& outcome) {
-  co_await wait_for_spans();
+  // The faults that a scenario lists are part of it, also those that come after its last step.
+  co_await wait_for_spans(scenario.faults.empty() ? Instant() : context_.wait_policy.healed_at);
   for (const auto& background : background_checks_) {
     const bool is_open = background.is_eventual && background.span && !background.span->has_held();
     if (is_open && needs_current_status(*background.check)) co_await runner_.check_now(*background.check);  // may wait

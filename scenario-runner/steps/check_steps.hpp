@@ -83,7 +83,7 @@ class CheckSteps {
   // Whether faults or kills are injected that are not steps of the scenario. Checks of what always holds, of durations
   // and of orders are then unreliable, and are skipped.
   bool runs_under_faults() const { return context_.wait_policy.is_lenient || context_.wait_policy.factor > 1; }
-  awaitable<void> wait_for_spans();
+  awaitable<void> wait_for_spans(Instant end);  // at least until `end`, unless a check is violated
   void find_violation();
   void set_step_verdict(ScenarioOutcome& outcome, std::size_t number, Verdict verdict, std::string message) const;
 

@@ -92,6 +92,15 @@ class TimeChoice(unittest.TestCase):
         ended = self.kubeloop("run", self.write("outage", *steps, faults=OUTAGE), "-o", "json", code=9)
         self.assertIn("scheduler", json.loads(ended.stdout)["scenarios"][0]["faults"][0]["fault"])
 
+    def test_a_fault_after_the_last_step_is_judged(self):
+        late = [{"at": "10s", "node": "node-1", "kind": "stop", "for": "5m"}]
+        ready = {"object": "node/node-1", "condition": "Ready"}
+        self.assertIn("violated", self.kubeloop("run", self.write("always", {"always": ready}, faults=late), code=9).stdout)
+        self.kubeloop("run", self.write("brief", {"always": ready | {"for": "30s"}}, faults=late))
+        self.kubeloop("run", self.write("back", LOOK, faults=late, checks=[{"name": "back"} | ready]))
+        lost = {"object": "node/node-1", "condition": "Ready=Unknown"}
+        self.kubeloop("run", self.write("seen", {"eventually": lost}, faults=late))
+
     def test_a_part_that_needs_virtual_time_is_refused_in_real_time(self):
         for part, spec in (VIRTUAL_PARTS | {"spec.times": {"times": ["virtual"]}}).items():
             for option in (["--time", "real"], ["--keep"]):
