@@ -165,7 +165,8 @@ awaitable<void> CheckSteps::wait_for_spans(Instant end) {
 
 awaitable<void> CheckSteps::finish(const Scenario& scenario, ScenarioOutcome& outcome) {
   // The faults that a scenario lists are part of it, also those that come after its last step.
-  co_await wait_for_spans(scenario.faults.empty() ? Instant() : context_.wait_policy.healed_at);
+  const Instant end_of_faults = scenario.faults.empty() ? Instant() : context_.wait_policy.healed_at;
+  co_await wait_for_spans(end_of_faults);
   for (const auto& background : background_checks_) {
     const bool is_open = background.is_eventual && background.span && !background.span->has_held();
     if (is_open && needs_current_status(*background.check)) co_await runner_.check_now(*background.check);  // may wait

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "controller-manager/controllers/cronjob/plan.hpp"
+#include "controller-manager/controllers/cronjob/written_fields.hpp"
 #include "controller-manager/framework/field_values.hpp"
 #include "controller-manager/framework/object_writes.hpp"
 #include "controller-manager/framework/references.hpp"
@@ -25,29 +26,6 @@ std::string ending_of(const api::Job& job) {
     if ((one.type == "Complete" || one.type == "Failed") && one.status == "True") return one.type;
   }
   return "";
-}
-
-json cron_status_json(const api::CronJobStatus& status) {
-  json active;
-  for (const auto& job : status.active) {
-    active.push_back({{"apiVersion", job.apiVersion},
-                      {"kind", job.kind},
-                      {"namespace", job.namespace_},
-                      {"name", job.name},
-                      {"uid", job.uid},
-                      {"resourceVersion", job.resourceVersion}});
-  }
-  return {{"active", active},
-          {"lastScheduleTime", null_if_empty(status.lastScheduleTime)},
-          {"lastSuccessfulTime", null_if_empty(status.lastSuccessfulTime)}};
-}
-
-std::string local_time_text(WallTime time, const api::TimeZone& zone) {
-  auto offset = zone.offset_at(time), size = std::chrono::abs(offset);
-  std::string text = api::format_time(time + offset);
-  if (offset == 0min) return text;
-  text.pop_back();
-  return fmt::format("{}{}{:02}:{:02}", text, offset < 0min ? '-' : '+', size / 1h, size.count() % 60);
 }
 
 Write remove_scheduled_job(const api::Job& job) {
