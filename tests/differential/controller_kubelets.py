@@ -35,12 +35,14 @@ def restarts_of(pod):
 
 
 def fits(pod, node):
+    """A toleration that ends does not count: the pod would be evicted and replaced there forever."""
     spec, meta = pod["spec"], node["metadata"]
     required = spec.get("affinity", {}).get("nodeAffinity", {}).get("requiredDuringSchedulingIgnoredDuringExecution")
     if required and meta["name"] not in required["nodeSelectorTerms"][0]["matchFields"][0]["values"]:
         return False
     return spec["nodeSelector"].items() <= meta["labels"].items() and all(
-        any(one["key"] == taint["key"] and one.get("effect") in (None, taint["effect"]) for one in spec["tolerations"])
+        any(one["key"] == taint["key"] and one.get("effect") in (None, taint["effect"]) and "tolerationSeconds" not in one
+            for one in spec["tolerations"])
         for taint in node["spec"].get("taints", []))
 
 
