@@ -4,10 +4,14 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tests" / "e2e"))
+import tutorials_test  # noqa: E402
+
 POD = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"},
        "spec": {"containers": [{"name": "main", "image": "nginx:1.27"}]}}
 
@@ -27,7 +31,8 @@ class Core(unittest.TestCase):
 
     def test_it_tells_the_story_of_the_readme(self):
         block = re.search(r"\$ kubeloop (run pod-creation[^\n]*)\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
-        self.assertEqual(self.kubeloop(*block[1].split()).stdout, block[2])
+        story = self.kubeloop(*block[1].split()).stdout
+        self.assertTrue(tutorials_test.matches(block[2], story), story)
 
     def test_it_runs_that_story_on_separate_processes(self):
         result = self.kubeloop("run", "pod-creation", "--time", "real")
