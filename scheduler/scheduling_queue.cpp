@@ -365,9 +365,11 @@ void SchedulingQueue::flush(Instant now) {
   auto period = (now - start_) / options_.unschedulable_flush_period;
   if (period <= last_flush_) return;
   last_flush_ = period;
+  // The caller may wake up at any time within the period, but kube-scheduler looks at its beginning.
+  const Instant looked_at = start_ + period * options_.unschedulable_flush_period;
   std::vector<PodPtr> overdue;
   for (const auto& pod : unschedulable_) {
-    if (now - pod->timestamp <= options_.max_unschedulable) break;
+    if (looked_at - pod->timestamp <= options_.max_unschedulable) break;
     overdue.push_back(pod);
   }
   for (const auto& pod : overdue) {

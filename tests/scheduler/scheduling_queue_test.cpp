@@ -159,7 +159,7 @@ TEST_CASE("an unschedulable pod is retried after five minutes even without an ev
   world.reject(10s, kFit);
   // The pod was rejected at 10 s; 330 s is the first flush (every 30 s) more than 300 s later.
   CHECK(*world.queue.next_wakeup() == at(330s));
-  world.queue.flush(at(310s));
+  world.queue.flush(at(315s));  // overdue by now, but not at the flush of 300 s
   CHECK_FALSE(world.queue.pop());
   world.queue.flush(at(330s));
   CHECK(world.pop_name() == "p");
