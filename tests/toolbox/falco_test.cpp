@@ -109,7 +109,14 @@ TEST_CASE("the default rules of falco stay as labs in progress know them") {
 
 TEST_CASE("falco refuses what it does not understand, with the place and the cause") {
   NodeShell node;
+  const auto used_often = [](const std::string& definition, const std::string& use) {
+    std::string condition = use;
+    for (int i = 0; i < 200; ++i) condition += " or " + use;
+    return fmt::format(fmt::runtime(definition), std::string(6000, 'x')) + falco_rule(condition);
+  };
   const std::pair<std::string, const char*> cases[] = {
+      {used_often("- {{macro: m, condition: proc.name = {}}}\n", "m"), "the rules have more than 1 MiB"},
+      {used_often("- {{list: l, items: [{}]}}\n", "proc.name in (l)"), "the rules have more than 1 MiB"},
       {falco_rule("proc.nmae = x"), "/tmp/0.yaml:1: rule 'r': the field 'proc.nmae' is unknown or not simulated"},
       {falco_rule("evt.type = ptrace"), "the event type 'ptrace' is unknown or not simulated"},
       {falco_rule("fd.name bcontains AB"), "expected a simulated operator after fd.name"},

@@ -20,6 +20,7 @@ using Json = nlohmann::json;
 
 constexpr std::size_t kMaxDefinitions = 1000;
 constexpr std::size_t kMaxListItems = 10'000;
+constexpr std::size_t kMaxExpandedBytes = 1 << 20;  // of all definitions, with their macros and lists written out
 
 struct DefinitionKind {
   std::string_view name;
@@ -189,6 +190,18 @@ class RulesReader {
     if (std::ranges::count(result_.warnings, text) == 0) result_.warnings.push_back(std::move(text));
   }
 
+  void count_bytes(const Definition& user, std::size_t bytes) {
+    expanded_bytes_ += bytes;
+    if (expanded_bytes_ > kMaxExpandedBytes)
+      user.reject(fmt::format("with their macros and lists written out, the rules have more than {} MiB",
+                              kMaxExpandedBytes >> 20));
+  }
+  const Words& counted_items(const Definition& user, const std::string& list) {
+    const Words& items = lists_[list];
+    for (const auto& item : items) count_bytes(user, item.size() + 1);
+    return items;
+  }
+
   void read_entry(const Json& keys, const std::string& place) {
     if (++entries_ > kMaxDefinitions) throw RulesError{fmt::format("{}: more than {} entries", place, kMaxDefinitions)};
     if (keys.contains("required_engine_version") || keys.contains("required_plugin_versions")) return;
@@ -244,7 +257,8 @@ class RulesReader {
       const Definition* inner = find("list", item);
       if (inner && inner != &list && inner->defined_at < list.changed_at) {
         expand_list(*inner, depth + 1);
-        items.insert(items.end(), lists_[item].begin(), lists_[item].end());
+        const Words& more = counted_items(list, item);
+        items.insert(items.end(), more.begin(), more.end());
       } else {
         items.emplace_back(trim(item, "\""));
       }
@@ -255,6 +269,7 @@ class RulesReader {
 
   Condition compiled_condition(const Definition& owner, const std::string& text) {
     std::vector<const Definition*> inside{&owner};
+    count_bytes(owner, text.size());
     Vocabulary names;
     names.macro = [&](const std::string& name) -> Parsed<std::string> {
       const Definition* macro = find("macro", name);
@@ -263,10 +278,13 @@ class RulesReader {
                                  : "kubeloop's falco_rules.yaml has only some of the macros that Falco comes with";
       if (!macro || comes_later) return std::unexpected(fmt::format("undefined macro '{}'; {}", name, advice));
       inside.push_back(macro);
+      count_bytes(owner, text_at(macro->keys, "condition").size());
       return text_at(macro->keys, "condition");
     };
     names.leave_macro = [&] { inside.pop_back(); };
-    names.items = [&](const std::string& item) { return lists_.contains(item) ? lists_[item] : Words{item}; };
+    names.items = [&](const std::string& item) {
+      return lists_.contains(item) ? counted_items(owner, item) : Words{item};
+    };
     names.warn = [&](const std::string& warning) { warn(inside.back()->said(warning)); };
     auto condition = parse_condition(text, names);
     if (!condition) inside.back()->reject(condition.error());
@@ -292,6 +310,7 @@ class RulesReader {
   std::vector<Definition> definitions_;
   std::map<std::string, Words> lists_;
   std::size_t entries_ = 0;
+  std::size_t expanded_bytes_ = 0;
   RuleSet result_;
 };
 
