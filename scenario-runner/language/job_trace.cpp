@@ -7,6 +7,7 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <span>
 #include <utility>
 
@@ -24,6 +25,7 @@ constexpr std::array<std::string_view, 7> kJobColumns = {"arrival", "duration", 
                                                          "name",    "queue",    "priority"};
 constexpr std::size_t kRequiredJobColumns = 4;  // the first ones
 constexpr std::size_t kMaxJobNameLength = 50;   // the names of its pods are longer
+constexpr std::size_t kMaxSheetRows = 2 * kMaxTraceJobs;
 constexpr std::size_t kShownCellLength = 60;
 constexpr Duration kDayOf2000 = 36526s;  // the day number of 2000-01-01, read as seconds
 constexpr std::int64_t kMaxGpusOfPod = 1000;
@@ -42,15 +44,21 @@ bool is_job_column(const std::string& title) {
   return std::ranges::count(kJobColumns, column_name(title)) > 0;
 }
 
-// From the header on. The header is the row, and the separator the character, that give the most known columns.
-std::vector<SheetRow> rows_from_header(std::string_view text) {
+struct JobsSheet {
+  std::vector<SheetRow> rows;
+  std::size_t header = 0;
+};
+
+// The header is the row, and the separator the character, that give the most known columns.
+std::optional<JobsSheet> find_header(std::string_view text) {
   const auto known = [](const SheetRow& row) { return std::ranges::count_if(row.cells, is_job_column); };
-  std::vector<SheetRow> best;
+  std::optional<JobsSheet> best;
   for (const char separator : {',', ';', '\t', '|'}) {
-    const auto rows = split_sheet(text, separator);
+    auto rows = split_sheet(text, separator, kMaxSheetRows);
     const auto header = std::ranges::max_element(rows, {}, known);
-    if (header != rows.end() && known(*header) > (best.empty() ? 0 : known(best.front())))
-      best.assign(header, rows.end());
+    if (header == rows.end() || known(*header) <= (best ? known(best->rows[best->header]) : 0)) continue;
+    const auto index = static_cast<std::size_t>(header - rows.begin());
+    best = JobsSheet{std::move(rows), index};
   }
   return best;
 }
@@ -60,11 +68,15 @@ class JobsFile {
  public:
   explicit JobsFile(const std::string& path) : path_(path) {}
 
-  Result<JobTrace> read(const std::vector<SheetRow>& rows) {
-    read_header(rows.front());
-    for (const SheetRow& row : std::span(rows).subspan(1)) {
+  Result<JobTrace> read(const JobsSheet& sheet) {
+    const std::span rows(sheet.rows);
+    if (rows.size() >= kMaxSheetRows)
+      return failure(400, "BadRequest", fmt::format("{}: more than {} jobs", path_, kMaxTraceJobs));
+    read_header(rows[sheet.header]);
+    for (const SheetRow& row : rows.first(sheet.header)) check_title(row);
+    for (const SheetRow& row : rows.subspan(sheet.header + 1)) {
       if (error_) break;
-      read_job(row, rows.front().cells.size());
+      read_job(row, rows[sheet.header].cells.size());
     }
     if (error_) return failure(400, "BadRequest", *error_);
     if (trace_.jobs.empty()) return failure(400, "BadRequest", path_ + ": there is no job below the header");
@@ -122,6 +134,13 @@ class JobsFile {
       if (!error_ && !columns_.contains(std::string(name)))
         error_ = fmt::format("{}: line {}: the header has no column \"{}\"", path_, header.line, name);
     }
+  }
+
+  // A title or a comment may stand above the header. A job gets there when the whole file is sorted.
+  void check_title(const SheetRow& row) {
+    row_ = &row;
+    if (read_sheet_number(cell("size")) && read_sheet_number(cell("gpus")))
+      fail(0, "a job stands above the header; move the header to the top");
   }
 
   // "" if the file has no such column, or the row ends before it.
@@ -195,8 +214,7 @@ class JobsFile {
 }  // namespace
 
 Result<JobTrace> parse_jobs_csv(std::string_view text, const std::string& path) {
-  const auto rows = rows_from_header(text);
-  if (!rows.empty()) return JobsFile(path).read(rows);
+  if (const auto sheet = find_header(text)) return JobsFile(path).read(*sheet);
   return failure(400, "BadRequest",
                  path + ": no line is a header such as name,arrival,duration,size,gpus,queue,priority");
 }

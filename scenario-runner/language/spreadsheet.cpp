@@ -1,6 +1,8 @@
 // Splits CSV into cells, and reads the numbers and times in them.
 #include "scenario-runner/language/spreadsheet.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include <algorithm>
 #include <chrono>
 #include <cmath>
@@ -19,10 +21,7 @@ constexpr const char* kAmbiguousNumber = "Ambiguous";
 
 // Spreadsheets write no-break spaces around values, and between thousands.
 std::string with_plain_blanks(std::string cell) {
-  for (const std::string_view blank : {"\u00a0", "\u202f", "\u2009"}) {
-    for (auto at = cell.find(blank); at != std::string::npos; at = cell.find(blank))
-      cell.replace(at, blank.size(), " ");
-  }
+  for (const char* blank : {"\u00a0", "\u202f", "\u2009"}) boost::algorithm::replace_all(cell, blank, " ");
   return std::string(trim(cell));
 }
 
@@ -73,26 +72,34 @@ Duration in_milliseconds(double seconds) {
 
 }  // namespace
 
-std::vector<SheetRow> split_sheet(std::string_view text, char separator) {
+std::vector<SheetRow> split_sheet(std::string_view text, char separator, std::size_t max_rows) {
   std::vector<SheetRow> rows;
   int line = 1;
   SheetRow row{line};
   std::string cell;
-  const auto end_cell = [&] { row.cells.push_back(with_plain_blanks(std::exchange(cell, {}))); };
+  bool has_text = false;  // in `cell`, other than blanks
+  const auto add = [&](char c) {
+    cell += c;
+    has_text = has_text || !trim({&c, 1}).empty();
+  };
+  const auto end_cell = [&] {
+    row.cells.push_back(cell.empty() ? "" : with_plain_blanks(std::exchange(cell, {})));
+    has_text = false;
+  };
   const auto end_row = [&] {
     end_cell();
     if (row.has_open_quote || !std::ranges::all_of(row.cells, &std::string::empty)) rows.push_back(row);
     row = {line};
   };
-  for (std::size_t i = 0; i < text.size(); ++i) {
+  for (std::size_t i = 0; i < text.size() && rows.size() < max_rows; ++i) {
     const char c = text[i];
     if (c == '\n') ++line;
     if (row.has_open_quote && text.substr(i).starts_with("\"\"")) {
-      cell += text[i++];
-    } else if (c == '"' && (row.has_open_quote || trim(cell).empty())) {
+      add(text[i++]);
+    } else if (c == '"' && (row.has_open_quote || !has_text)) {
       row.has_open_quote = !row.has_open_quote;
     } else if (row.has_open_quote || (c != separator && c != '\n')) {
-      cell += c;
+      add(c);
     } else if (c == separator) {
       end_cell();
     } else {

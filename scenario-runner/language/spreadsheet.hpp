@@ -17,8 +17,8 @@ struct SheetRow {
   bool has_open_quote = false;     // its last cell takes the rest of the file
 };
 
-// Rows without any text are left out.
-std::vector<SheetRow> split_sheet(std::string_view text, char separator);
+// Rows without any text are left out. Stops after `max_rows` of the others.
+std::vector<SheetRow> split_sheet(std::string_view text, char separator, std::size_t max_rows);
 
 // The errors of these two say what is wrong with the cell, as the end of a sentence that begins with its text.
 
