@@ -9,11 +9,13 @@
 #include "apiserver/hub/answer_format.hpp"
 #include "apiserver/hub/output.hpp"
 #include "apiserver/kinds/printers/newer_tables.hpp"
+#include "apiserver/kinds/printers/table.hpp"
 #include "apiserver/registry/list_options.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/request/negotiation.hpp"
 #include "apiserver/request/responses.hpp"
 #include "libs/api/codec/json_text.hpp"
+#include "libs/api/codec/selected_members.hpp"
 #include "libs/api/status.hpp"
 #include "libs/base/worker_thread.hpp"
 #include "libs/http/message_encoding.hpp"
@@ -138,7 +140,7 @@ constexpr std::size_t kTurnsPerSlice = 20;  // a list that takes turns (fairness
 class ListWriter {
  public:
   ListWriter(const Endpoint& endpoint, const Output& output, WallTime now, const Page& page)
-      : endpoint_(endpoint), output_(output), now_(now) {
+      : endpoint_(endpoint), output_(output), now_(now), printer_(find_printer(endpoint.kind->group_resource())) {
     write_head(page);
   }
 
@@ -154,10 +156,11 @@ class ListWriter {
       object.append_to(out_, endpoint_.kind->custom != nullptr);
       return;
     }
+    if (output_.format.transform == Transform::kTable) return add_row(object);
+    if (output_.format.transform == Transform::kPartialObjectMetadata && !endpoint_.is_converted())
+      return object.append_metadata_to(out_, output_.format.transform_version);
     auto tree = object_tree(endpoint_, object);
-    if (output_.format.transform == Transform::kTable) {
-      add_row(std::move(tree));
-    } else if (output_.format.transform == Transform::kPartialObjectMetadata) {
+    if (output_.format.transform == Transform::kPartialObjectMetadata) {
       out_ += api::json_text(partial_metadata(tree, output_.format.transform_version));
     } else {
       tree.erase("kind");
@@ -192,7 +195,7 @@ class ListWriter {
       case Transform::kTable:
         if (endpoint_.kind->group_resource() == "storageclasses.storage.k8s.io") find_default_class(page);
         begin("Table", meta_version);
-        out_ += R"("columnDefinitions":)" + api::json_text(make_rows({}).at("columnDefinitions")) + R"(,"rows":[)";
+        out_ += R"("columnDefinitions":)" + api::json_text(make_rows({}, IncludeObject::kNone).at("columnDefinitions")) + R"(,"rows":[)";
         return;
       case Transform::kPartialObjectMetadata:
         begin("PartialObjectMetadataList", meta_version);
@@ -209,17 +212,36 @@ class ListWriter {
     for (const auto& stored : page.objects) classes.push_back(stored->object->copy_document());
     default_class_ = effective_default_class(classes);
   }
-  void add_row(Json tree) {
+  // What a row has of its object is copied from the stored text, if that is as the client wants it.
+  void add_row(const api::Object& object) {
+    const bool is_copied = !endpoint_.is_converted() && output_.include_object != IncludeObject::kNone;
     std::vector<Json> one;
-    one.push_back(std::move(tree));
-    Json table = make_rows(one);
+    one.push_back(printed_tree(object));
+    Json table = make_rows(one, is_copied ? IncludeObject::kNone : output_.include_object);
     Json& row = table.at("rows").at(0);
     if (!default_class_.empty() && row["cells"][0] == default_class_) row["cells"][0] = default_class_ + " (default)";
-    out_ += api::json_text(row);
+    if (is_copied) row.erase("object");
+    api::append_document(out_, row);
+    if (!is_copied) return;
+    out_.back() = ',';
+    api::append_name(out_, "object");
+    if (output_.include_object == IncludeObject::kObject) {
+      object.append_to(out_, true);
+    } else {
+      object.append_metadata_to(out_, output_.format.transform_version);
+    }
+    out_ += '}';
   }
-  Json make_rows(const std::vector<Json>& objects) const {
+  Json printed_tree(const api::Object& object) {
+    if (printer_.members == nullptr || endpoint_.is_converted()) return object_tree(endpoint_, object);
+    text_.clear();
+    object.append_to(text_, false);
+    return api::parse_selected_members(text_, printer_.members());
+  }
+  Json make_rows(const std::vector<Json>& objects, IncludeObject include_object) const {
     TableOptions options;
-    options.include_object = output_.include_object;
+    options.include_object = include_object;
+    options.has_columns = objects.empty();
     options.api_version = "meta.k8s.io/" + output_.format.transform_version;
     return table_of(*endpoint_.kind, objects, now_, TableMetadata(), options);
   }
@@ -227,7 +249,9 @@ class ListWriter {
   Endpoint endpoint_;
   Output output_;
   WallTime now_;
+  const TablePrinter& printer_;
   std::string out_;
+  std::string text_;  // of the object of a row
   std::string default_class_;
 };
 

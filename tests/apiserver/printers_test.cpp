@@ -48,6 +48,10 @@ void check(const json& golden) {
     for (std::size_t column : {2, 1, 3}) seen.push_back(cells.at(column));
     CHECK(seen.dump() == golden.at("status").dump());
   }
+  if (const auto members = find_printer(golden.at("resource").get<std::string>()).members) {
+    const json selected = api::parse_selected_members(golden.at("object").dump(), members());
+    CHECK(table_of(golden.at("resource").get<std::string>(), selected).at("rows").at(0).at("cells") == cells);
+  }
   if (golden.at("resource") == "pods") {
     CHECK(row.value("conditions", json()).dump() == golden.value("conditions", json()).dump());
   }

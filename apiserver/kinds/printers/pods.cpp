@@ -210,8 +210,27 @@ TableRow print_pod(const json& pod, WallTime now) {
   return {std::move(row), conditions(pod)};
 }
 
+const std::vector<api::SelectedMember>& printed_members() {
+  static const std::vector<api::SelectedMember> kStatus{
+      {"name"}, {"ready"}, {"started"}, {"restartCount"}, {"lastState"}, {"state"}};
+  static const std::vector<api::SelectedMember> kMembers{
+      {"metadata", {{"name"}, {"creationTimestamp"}, {"deletionTimestamp"}}},
+      {"spec",
+       {{"containers", {{"name"}}}, {"initContainers", {{"name"}, {"restartPolicy"}}}, {"nodeName"}, {"readinessGates"}}},
+      {"status",
+       {{"conditions", {{"type"}, {"status"}, {"reason"}}},
+        {"containerStatuses", kStatus},
+        {"initContainerStatuses", kStatus},
+        {"nominatedNodeName"},
+        {"phase"},
+        {"podIP"},
+        {"podIPs"},
+        {"reason"}}}};
+  return kMembers;
+}
+
 }  // namespace
 
-const TablePrinter kPodPrinter{kPodColumns, &print_pod};
+const TablePrinter kPodPrinter{kPodColumns, &print_pod, &printed_members};
 
 }  // namespace kubeloop::apiserver

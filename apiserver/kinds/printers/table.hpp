@@ -12,6 +12,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "libs/api/codec/selected_members.hpp"
 #include "libs/api/flags/feature_gates.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/time.hpp"
@@ -34,6 +35,8 @@ struct TableRow {
 struct TablePrinter {
   std::span<const TableColumn> columns;
   TableRow (*row)(const nlohmann::json& object, WallTime now) = nullptr;
+  // All that `row` reads, for a kind of which lists are long. Null: anything.
+  const std::vector<api::SelectedMember>& (*members)() = nullptr;
 };
 
 // The printer for a resource, named as by KindInfo::group_resource ("pods", "leases.coordination.k8s.io"). The default

@@ -3,11 +3,14 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <charconv>
 #include <cstring>
 #include <utility>
+
+#include "libs/api/codec/selected_members.hpp"
 
 namespace kubeloop::api {
 namespace {
@@ -65,6 +68,7 @@ class DocumentReader {
   DocumentReader(std::string_view text, bool keeps_managers) : text_(text), keeps_managers_(keeps_managers) {}
 
   bool read(json& out) { return read(out, 0) && text_.peek() == '\0'; }
+  bool read_selected(json& out, const std::vector<SelectedMember>& members, int depth);
   const char* at() const { return text_.at(); }
 
  private:
@@ -102,6 +106,28 @@ bool DocumentReader::read_object(json& out, int depth) {
     if (!(is_kept ? read_managers(place->second) : read(place->second, depth))) return false;
   } while (text_.take(','));
   return text_.take('}') && members.size() == count;  // a key that comes twice is for the full parser
+}
+
+bool DocumentReader::read_selected(json& out, const std::vector<SelectedMember>& members, int depth) {
+  const char first = text_.peek();
+  if (members.empty() || depth >= PlainJson::kMaxDepth || (first != '{' && first != '[')) return read(out, depth);
+  const bool is_list = first == '[';
+  const char last = is_list ? ']' : '}';
+  out = is_list ? json::value_t::array : json::value_t::object;
+  text_.take(first);
+  if (text_.take(last)) return true;
+  const auto read_member = [&] {
+    std::string_view key;
+    if (text_.peek() != '"' || !text_.string(key) || !text_.take(':')) return false;
+    const auto wanted = std::ranges::find(members, key, &SelectedMember::name);
+    if (wanted == members.end()) return text_.skip(depth);
+    auto& found = out.get_ref<json::object_t&>();
+    return read_selected(found.emplace_hint(found.end(), key, nullptr)->second, wanted->members, depth + 1);
+  };
+  do {
+    if (!(is_list ? read_selected(out.emplace_back(), members, depth + 1) : read_member())) return false;
+  } while (text_.take(','));
+  return text_.take(last);
 }
 
 bool DocumentReader::read_list(json& out, int depth) {
@@ -369,6 +395,11 @@ json kept_text(std::string_view text) {
 bool parse_plain_document(std::string_view text, json& out) {
   DocumentReader reader(text, false);
   return reader.read(out) && reader.at() == text.data() + text.size();
+}
+
+json parse_selected_members(std::string_view text, const std::vector<SelectedMember>& members) {
+  json out;
+  return DocumentReader(text, false).read_selected(out, members, 0) ? std::move(out) : parse_document(text);
 }
 
 json parse_document(std::string_view text) {
