@@ -79,7 +79,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
         silent(std::move(o.silent)) {
     paced.set_pace(client.identity().actor, {.is_unlimited = true});  // it acts for all nodes
     served_at = o.served_at;
-    skipped_heartbeats = o.skipped_heartbeats;
+    heartbeats = o.heartbeats;
     skips_normal_events = o.skips_normal_events || o.is_start_instant;
     write_slots->free = o.max_pod_writes;
     network.api_server = traffic::api_gateway(env, transport, tasks);
@@ -156,7 +156,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
     auto agent = std::make_shared<NodeAgent>(std::move(own), node.profile, timings, runtime, objects.objects(), client,
                                              write_slots, node.last_seen);
     agent->report_to(tasks);
-    agent->set_skipped_heartbeats(skipped_heartbeats.get());
+    if (heartbeats) agent->skip_heartbeats(*heartbeats);
     if (skips_normal_events) agent->skip_normal_events();
     agent->set_journal([&node](std::string_view what, std::string_view error) {
       if (node.machine) node.machine->log_kubelet_error(what, error);
@@ -334,7 +334,7 @@ struct KubeletSim::State : std::enable_shared_from_this<State> {
 
   Env env;
   Timings timings;
-  std::shared_ptr<client::SkippedHeartbeats> skipped_heartbeats;
+  std::shared_ptr<api::Heartbeats> heartbeats;
   bool skips_normal_events = false;
   std::unique_ptr<KubeadmCluster> cluster;  // null: a plain one
   client::PacedTransport paced;

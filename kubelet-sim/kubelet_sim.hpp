@@ -15,10 +15,10 @@
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/runtime/timings.hpp"
+#include "libs/api/heartbeats.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/result.hpp"
 #include "libs/client/pace.hpp"
-#include "libs/client/skipped_heartbeats.hpp"
 #include "libs/http/transport.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -47,7 +47,7 @@ struct Options {
   bool is_start_instant = false;     // see with_instant_start(); implies `skips_normal_events`
   bool skips_normal_events = false;  // and the notes of the pods' steps in the flow log
   std::optional<Duration> kube_proxy_delay;                       // absent: traffic::kDefaultKubeProxyDelay
-  std::shared_ptr<client::SkippedHeartbeats> skipped_heartbeats;  // may be null
+  std::shared_ptr<api::Heartbeats> heartbeats;  // may be null
   std::size_t max_pod_writes = SIZE_MAX;          // under way at once, of all nodes: statuses, deletions and notes
   std::shared_ptr<const KubeadmOptions> kubeadm;  // null: a plain cluster
 

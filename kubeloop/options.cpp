@@ -161,7 +161,7 @@ void define_virtual_time(CommandLine& command, RunCommand& run) {
   command.add("--wire", run.is_wire, "send real HTTP between the components");
   command.add("--sqlite", run.has_sqlite, "the API server uses SQLite, on a simulated disk that loses unsynced data");
   command.add("--all-heartbeats", run.plays_all_heartbeats,
-              "also send the node heartbeats that no step or check can see");
+              "also send the heartbeats that no step or check can see");
   command.add("--workers", run.workers, "runs at once (default: one per core; 1 for --fault-each-write)")
       .in_range(1, 256);
   add_shard_option(command, run.shard, "seeds");

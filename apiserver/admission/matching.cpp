@@ -170,6 +170,7 @@ Result<const api::KindInfo*> RequestMatcher::match(const AdmissionAttributes& at
                                                    const ObjectMap& objects) const {
   const api::KindInfo* version = matches_without_rules_ ? attributes.requested : match_rules(rules_, attributes);
   if (!version || match_rules(excluded_, attributes)) return nullptr;
+  if (!matches_without_rules_ && attributes.request) attributes.request->is_reviewed = true;
   // An error of one selector counts only if the other one does not rule the request out.
   const auto by_object = selects_object(objects_, attributes);
   if (by_object && !*by_object) return nullptr;

@@ -92,6 +92,7 @@ void FlowRecorder::record_commit(const Change& change) {
     event.object = origin->object;
     event.data = origin->reason;
     event.inferred_cause = origin->inferred_cause;
+    event.is_heartbeat = origin->is_heartbeat;
   } else {
     event.object = std::make_shared<const std::string>(flow_object_of(*change.header));
   }
@@ -148,6 +149,7 @@ WriteInProgress::WriteInProgress(FlowRecorder& recorder, const RequestContext& c
   FlowRecorder::Origin origin;
   origin.key = write.key;
   origin.expected = write.expected;
+  origin.is_heartbeat = write.is_heartbeat;
   origin.written = write.object.get();
   origin.request = ctx.flow_request();
   origin.reason = stated_reason(ctx, *write.header);

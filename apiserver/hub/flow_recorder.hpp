@@ -46,6 +46,7 @@ class FlowRecorder {
     std::shared_ptr<const std::string> object;  // its name in the flow log; null: the one in `request`
     std::shared_ptr<const std::string> reason;  // may be null
     Revision inferred_cause = 0;
+    bool is_heartbeat = false;
   };
 
   const Origin* find_origin(const Change& change) const;

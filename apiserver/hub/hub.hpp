@@ -17,6 +17,10 @@ namespace kubeloop {
 class WorkerThread;
 }
 
+namespace kubeloop::api {
+class Heartbeats;
+}
+
 namespace kubeloop::apiserver {
 
 struct AdmissionOptions;       // admission/options.hpp
@@ -66,6 +70,8 @@ struct HubOptions {
   // For virtual time, in which code takes no time: the duration that the flow log shows for each stage of a request
   // ("authentication", "storage", ...). Empty in real time.
   std::map<std::string, Duration, std::less<>> stage_costs;
+  // For the only hub of a cluster in virtual time, whose components skip heartbeats. May be null.
+  std::shared_ptr<api::Heartbeats> heartbeats;
   // Computes what takes long, such as decoding a large body, while other requests are served; null: in place, as in
   // virtual time. Must outlive the hub.
   WorkerThread* worker = nullptr;
@@ -104,6 +110,8 @@ class Hub {
   std::optional<http::Response> refuse(const http::Request& head);
   // An http::ClientLookup: the name of the user who sends this request; "" for anybody who does not authenticate.
   awaitable<std::string> identify(http::Request head);
+  // Writes all heartbeats that their senders have skipped, as a client's look at them does.
+  awaitable<void> settle_heartbeats();
   // Whether it has started and is not being stopped.
   bool is_serving() const;
   // For observers within the process. The pointer keeps the hub's state alive.

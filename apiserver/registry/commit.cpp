@@ -4,6 +4,7 @@
 
 #include "apiserver/admission/conversion.hpp"
 #include "apiserver/hub/metrics.hpp"
+#include "apiserver/registry/owed_heartbeats.hpp"
 #include "apiserver/registry/shared_commit.hpp"
 #include "apiserver/storage/object_header.hpp"
 #include "libs/api/status.hpp"
@@ -19,6 +20,7 @@ awaitable<Result<StoredObjectPtr>> commit_write(HubPtr hub, RequestPtr ctx, Writ
   result->header = write.header;
   result->object = write.object;
   result->expires_at_ms = write.expires_at_ms;
+  write.is_heartbeat = write.is_heartbeat || is_heartbeat(*hub, *ctx);
   WriteInProgress in_progress(hub->flow, *ctx, write);
   const char* operation = write.expected == 0 ? "create" : "update";
   if (write.kind == Change::Kind::kDelete) operation = "delete";

@@ -8,6 +8,7 @@
 #include "apiserver/hub/definitions.hpp"
 #include "apiserver/hub/metrics.hpp"
 #include "apiserver/hub/output.hpp"
+#include "apiserver/registry/owed_heartbeats.hpp"
 #include "apiserver/registry/read.hpp"
 #include "apiserver/registry/verbs.hpp"
 #include "apiserver/request/responses.hpp"
@@ -142,7 +143,12 @@ class WatchStream final : public ClosableStream {
         plan_(std::move(plan)),
         maker_(plan_.endpoint, plan_.output),
         resource_(plan_.endpoint.kind->group_resource()),
-        next_bookmark_(hub_->env.clock.now() + kBookmarkInterval) {}
+        next_bookmark_(hub_->env.clock.now() + kBookmarkInterval),
+        heartbeats_(hold_watched_heartbeats(*hub_, *ctx_)) {
+    if (!plan_.changes || !is_from_own_component(*hub_, *ctx_)) return;
+    plan_.end = Instant::max();  // it would only begin again at once
+    plan_.changes->wait_on_while([this] { return skip_bookmark(); }, kBookmarkInterval);
+  }
 
   awaitable<Result<http::Body>> next() override {
     auto chunk = std::make_shared<api::WatchEvents>();
@@ -178,6 +184,13 @@ class WatchStream final : public ClosableStream {
     auto at = plan_.end;
     if (plan_.options.allow_bookmarks) at = std::min(at, next_bookmark_);
     return at;
+  }
+
+  // While nothing at all is written, a component learns nothing from a bookmark.
+  bool skip_bookmark() {
+    if (plan_.changes->progress() != bookmarked_) return false;
+    next_bookmark_ = hub_->env.clock.now() + kBookmarkInterval;
+    return true;
   }
 
   // The changes of custom objects, with the objects in the version of the watch. Without selectors, only the existence
@@ -244,6 +257,7 @@ class WatchStream final : public ClosableStream {
       is_over_ = true;
     } else if (plan_.options.allow_bookmarks && now >= next_bookmark_) {
       auto progress = std::max(plan_.changes->progress(), plan_.revision);
+      bookmarked_ = progress;
       if (is_planted("bookmark-runs-ahead")) ++progress;
       events.push_back(maker_.bookmark(progress, false, wall));
       auto last = plan_.end - kLastBookmarkBeforeEnd;
@@ -271,6 +285,8 @@ class WatchStream final : public ClosableStream {
   WatchEventMaker maker_;
   std::string resource_;  // the label in the metrics
   Instant next_bookmark_;
+  Revision bookmarked_ = 0;
+  api::Heartbeats::Hold heartbeats_;
   std::size_t sent_ = 0;
   bool is_over_ = false;
 };

@@ -39,7 +39,7 @@ class FlowPacker {
     }
     if (has_results) {
       for (const auto one : {event.revision, event.previous, static_cast<std::uint64_t>(event.code)}) number(one);
-      if (event.kind == FlowKind::kCommit) number(event.inferred_cause);
+      if (event.kind == FlowKind::kCommit) number(event.inferred_cause * 2 + (event.is_heartbeat ? 1 : 0));
     }
   }
 
@@ -99,7 +99,11 @@ class FlowUnpacker {
       event.revision = in_.number();
       event.previous = in_.number();
       event.code = static_cast<std::int32_t>(in_.number());
-      if (event.kind == FlowKind::kCommit) event.inferred_cause = in_.number();
+      if (event.kind == FlowKind::kCommit) {
+        const std::uint64_t both = in_.number();
+        event.inferred_cause = both / 2;
+        event.is_heartbeat = both % 2 != 0;
+      }
     }
     return event;
   }

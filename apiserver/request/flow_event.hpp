@@ -69,6 +69,7 @@ struct FlowEvent {
   std::int64_t duration_us = -1;              // negative: none
   std::int32_t code = 0;
   FlowKind kind = FlowKind::kNote;
+  bool is_heartbeat = false;  // a commit that a run in virtual time may skip; not part of the text
 
   // These fields come from the request. "" when this kind of event does not have them.
   const std::string& id() const;

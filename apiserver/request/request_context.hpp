@@ -57,6 +57,7 @@ struct RequestContext {
   // Whether `user` may send this request. Null if it was refused before an authorizer was asked.
   std::shared_ptr<const Decision> decision;
   bool is_denied = false;  // by that decision
+  bool is_reviewed = false;  // the rules of a webhook or a policy cover it, or a fault may strike it
   std::string rule;  // the same in words, for the flow log
   std::string id;    // the request's number in the flow log; "" for writes of the hub itself
   std::string audit_id;

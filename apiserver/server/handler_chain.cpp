@@ -11,6 +11,7 @@
 #include "apiserver/filters/client_faults.hpp"
 #include "apiserver/hub/answer_format.hpp"
 #include "apiserver/hub/metrics.hpp"
+#include "apiserver/registry/owed_heartbeats.hpp"
 #include "apiserver/request/responses.hpp"
 #include "apiserver/server/catch_up.hpp"
 #include "libs/api/codec/lenient_text.hpp"
@@ -163,6 +164,7 @@ void finish(HubState& hub, const RequestContext& ctx, http::Response& response, 
   ctx.ticket->add_headers(response);
   hub.metrics->count_request(ctx, response.code, hub.env.clock.now() - ctx.started);
   hub.flow.record_response(ctx, response.code, why_refused);
+  interrupt_heartbeats_after(hub, ctx, response.code);
 }
 
 // Uses only filters that leave no trace, because the request will pass all of them later.
@@ -223,6 +225,8 @@ awaitable<http::Response> handle_request(HubPtr hub, http::Request request) {
     std::exception_ptr error;
     try {
       const bool may_meet_fault = ctx->info.is_resource && !hub->client_faults->entries.empty();
+      ctx->is_reviewed = may_meet_fault;
+      if (may_see_heartbeats(*hub, *ctx)) co_await settle_heartbeats(hub, ctx);
       auto handler = may_meet_fault ? route_under_faults(hub, ctx, route) : route(hub, ctx);
       if (ctx->info.is_long_running()) {
         response = co_await std::move(handler);

@@ -3,6 +3,7 @@
 #include "apiserver/hub/hub.hpp"
 
 #include "apiserver/aggregation/availability.hpp"
+#include "apiserver/registry/owed_heartbeats.hpp"
 #include "apiserver/server/handler_chain.hpp"
 #include "apiserver/system/background.hpp"
 #include "apiserver/system/controller.hpp"
@@ -69,7 +70,7 @@ awaitable<Result<void>> Hub::start() {
   hub->tasks.spawn("compaction", compact_store(hub));
   if (!hub->store.shared() && hub->options.compaction_interval >= std::chrono::hours(1))
     hub->tasks.spawn("history-limit", limit_history(hub));
-  hub->tasks.spawn("loop-lag", measure_loop_lag(hub));
+  if (hub->options.stage_costs.empty()) hub->tasks.spawn("loop-lag", measure_loop_lag(hub));
   hub->tasks.spawn("store-recovery", recover_store(hub));
   if (hub->store.shared()) hub->tasks.spawn("address-claims", repair_address_claims(hub));
   hub->serving.is_started = true;
@@ -97,6 +98,10 @@ awaitable<std::string> Hub::identify(http::Request head) {
   return identify_sender(state_->hub, std::move(head));
 }
 
+awaitable<void> Hub::settle_heartbeats() {
+  return apiserver::settle_heartbeats(state_->hub, nullptr);
+}
+
 bool Hub::is_serving() const {
   return state_->hub->serving.is_started && !state_->hub->serving.is_stopping;
 }
@@ -117,6 +122,7 @@ awaitable<void> Hub::stop() {
     co_await with_deadline(hub->env, kLongestLeave, std::move(leaving));
   }
   hub->serving.is_stopping = true;
+  interrupt_all_heartbeats(*hub);
   hub->watches.close();
   hub->flow.log().close();
   hub->applied.notify();

@@ -39,6 +39,9 @@ HubState::HubState(Env e, Store& s, HubOptions o)
 
 void HubState::start_random_streams() {
   std::string life_name = std::to_string(objects.revision());
+  // At a restart, the revision depends on how many heartbeats have been skipped.
+  if (const auto age = env.clock.now().time_since_epoch(); options.heartbeats && age > Duration::zero())
+    life_name = fmt::format("after {}", age.count());
   if (store.shared()) {
     // Another hub may start at the same revision with the same seed.
     life_name += fmt::format(" {} {}:{}", env.clock.wall().time_since_epoch().count(), options.advertise_address,

@@ -7,6 +7,7 @@
 #include "apiserver/authorization/authorizer.hpp"
 #include "apiserver/fairness/flow_control.hpp"
 #include "apiserver/hub/definitions.hpp"
+#include "apiserver/registry/owed_heartbeats.hpp"
 #include "apiserver/registry/stored_addresses.hpp"
 #include "apiserver/system/background.hpp"
 #include "libs/base/planted.hpp"
@@ -52,6 +53,7 @@ void apply_change(HubState& hub, Change&& committed, bool is_live) {
   hub.serving.authorizer->apply(change);
   note_webhook_change(hub, change);
   hub.serving.flow_control->note_change(change.key);
+  if (is_live) interrupt_heartbeats_after(hub, change);
   if (is_live || !is_planted("hub-forgets-addresses")) count_addresses(hub.addresses, change);
   if (is_live && !is_bookkeeping(hub, *change.header)) hub.flow.record_commit(change);
   hub.decoded.keep(change.object, change.header->resource);

@@ -88,6 +88,10 @@ Change Committer::make_change(Write& write) {
   return change;
 }
 
+bool Committer::has_only_heartbeats() const {
+  return std::ranges::all_of(queue_, [](const Waiting& waiting) { return waiting.write.is_heartbeat; });
+}
+
 std::vector<Change> Committer::start_group() {
   if (!group_.empty() || !error_.empty()) return {};
   std::size_t bytes = 0;

@@ -51,6 +51,7 @@ class Committer {
   Revision current() const { return current_; }        // the last durable revision
   const std::string& error() const { return error_; }  // "" while writing is possible
   bool has_work() const { return group_.empty() && !queue_.empty(); }
+  bool has_only_heartbeats() const;  // among the writes that wait for a group
 
  private:
   struct Waiting {

@@ -59,7 +59,7 @@ class Disk {
 
 class DiskRunner {
  public:
-  enum class Work : std::uint8_t { kAppend, kRead, kCompact, kCheckpoint };
+  enum class Work : std::uint8_t { kAppend, kAppendHeartbeats, kRead, kCompact, kCheckpoint };
   virtual ~DiskRunner() = default;  // waits for the running call and drops the others
   // Runs `work` after all earlier calls, then `done` on the store's executor.
   virtual void run(Work kind, Task work, Task done) = 0;

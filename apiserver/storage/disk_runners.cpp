@@ -12,10 +12,15 @@ TimedRunner::~TimedRunner() {
 }
 
 void TimedRunner::run(Work kind, Task work, Task done) {
-  Duration cost = kind == Work::kAppend    ? times_.append
-                  : kind == Work::kRead    ? times_.read
-                  : kind == Work::kCompact ? times_.compact
-                                           : times_.checkpoint;
+  Duration cost = kind == Work::kAppend             ? times_.append
+                  : kind == Work::kAppendHeartbeats ? times_.append_heartbeats
+                  : kind == Work::kRead             ? times_.read
+                  : kind == Work::kCompact          ? times_.compact
+                                                    : times_.checkpoint;
+  if (kind == Work::kAppendHeartbeats && cost == Duration::zero() && armed_.empty()) {
+    work();
+    return done();
+  }
   busy_until_ = std::max(busy_until_, clock_.now()) + cost;
   auto id = std::make_shared<TimerId>(0);
   *id = clock_.arm(busy_until_, [this, id, work = std::move(work), done = std::move(done)]() mutable {

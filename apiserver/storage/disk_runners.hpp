@@ -29,6 +29,7 @@ struct DiskTimes {
   Duration read{};
   Duration compact{};
   Duration checkpoint{};
+  Duration append_heartbeats{};  // if zero, and the disk is free, the call is over when run() returns
 };
 
 class TimedRunner final : public DiskRunner {

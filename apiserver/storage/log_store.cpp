@@ -112,9 +112,10 @@ void LogStore::State::deliver() {
 }
 
 // Starts the next group only after all handlers that are ready now have run, so that writers that were answered
-// together get their next writes into the same group.
+// together get their next writes into the same group. Heartbeats do not wait, or they would decide where it ends.
 void LogStore::State::schedule_next_group() {
   if (is_group_scheduled || !committer.has_work()) return;
+  if (committer.has_only_heartbeats()) return write_next_group();
   is_group_scheduled = true;
   asio::post(executor, [weak = weak_from_this()] {
     auto self = weak.lock();
@@ -125,6 +126,7 @@ void LogStore::State::schedule_next_group() {
 }
 
 void LogStore::State::write_next_group() {
+  const auto kind = committer.has_only_heartbeats() ? DiskRunner::Work::kAppendHeartbeats : DiskRunner::Work::kAppend;
   auto group = std::make_shared<std::vector<Change>>(committer.start_group());
   if (group->empty()) return;
   auto outcome = std::make_shared<Result<bool>>();
@@ -132,7 +134,7 @@ void LogStore::State::write_next_group() {
   auto done = [weak = weak_from_this(), group, outcome] {
     if (auto self = weak.lock(); self && !self->is_closed) self->finish_group_write(std::move(*group), *outcome);
   };
-  runner->run(DiskRunner::Work::kAppend, std::move(work), std::move(done));
+  runner->run(kind, std::move(work), std::move(done));
 }
 
 void LogStore::State::finish_group_write(std::vector<Change> group, const Result<bool>& outcome) {

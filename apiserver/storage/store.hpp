@@ -64,6 +64,8 @@ struct Write {
   // Owned by the store after commit(), which sets its revision.
   std::shared_ptr<api::Object> object;
   std::int64_t expires_at_ms = 0;
+  // Only in virtual time. A healthy disk takes no time for it, so that no other write depends on whether it is skipped.
+  bool is_heartbeat = false;
 };
 
 // The state of all keys at one revision.

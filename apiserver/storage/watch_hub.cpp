@@ -12,6 +12,7 @@
 #include "libs/api/status.hpp"
 #include "libs/base/invariant.hpp"
 #include "libs/base/planted.hpp"
+#include "libs/base/ticks.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -61,6 +62,8 @@ struct WatchHub::Subscription::State {
   Revision position = 0;  // all changes of the prefix up to here have been returned
   bool is_waiting = false;
   Signal wake;
+  std::function<bool()> is_idle;  // may be null
+  Duration idle_period{};
 };
 
 struct WatchHub::State {
@@ -282,6 +285,11 @@ void WatchHub::Subscription::close() {
   state_->wake.notify();
 }
 
+void WatchHub::Subscription::wait_on_while(std::function<bool()> is_idle, Duration period) {
+  state_->is_idle = std::move(is_idle);
+  state_->idle_period = period;
+}
+
 bool WatchHub::Subscription::is_closed() const {
   auto hub = state_->hub.lock();
   return !hub || hub->has_ended(*state_);
@@ -323,7 +331,16 @@ awaitable<Result<std::vector<WatchChangePtr>>> WatchHub::Subscription::next(cons
     hub->wait(watch);
     hub.reset();
     Waiting waiting(watch);
-    co_await watch.wake.wait_until(env, deadline);
+    if (!watch.is_idle) {
+      co_await watch.wake.wait_until(env, deadline);
+      continue;
+    }
+    const Ticks ticks(env.clock, deadline, watch.idle_period, [&watch] {
+      const bool is_idle = watch.is_idle();
+      if (!is_idle) watch.wake.notify();
+      return is_idle;
+    });
+    co_await watch.wake.wait();
   }
 }
 

@@ -3,6 +3,7 @@
 // event is encoded once for all watches. Each watch gets every change once, in revision order and without gaps, and can
 // resume from any revision in the window. Owned by the hub; single-threaded.
 #pragma once
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -60,6 +61,8 @@ class WatchHub {
     // those of one revision. Waits for the first one until `deadline`, then returns none. 410 Expired when the window
     // has moved past this watch. After WatchHub::close() it returns none, and is_closed() is true.
     awaitable<Result<std::vector<WatchChangePtr>>> next(const Env& env, std::size_t limit, Instant deadline);
+    // At the deadline, next() asks `is_idle`. While that is true, it goes on waiting, for `period` each time.
+    void wait_on_while(std::function<bool()> is_idle, Duration period);
     // The revision up to which next() has returned all changes of this prefix. A bookmark may contain it.
     Revision progress() const;
     void close();

@@ -12,6 +12,7 @@
 #include "apiserver/registry/verbs.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/ticks.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -24,11 +25,11 @@ constexpr Duration kLagInterval = std::chrono::seconds(1);
 }  // namespace
 
 awaitable<void> expire_objects(HubPtr hub) {
+  const auto expired = [&] { return hub->objects.expired(hub->env.clock.wall().time_since_epoch() / 1ms, kExpiredPerRound); };
+  IdleTicks ticks(hub->env.clock, kExpiryInterval, [&] { return expired().empty(); });
   for (;;) {
-    co_await sleep_for(hub->env, kExpiryInterval);
-    auto wall = hub->env.clock.wall().time_since_epoch();
-    auto now_ms = std::chrono::duration_cast<std::chrono::milliseconds>(wall).count();
-    for (const auto& object : hub->objects.expired(now_ms, kExpiredPerRound)) {
+    co_await ticks.sleep();
+    for (const auto& object : expired()) {
       auto ctx = make_internal_request("delete", "events", object->header->namespace_, "apiserver/expiry");
       auto write = make_delete(*object);
       auto removed = co_await commit_write(hub, ctx, std::move(write));
@@ -98,9 +99,9 @@ awaitable<void> recover_store(HubPtr hub) {
   // A disk that is almost full fails again and again. The log must not fill it.
   constexpr Duration kBetweenReports = std::chrono::minutes(1);
   Instant next_report{};
+  IdleTicks ticks(hub->env.clock, kRetryPause, [&] { return hub->store.write_error().empty(); });
   for (;;) {
-    co_await sleep_for(hub->env, kRetryPause);
-    if (hub->store.write_error().empty()) continue;
+    co_await ticks.sleep();
     const bool is_reported = hub->env.clock.now() >= next_report;
     if (is_reported) {
       next_report = hub->env.clock.now() + kBetweenReports;

@@ -12,6 +12,7 @@
 #include "apiserver/system/server_leases.hpp"
 #include "libs/api/codec/json.hpp"
 #include "libs/api/status.hpp"
+#include "libs/base/ticks.hpp"
 
 namespace kubeloop::apiserver {
 namespace {
@@ -174,13 +175,22 @@ awaitable<Result<void>> leave_kubernetes_service(HubPtr hub) {
 awaitable<void> maintain_kubernetes_service(HubPtr hub) {
   constexpr std::int64_t kRoundsPerMinute = std::chrono::minutes(1) / kInterval;
   std::vector<Revision> flow_control_revisions;
-  for (std::int64_t round = 1;; ++round) {
-    co_await sleep_for(hub->env, kInterval);
+  std::int64_t round = 0;
+  Revision repaired = 0, restored = 0;  // the revisions at which the last short and the last long round began
+  IdleTicks ticks(hub->env.clock, kInterval, [&] {
+    const bool is_long = ++round % kRoundsPerMinute == 0;
+    return !hub->store.shared() && hub->objects.revision() == (is_long ? restored : repaired);
+  });
+  for (;;) {
+    co_await ticks.sleep();
+    const Revision began = hub->objects.revision();
     auto done = co_await ensure_kubernetes_service(hub);
     if (done) done = co_await ensure_service_cidr(hub);
     if (done) done = co_await refresh_address_objects(hub);
     if (done && round % kRoundsPerMinute == 0)
       done = co_await restore_flow_control_objects(hub, &flow_control_revisions);
+    if (done) repaired = began;
+    if (done && round % kRoundsPerMinute == 0) restored = began;
     const bool is_reported = hub->store.shared() && !hub->store.write_error().empty();  // by recover_store()
     if (!done && !is_reported) hub->env.log.warning("a system object cannot be repaired: {}", done.error().message());
   }

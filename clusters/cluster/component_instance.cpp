@@ -34,6 +34,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
     chosen.connect_extender = connect_real_extender;
     if (chosen.election) chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
     apply_scheduler_flags(options.flags_of(name), chosen.election);
+    if (chosen.election) chosen.election->heartbeats = options.heartbeats;
     chosen.node_pools = scheduler::parse_node_pools_text(options.node_pools_text()).value();
     scheduler = std::make_unique<scheduler::Scheduler>(std::move(component_env), hub, std::move(chosen));
     return scheduler->run();
@@ -42,11 +43,12 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
     controller_manager::Options chosen;
     chosen.uses_service_accounts = true;
     chosen.creates_service_accounts = false;
-    chosen.skipped_heartbeats = options.skipped_heartbeats;
+    chosen.heartbeats = options.heartbeats;
     chosen.skips_normal_events = options.skips_normal_events;
     chosen.root_ca_pem = options.root_ca_pem;
     chosen.election = controller_manager::default_election();
     chosen.election->identity = client::make_identity(name, base.rng.fork("identity"));
+    chosen.election->heartbeats = options.heartbeats;
     apply_flags(options.flags_of(name), chosen);
     controller_manager =
         std::make_unique<controller_manager::ControllerManager>(std::move(component_env), hub, std::move(chosen));
@@ -59,7 +61,7 @@ awaitable<void> ComponentInstance::create(const std::string& name, const Env& ba
     node.address.clear();  // gets the next free address, as when it was added
     chosen.nodes.push_back(std::move(node));
   }
-  chosen.skipped_heartbeats = options.skipped_heartbeats;
+  chosen.heartbeats = options.heartbeats;
   chosen.skips_normal_events = options.skips_normal_events;
   chosen.silent = silent;
   chosen.persistence = disks;

@@ -110,8 +110,8 @@ apiserver::DiskTimes SimStorage::times() const {
   apiserver::MemoryStoreOptions defaults;
   apiserver::DiskTimes times;
   times.append = slow_append_ > Duration::zero() ? slow_append_ : defaults.commit_latency;
-  times.read = defaults.read_latency;
-  times.compact = defaults.compaction_latency;
+  times.append_heartbeats = slow_append_;
+  // Reads and compactions take no time: their number depends on how many heartbeats have been skipped.
   return times;
 }
 

@@ -58,6 +58,8 @@ VirtualCluster::State::State(SimLoop& l, Env e, VirtualClusterOptions o)
       watching(env) {
   disks = options.disks;
   const ControlPlane& plane = options.plane;
+  if (plane.has_etcd || options.is_driven_by_manifests) options.heartbeats = nullptr;
+  if (options.heartbeats && (options.kill || options.hold_first_binding)) kill_plan_hold = options.heartbeats->hold_all();
   if (plane.has_etcd) etcd.emplace(env, std::max(plane.etcd_members, 1), has_faults, options.observer);
   for (const auto& name : apiserver_names(plane)) {
     auto& slot = hubs.emplace_back();
@@ -302,6 +304,7 @@ awaitable<Result<void>> VirtualCluster::kill_component(std::string name, std::st
   for (const auto& victim : victims) {
     if (!place.empty() && state_->instances.contains(victim)) {
       state_->instances.at(victim)->faults.arm(place);
+      if (state_->options.heartbeats) state_->options.heartbeats->interrupt_all();  // one may pass that place
     } else {
       co_await state_->kill_process(victim);
     }
@@ -373,8 +376,9 @@ awaitable<Result<apiserver::Revision>> VirtualCluster::write_directly(apiserver:
   co_return co_await slot.store->commit(std::move(write));
 }
 
-void VirtualCluster::skip_heartbeats_until(Instant horizon) {
-  if (const auto& skipped = state_->options.skipped_heartbeats) skipped->allow(state_->env.clock.now(), horizon);
+awaitable<void> VirtualCluster::settle_heartbeats() {
+  const VirtualHub& slot = state_->hubs.front();
+  if (slot.hub && slot.hub->is_serving() && !slot.is_frozen) co_await slot.hub->settle_heartbeats();
 }
 
 ManifestControlPlane* VirtualCluster::manifests() {

@@ -38,8 +38,8 @@ struct VirtualClusterOptions {
   std::shared_ptr<kubelet_sim::PersistenceOptions> disks;
   // Has the last word on the options of each hub that starts; an error keeps it from starting. May be null.
   std::function<Result<void>(apiserver::HubOptions&)> adjust_hub;
-  // Its owner says when heartbeats may be left out. Null: never.
-  std::shared_ptr<client::SkippedHeartbeats> skipped_heartbeats;
+  // Without it, all heartbeats are sent. It takes effect only with one hub on its own disk.
+  std::shared_ptr<api::Heartbeats> heartbeats;
   // Kubelets and controllers record only Warning events, and kubelets note no steps. For the scheduler, see `steering`.
   bool skips_normal_events = false;
   std::string root_ca_pem;  // what the controller manager publishes in every namespace
@@ -112,8 +112,8 @@ class VirtualCluster final : public Cluster {
   awaitable<void> stop() override;
   std::string store_name() const override;
 
-  // See SkippedHeartbeats::allow(). Does nothing without VirtualClusterOptions::skipped_heartbeats.
-  void skip_heartbeats_until(Instant horizon);
+  // Writes the heartbeats that have been skipped. Only who reads the store past the hub needs it.
+  awaitable<void> settle_heartbeats();
 
   // Writes to the store past the hub's checks, as an import does. `expected`: see apiserver::Write.
   awaitable<Result<apiserver::Revision>> write_directly(apiserver::Change change, apiserver::Revision expected);

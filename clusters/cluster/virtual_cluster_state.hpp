@@ -133,6 +133,8 @@ struct VirtualCluster::State {
   std::shared_ptr<kubelet_sim::PersistenceOptions> disks;  // what a crash of kubelet-sim leaves
   std::set<std::string> stopped_by_scenario;               // nodes that the scenario has stopped
   std::map<std::uint64_t, Fault> active;
+  api::Heartbeats::Hold fault_hold;      // from the first fault to the healing
+  api::Heartbeats::Hold kill_plan_hold;  // a KillPlan counts every step
   std::uint64_t last_fault = 0;
   std::uint64_t last_stream = 0;
   bool is_stopping = false;

@@ -205,6 +205,10 @@ void VirtualCluster::State::cancel_power_cut() {
 awaitable<Result<std::uint64_t>> VirtualCluster::begin_fault(Fault fault) {
   auto state = state_;
   if (!state->has_faults) co_return failure(400, "BadRequest", "this cluster was created without support for faults");
+  if (state->options.heartbeats && !state->fault_hold) {
+    state->fault_hold = state->options.heartbeats->hold_all();
+    co_await settle_heartbeats();  // while the disk still takes them
+  }
   std::uint64_t id = ++state->last_fault;
   state->active[id] = fault;
   auto area = info_of(fault.kind).area;
@@ -239,6 +243,7 @@ awaitable<void> VirtualCluster::heal() {
   state->pending_kills.clear();
   state->cancel_power_cut();
   while (!state->active.empty()) co_await end_fault(state->active.begin()->first);
+  if (std::exchange(state->fault_hold, nullptr)) state->options.heartbeats->interrupt_all();
   // Components that faults have killed restart by themselves. But a fault may also have begun while kubelet-sim was
   // dead.
   auto names = etcd_member_names(state->options.plane);

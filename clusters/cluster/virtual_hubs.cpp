@@ -94,6 +94,7 @@ awaitable<Result<void>> VirtualCluster::State::start_hub(VirtualHub* slot) {
   hub_options.store_name = store_name();
   hub_options.stage_costs = stage_costs();
   hub_options.decoded_objects = kDecodedObjects;
+  hub_options.heartbeats = options.heartbeats;
   hub_options.nodes = &kubelet_link;
   hub_options.advertise_address = fmt::format("172.18.255.{}", 254 - slot->number);
   apply_flags(options.flags_of("apiserver"), hub_options);

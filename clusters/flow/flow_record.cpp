@@ -72,7 +72,7 @@ void FlowRecord::take(const FlowEvent& event) {
     if (listener_) listener_(events_.back());
     if (spectator_) spectator_(events_.back());
   }
-  if (is_commit) changed_.notify();
+  if (is_commit && !event.is_heartbeat) changed_.notify();
 }
 
 bool FlowRecord::continues(std::uint64_t end) {

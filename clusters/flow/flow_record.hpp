@@ -14,7 +14,7 @@
 
 namespace kubeloop::simulator {
 
-// kCommits: events() holds commits only, without leases and Events; changed() is still notified of every commit.
+// kCommits: events() holds commits only, without leases and Events; changed() is notified of all but heartbeats.
 enum class FlowInterest { kEverything, kCommits };
 
 class FlowRecord {

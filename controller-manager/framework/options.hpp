@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "libs/api/heartbeats.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/time.hpp"
 #include "libs/client/leader_election.hpp"
 #include "libs/client/pace.hpp"
-#include "libs/client/skipped_heartbeats.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -18,7 +18,7 @@ struct Options {
   // Without a value there is no leader election: the controllers start immediately.
   std::optional<client::LeaderElectionOptions> election;
 
-  std::shared_ptr<const client::SkippedHeartbeats> skipped_heartbeats;  // may be null
+  std::shared_ptr<api::Heartbeats> heartbeats;  // may be null
   bool skips_normal_events = false;  // for runs in which nothing reads them
 
   client::Pace pace{.qps = 20, .burst = 30};  // of each controller

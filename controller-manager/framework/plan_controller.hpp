@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@
 #include "controller-manager/framework/effects.hpp"
 #include "controller-manager/framework/runner.hpp"
 #include "libs/base/signal.hpp"
+#include "libs/base/ticks.hpp"
 
 namespace kubeloop::controller_manager {
 
@@ -73,6 +75,9 @@ class PlanController : public Controller, private client::Reconciler {
   // Queues one of those owners. A plan reads all of its pods, so the more it has, the longer changes are collected.
   void queue_owner(const std::string& key, client::Cause cause);
 
+  // For the one key that is planned once per period: queues it at the next of those times at which it is not idle.
+  void again_unless_idle(std::string key, Duration period, std::function<bool()> is_idle);
+
   // For a controller with a second queue: `other` runs beside this one.
   void run_beside(std::unique_ptr<Controller> other) { others_.push_back(std::move(other)); }
 
@@ -95,6 +100,7 @@ class PlanController : public Controller, private client::Reconciler {
   bool has_seen_kubelet_ = false;
   api::StringMap owners_;  // their uids by key
   std::vector<std::unique_ptr<Controller>> others_;
+  std::optional<Ticks> ticks_;
 };
 
 // A controller that looks at one object at a time: it calls `plan(object, now)` whenever the object has changed.

@@ -14,6 +14,7 @@
 #include "libs/api/views/node.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/base/metrics.hpp"
+#include "libs/base/ticks.hpp"
 #include "libs/client/event_recorder.hpp"
 
 namespace kubeloop::client {
@@ -70,7 +71,9 @@ struct LeaderElector::State {
         client(elector_client(c)),
         options(std::move(o)),
         tasks(env, TaskGroup::OnException::kEnd),
-        events(env.child("events"), tasks, client, options.event_source, "") {}
+        events(env.child("events"), tasks, client, options.event_source, "") {
+    if (options.heartbeats) heartbeat = &options.heartbeats->of_lease(options.lease_namespace, options.lease_name);
+  }
 
   Env env;
   ApiClient client;
@@ -84,6 +87,7 @@ struct LeaderElector::State {
   bool may_hold = false;  // a write was sent, even if its response never arrived
   bool is_stopping = false;
   std::uint64_t slow_paths = 0;
+  api::Heartbeat* heartbeat = nullptr;
 
   std::string lease_path() const { return options.lease_namespace + "/" + options.lease_name; }
   bool is_leading() const { return !is_lost && view.leads_until && env.clock.now() < *view.leads_until; }
@@ -178,11 +182,24 @@ struct LeaderElector::State {
     co_return co_await claim(std::move(decision.record));
   }
 
+  bool skip_renewal() {
+    if (heartbeat == nullptr || !is_leading() || !heartbeat->skip(env.clock.wall())) return false;
+    const Instant now = env.clock.now();
+    view.leads_until = end_of_lead(options.timing, now, now + heartbeat->round_trip());
+    return true;
+  }
+
   // First updates the lease as last seen, since normally nobody else has written to it. If that fails, reads it again.
   awaitable<bool> try_to_renew() {
     auto decision = decide_now();
     if (decision.kind == ElectionDecision::Kind::kRenew) {
+      const Instant sent = env.clock.now();
+      if (heartbeat != nullptr) {
+        if (auto settled = heartbeat->take_settled_object(); !settled.empty()) remember_lease(std::move(settled));
+        heartbeat->note_sending();
+      }
       bool is_renewed = co_await claim(std::move(decision.record));
+      if (is_renewed && heartbeat != nullptr) heartbeat->note_success(env.clock.now() - sent);
       if (is_renewed) co_return true;
     }
     if (!is_leading()) co_return false;
@@ -234,9 +251,11 @@ awaitable<void> LeaderElector::hold(TaskGroup& acting) {
   auto state = state_;
   auto& clock = state->env.clock;
   state->tasks.report_to(acting);
-  while (true) {
-    Instant next = std::min(clock.now() + state->options.timing.retry_period, *state->view.leads_until);
-    co_await sleep_until(state->env, next);
+  if (state->heartbeat != nullptr) state->heartbeat->interrupt();  // it may be that of the leader before
+  IdleTicks ticks(clock, state->options.timing.retry_period, [&] { return state->skip_renewal(); });
+  for (Instant began = clock.now();;) {
+    const Instant next = std::min(next_renewal(state->options.timing, began, clock.now()), *state->view.leads_until);
+    began = co_await ticks.sleep_from(next);
     if (state->decide_now().kind == ElectionDecision::Kind::kLost) break;
     co_await state->env.faults.reach("before-renew");
     bool is_renewed = co_await state->try_to_renew();

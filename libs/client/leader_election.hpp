@@ -8,6 +8,7 @@
 #include <stdexcept>
 #include <string>
 
+#include "libs/api/heartbeats.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/api_client.hpp"
@@ -23,6 +24,7 @@ struct LeaderElectionOptions {
   std::string event_source;  // the component's name in events about the lease
   // Must be unique for every start of every candidate (make_identity).
   std::string identity;
+  std::shared_ptr<api::Heartbeats> heartbeats;  // may be null
 };
 
 // Returns "<host>_<uuid>"; the uuid is drawn from `rng`.

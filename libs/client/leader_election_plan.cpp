@@ -44,12 +44,21 @@ ElectionView after_read(ElectionView view, std::optional<ElectionRecord> read, I
 
 ElectionView after_write(ElectionView view, ElectionRecord written, const LeaderElectionTiming& timing, Instant sent,
                          Instant answered) {
-  Instant by_renewal = answered + timing.retry_period + timing.renew_deadline;
-  Instant by_lease = sent + std::chrono::seconds(written.duration_seconds);
-  view.leads_until = std::min(by_renewal, by_lease);
+  view.leads_until = end_of_lead(timing, sent, answered);
   view.observed_at = answered;
   view.record = std::move(written);
   return view;
+}
+
+Instant end_of_lead(const LeaderElectionTiming& timing, Instant sent, Instant answered) {
+  const Instant by_renewal = answered + timing.retry_period + timing.renew_deadline;
+  const Instant by_lease = sent + std::chrono::seconds(whole_seconds(timing.lease_duration));
+  return std::min(by_renewal, by_lease);
+}
+
+Instant next_renewal(const LeaderElectionTiming& timing, Instant began, Instant ended) {
+  constexpr Duration kTenth = std::chrono::milliseconds(100);
+  return began + (ended - began) / kTenth * kTenth + timing.retry_period;
 }
 
 ElectionDecision decide(const ElectionView& view, const std::string& identity, const LeaderElectionTiming& timing,

@@ -55,6 +55,13 @@ ElectionView after_read(ElectionView view, std::optional<ElectionRecord> read, I
 ElectionView after_write(ElectionView view, ElectionRecord written, const LeaderElectionTiming& timing, Instant sent,
                          Instant answered);
 
+// The same time, for a renewal of its own.
+Instant end_of_lead(const LeaderElectionTiming& timing, Instant sent, Instant answered);
+
+// A retry period after the end of a leader's last attempt. Its duration counts in whole tenths of a second, so that the
+// renewals on a healthy cluster keep their rhythm.
+Instant next_renewal(const LeaderElectionTiming& timing, Instant began, Instant ended);
+
 // Decides what `identity` should do at `now`. A leader that finds another holder in the lease has lost it immediately
 // (client-go lets it continue until the renew deadline); one that finds the lease deleted or free takes it again.
 ElectionDecision decide(const ElectionView& view, const std::string& identity, const LeaderElectionTiming& timing,

@@ -10,7 +10,7 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
-#include "scenario-runner/run/heartbeat_plan.hpp"
+#include "scenario-runner/run/readers.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
 

@@ -14,8 +14,8 @@
 #include "libs/base/missing_feature.hpp"
 #include "libs/base/noted_texts.hpp"
 #include "scenario-runner/language/run_size.hpp"
-#include "scenario-runner/run/heartbeat_plan.hpp"
 #include "scenario-runner/run/pausable_run.hpp"
+#include "scenario-runner/run/readers.hpp"
 #include "scenario-runner/run/run_features.hpp"
 #include "scenario-runner/run/size_guard.hpp"
 #include "scenario-runner/run/virtual_run.hpp"
@@ -122,15 +122,12 @@ void start_from(StartState& start, const Spectator& spectator, VirtualClusterOpt
   if (spectator.on_progress && cluster.steering.review) count_decisions(cluster, spectator.on_progress);
 }
 
-// `cluster` has the objects of the start.
-bool may_skip_heartbeats(const Scenario& scenario, const VirtualRunOptions& options,
-                         const VirtualClusterOptions& cluster) {
-  if (options.skips_all_heartbeats) return true;
+// Those who watch a run past the API server.
+bool sees_all_heartbeats(const Scenario& scenario, const VirtualRunOptions& options) {
+  if (options.skips_all_heartbeats) return false;
   const bool is_shown = options.detail == Detail::kObjects || options.spectator.on_event;
   const bool is_inspected = options.observer || options.commit_observer || options.before_jump || options.begins_at;
-  const auto touches_them = [](const apiserver::Change& one) { return may_touch_heartbeats(one.header->resource); };
-  return !options.plays_all_heartbeats && !is_shown && !is_inspected && !cluster.has_faults && !cluster.kill &&
-         !needs_all_heartbeats(scenario) && std::ranges::none_of(cluster.objects, touches_them);
+  return options.plays_all_heartbeats || is_shown || is_inspected || reads_history(scenario);
 }
 
 RunReport empty_report(const Scenario& scenario, const VirtualRunOptions& options) {
@@ -191,16 +188,18 @@ struct PausableRun::Running {
     }
     auto chosen = cluster_options(scenario, options);
     start_from(start, options.spectator, chosen);
-    if (may_skip_heartbeats(scenario, options, chosen))
-      chosen.skipped_heartbeats = std::make_shared<client::SkippedHeartbeats>();
+    const auto heartbeats = chosen.heartbeats = std::make_shared<api::Heartbeats>();
+    heartbeats->are_ignored = options.skips_all_heartbeats;
+    if (sees_all_heartbeats(scenario, options)) all_heartbeats = heartbeats->hold_all();
     chosen.observer = &observers;
     chosen.observes_requests = options.observer != nullptr || options.has_checkers || options.detail != Detail::kSteps;
     cluster = std::make_unique<VirtualCluster>(loop, env.child("cluster"), std::move(chosen));
-    if (options.skips_all_heartbeats) cluster->skip_heartbeats_until(Instant{} + limit);
     driver = std::make_unique<TaskGroup>(env);
     run = std::make_unique<VirtualRun>(loop, env, *cluster, checkers, recording.objects, scenario, options, report,
                                        std::move(at_end));
     run->set_timeline(timeline);
+    // The order is drawn among all tasks, and must be the same in the run that shows a failure.
+    if (options.shuffle_seed && !heartbeats->are_ignored) run->keep_until_rest(heartbeats->hold_all());
     driver->spawn("scenario", run->drive());
     if (options.spectator.on_jump) loop.on_jump(options.spectator.on_jump);
     if (options.before_jump)
@@ -250,6 +249,7 @@ struct PausableRun::Running {
   StoredSecrets secrets;
   SizeGuard size{kMaxRunPods, kMaxRunObjects};
   Observers observers;
+  api::Heartbeats::Hold all_heartbeats;
   std::unique_ptr<VirtualCluster> cluster;
   std::unique_ptr<TaskGroup> driver;
   std::unique_ptr<VirtualRun> run;

@@ -69,7 +69,7 @@ struct VirtualRunOptions {
   std::shared_ptr<apiserver::WebhookDialer> webhook_dialer;  // reaches webhooks by their URLs; may be null
   std::function<void(VirtualCluster&)> after_steps;  // may be null
   std::function<void(VirtualCluster&, Instant, Instant)> before_jump;  // from and to; replaces spectator.on_jump
-  bool plays_all_heartbeats = false;  // also those that nothing can see (heartbeat_plan.hpp)
+  bool plays_all_heartbeats = false;  // also those that nothing can see (libs/api/heartbeats.hpp)
   bool skips_all_heartbeats = false;  // the caller promises that no step reads them
   // The caller promises that no step reads Normal events or the steps of the kubelets. They are then left out, unless
   // the run is shown.

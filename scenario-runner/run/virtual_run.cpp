@@ -13,7 +13,6 @@
 #include "clusters/faults/fault_plan.hpp"
 #include "clusters/sim_loop.hpp"
 #include "clusters/spec/component_options.hpp"
-#include "scenario-runner/run/heartbeat_plan.hpp"
 #include "scenario-runner/steps/check_steps.hpp"
 #include "scenario-runner/views/story/story.hpp"
 
@@ -134,6 +133,7 @@ awaitable<void> VirtualRun::heal_at(Instant at) {
 }
 
 awaitable<void> VirtualRun::wait_for_rest(Instant deadline) {
+  heartbeats_.reset();
   Instant beginning = env_.clock.now();
   const bool is_required = report_.healed != WallTime{};  // only after faults
   auto counted = std::ssize(flow_.events());
@@ -149,7 +149,6 @@ awaitable<void> VirtualRun::wait_for_rest(Instant deadline) {
                         last_activity(flow_.events());
       co_return;
     }
-    cluster_.skip_heartbeats_until(rest_at);
     const Instant next = is_required ? rest_at : std::min(rest_at, env_.clock.now() + kWriteCountInterval);
     co_await sleep_until(env_, next);
   }
@@ -170,7 +169,6 @@ awaitable<void> VirtualRun::run_phases() {
   if (options_.spectator.on_event) flow_.set_spectator(options_.spectator.on_event);
   readers_.spawn("flow log", cluster_.follow_flow(&flow_));
   if (started && !scenario_.starts_cold) started = co_await wait_until_ready(env_, cluster_.admin(), scenario_);
-  if (started && timeline_) cluster_.skip_heartbeats_until(Instant() + timeline_->length());
   if (started && timeline_) started = co_await timeline_->play(&env_, &cluster_);
   if (!started) {
     report_.verdict = Verdict::kError;
@@ -193,12 +191,6 @@ awaitable<void> VirtualRun::run_phases() {
   };
   StepContext context{env_, cluster_, flow_, faults_, patience};
   context.progress = options_.spectator.on_progress;
-  context.before_step = [this, planned = std::size_t{0}](std::size_t index, Instant first) mutable {
-    if (index < planned) return;
-    const BlindSteps blind = blind_steps(std::span(scenario_.steps).subspan(index), env_.clock.now() - first);
-    cluster_.skip_heartbeats_until(first + blind.end);
-    planned = index + blind.count;
-  };
   auto outcome = co_await run_steps(context, scenario_, on_step);
   const Instant end = std::max(env_.clock.now() + kVirtualSettle, Instant{} + options_.lasts);
   co_await sleep_until(env_, end);

@@ -421,7 +421,6 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
   Instant first = env.clock.now();
   StepTimes times(first);
   for (const auto& step : scenario.steps) {
-    if (context.before_step) context.before_step(outcome.steps.size(), first);
     if (const Instant at = times.begin_of(step); at > env.clock.now()) co_await sleep_until(env, at);
     const bool is_left_out = is_skipped(context, step);
     if (on_step && !is_left_out) on_step(step);

@@ -76,8 +76,6 @@ struct StepContext {
   FaultDriver& faults;
   WaitPolicy wait_policy;
   std::function<void(std::int64_t done, std::int64_t all)> progress = nullptr;  // during steps with many objects
-  // Before a step waits for its `at`, which counts from `first`.
-  std::function<void(std::size_t index, Instant first)> before_step = nullptr;
   // When the fault of a sweep has struck, if it has.
   std::function<std::optional<WallTime>()> fault_time = nullptr;
 };

@@ -171,7 +171,6 @@ awaitable<void> drive(const Env& env, Day& day) {
     std::exit(1);
   }
   day.tasks.spawn("flow log", day.cluster.follow_flow(&day.flow));
-  day.cluster.skip_heartbeats_until(env.clock.now() + day.churn.length());
   co_await day.churn.run();
   client::ApiClient client(day.cluster.admin(), driver_identity());
   auto left = co_await client.list(api::kPods, client::ListOptions());
@@ -231,7 +230,7 @@ int main(int argc, char** argv) {
   Env env(loop.executor(), loop, Rng(1), Log(), no_faults);
   VirtualClusterOptions options;
   options.nodes = size.nodes;
-  if (argc <= 4) options.skipped_heartbeats = std::make_shared<client::SkippedHeartbeats>();
+  if (argc <= 4) options.heartbeats = std::make_shared<api::Heartbeats>();
   VirtualCluster cluster(loop, env.child("cluster"), options);
   Day day(env, cluster, size);
   TaskGroup driver(env);

@@ -54,7 +54,7 @@ def apps(pods: int) -> list[str]:
 
 
 def settle(manifests: list[Object], **expected: Any) -> Steps:
-    return [*({"apply": {"inline": one}} for one in manifests), {"barrier": {"quiet": "20s", "within": "1h"}},
+    return [*({"apply": {"inline": one}} for one in manifests), {"barrier": {"quiet": "20s", "within": "12h"}},
             {"assert": {"namespace": "*", **expected}}]
 
 
@@ -100,6 +100,34 @@ def custom_resources(count: int) -> Steps:
     return settle([definition, *widgets], objects="widgets", count=len(widgets))
 
 
+def indexed_job(pods: int) -> Steps:
+    return settle([manifest("batch/v1", "Job", "work", spec={
+        "completions": pods, "parallelism": 10, "completionMode": "Indexed",
+        "template": template("work", "busybox:1.36", ["true"], restartPolicy="Never")})],
+        objects="jobs", condition="Complete", count=1)
+
+
+def job_queue(pods: int) -> Steps:
+    """Each Job takes most of a node, so most of them wait."""
+    work = template("work", "busybox:1.36", ["sleep", "5"], restartPolicy="Never")
+    work["spec"]["containers"][0]["resources"] = {"requests": {"cpu": "3"}}
+    return settle([manifest("batch/v1", "Job", app, spec={"template": work}) for app in apps(pods)],
+                  objects="jobs", condition="Complete", count=pods // REPLICAS)
+
+
+def rollout(kind: str, pods: int, spec: Object, *beside: Object) -> Steps:
+    def version(image: str) -> Object:
+        return manifest("apps/v1", kind, "web", spec={
+            **spec, "selector": {"matchLabels": {"app": "web"}}, "template": template("web", image)})
+
+    return [*ready(pods, [*beside, version("nginx:1.27")]), *ready(pods, [version("nginx:1.28")])]
+
+
+def one_by_one(pods: int) -> Steps:
+    strategy = {"rollingUpdate": {"maxSurge": 1, "maxUnavailable": 0}}
+    return rollout("Deployment", pods // REPLICAS, {"replicas": pods // REPLICAS, "strategy": strategy}, service("web"))
+
+
 QUOTA = manifest("v1", "ResourceQuota", "all", spec={"hard": {"pods": "1M", "requests.cpu": "1M"}})
 POLICY = manifest("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy", "tags", spec={
     "matchConstraints": {"resourceRules": [
@@ -117,19 +145,24 @@ SHAPES: dict[str, Callable[[int], Steps]] = {
     "admission-policy": one_workload(POLICY, BINDING),
     "network-policies": many_workloads(network_policy),
     "jobs": jobs,
+    "indexed-job": indexed_job,
+    "job-queue": job_queue,
+    "daemon-set-rollout": lambda pods: rollout("DaemonSet", pods // 20, {}),
+    "one-by-one": one_by_one,
     "pvcs": claims,
     "namespaces": namespaces,
     "custom-resources": custom_resources,
 }
 
 
-def cost(kubeloop: str, steps: Steps, nodes: int) -> tuple[float, float]:
+def cost(kubeloop: str, steps: Steps, nodes: int, *options: str) -> tuple[float, float]:
     """CPU seconds and peak MB of a run, which must pass."""
     with tempfile.TemporaryDirectory() as folder:
         scenario = pathlib.Path(folder, "shape.yaml")
         scenario.write_text(json.dumps(manifest("kubeloop.dev/v1", "Scenario", "shape", spec={
-            "restless": True, "cluster": {"nodes": nodes}, "steps": steps})))
-        run = subprocess.Popen([kubeloop, "run", scenario, "--time=virtual", f"--report=junit={folder}/run.xml"])
+            "restless": True, "horizon": "1000h", "cluster": {"nodes": nodes}, "steps": steps})))
+        run = subprocess.Popen([kubeloop, "run", scenario, "--time=virtual", f"--report=junit={folder}/run.xml",
+                                *options])
         _, status, used = os.wait4(run.pid, 0)
         if status != 0:
             sys.exit("the run has failed")

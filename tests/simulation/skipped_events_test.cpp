@@ -6,7 +6,7 @@
 #include <string>
 
 #include "clusters/cluster/virtual_cluster.hpp"
-#include "scenario-runner/run/heartbeat_plan.hpp"
+#include "scenario-runner/run/readers.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/named_scenarios.hpp"
 

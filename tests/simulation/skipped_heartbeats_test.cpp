@@ -1,10 +1,9 @@
-// Tests that leaving out the heartbeats of nodes changes nothing that a scenario can see, by running it both ways.
+// Tests that leaving out the heartbeats of nodes and leaders changes nothing that a scenario can see, by running it both ways.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
 #include "clusters/cluster/virtual_cluster.hpp"
-#include "scenario-runner/run/heartbeat_plan.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/support/named_scenarios.hpp"
 
@@ -22,7 +21,7 @@ Scenario heartbeat_scenario(const std::string& steps, const std::string& compone
 
 struct HeartbeatRun {
   RunReport report;
-  nlohmann::json seen;  // the conditions of the nodes and the specs of their Leases, after the last step
+  nlohmann::json seen;  // the conditions of the nodes and the specs of all Leases, after the last step
 };
 
 HeartbeatRun run_heartbeats(const std::string& steps, bool plays_all, std::uint64_t seed = 1) {
@@ -37,11 +36,14 @@ HeartbeatRun run_heartbeats(const std::string& steps, bool plays_all, std::uint6
       const nlohmann::json object = stored->copy_document();
       const std::string name = object.at("metadata").at("name");
       if (object.at("kind") == "Node") run.seen["nodes"][name] = object.at("status").at("conditions");
-      if (object.at("kind") == "Lease" && key.contains("/kube-node-lease/"))
-        run.seen["leases"][name] = object.at("spec");
+      if (object.at("kind") == "Lease") run.seen["leases"][name] = object.at("spec");
     }
   };
-  run.report = run_in_virtual_time(heartbeat_scenario(steps), options);
+  const std::string look = R"(
+  - assert: {objects: nodes, count: {$gt: 0}}
+  - assert: {objects: leases, namespace: kube-node-lease, count: {$gt: 0}}
+  - assert: {objects: leases, namespace: kube-system, count: 2})";
+  run.report = run_in_virtual_time(heartbeat_scenario(steps + look), options);
   REQUIRE_MESSAGE(run.report.verdict == Verdict::kPassed, run.report.message);
   return run;
 }
@@ -53,10 +55,10 @@ TEST_CASE("without the heartbeats of an idle hour, a stopped node is noticed at 
   - wait: {object: node/node-2, shows: {STATUS: NotReady}, within: 2m})";
     const auto skipping = run_heartbeats(steps, false, seed), playing = run_heartbeats(steps, true, seed);
     CHECK(skipping.report.steps.back().ended == playing.report.steps.back().ended);
-    CHECK(skipping.seen.at("leases").size() == 3);
+    CHECK(skipping.seen.at("leases").size() == 5);
     CHECK(skipping.seen.at("nodes").size() == 3);
     CHECK(skipping.seen == playing.seen);
-    CHECK(skipping.report.flow_events < playing.report.flow_events * 9 / 10);
+    CHECK(skipping.report.flow_events < playing.report.flow_events / 10);
   }
 }
 
@@ -121,25 +123,61 @@ TEST_CASE("after its Node is deleted, a kubelet sends its heartbeats, which may 
   }
 }
 
-TEST_CASE("what could notice a missing heartbeat keeps all of them") {
-  for (const char* step :
-       {"always: {objects: nodes, condition: Ready, count: 3}", "component: {kill: scheduler}",
-        "delete: {object: lease/kube-node-lease/node-1}",
-        "delete: {object: clusterrolebinding/system:node}", "delete: {object: validatingadmissionpolicy/a}",
-        "delete: {object: namespace/kube-node-lease}", "delete: {objects: namespaces, selector: a=b}"}) {
-    CAPTURE(step);
-    CHECK(needs_all_heartbeats(heartbeat_scenario(std::string("  - ") + step)));
+TEST_CASE("whatever looks at heartbeats or breaks them in quiet time finds what it would find without skipping") {
+  const std::string policy = R"(
+  - apply: {inline: {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: p},
+      spec: {matchConstraints: {resourceRules: [{apiGroups: [coordination.k8s.io], apiVersions: [v1],
+                                                 operations: [UPDATE], resources: [leases]}]},
+             validations: [{expression: "object.metadata.name != 'node-1' ||
+                                         object.spec.renewTime < '2026-01-01T00:25'"}]}}}
+  - apply: {inline: {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding,
+      metadata: {name: p}, spec: {policyName: p, validationActions: [Deny]}}}
+  - wait: {objects: pods, count: 0}
+  - sleep: 8m
+  - assert: {object: node/node-1, condition: Ready})";
+  const std::vector<std::string> cases = {
+      R"(
+  - component: {kill: scheduler}
+  - sleep: 7s
+  - component: {start: scheduler}
+  - apply: {inline: {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: c, image: nginx}]}}}
+  - wait: {object: pod/web, condition: Ready, within: 1m})",
+      R"(
+  - component: {kill: controller-manager})",
+      R"(
+  - component: {kill: kubelet-sim})",
+      R"(
+  - component: {kill: apiserver}
+  - sleep: 5s
+  - component: {start: apiserver})",
+      R"(
+  - fault: {node: node-1, kind: partition})",
+      R"(
+  - delete: {object: lease/kube-node-lease/node-1})",
+      R"(
+  - delete: {object: lease/kube-system/kube-scheduler})",
+      R"(
+  - patch: {object: lease/kube-system/kube-scheduler, with: {spec: {holderIdentity: another}}})",
+      R"(
+  - always: {objects: leases, namespace: kube-node-lease, count: 3})",
+      R"(
+  - kubectl: cordon node-2)",
+      policy};
+  for (const std::string& middle : cases) {
+    CAPTURE(middle);
+    const std::string steps = "  - sleep: 20m3s" + middle + "\n  - sleep: 11m";
+    const auto skipping = run_heartbeats(steps, false), playing = run_heartbeats(steps, true);
+    CHECK(skipping.report.steps.back().ended == playing.report.steps.back().ended);
+    CHECK(skipping.seen == playing.seen);
+    CHECK(skipping.report.flow_events < playing.report.flow_events * 3 / 4);
   }
-  const Scenario scenario = heartbeat_scenario(R"(
-  - always: {objects: pods, count: 0}
-  - sleep: 10m
-  - {sleep: 5m, at: 1h}
-  - assert: {objects: leases, namespace: kube-node-lease, count: 3}
-  - sleep: 10m)");
-  CHECK_FALSE(needs_all_heartbeats(scenario));
-  const BlindSteps blind = blind_steps(scenario.steps, 1min);
-  CHECK(blind.count == 3);
-  CHECK(blind.end == 65min);
+}
+
+TEST_CASE("another quiet hour takes no request") {
+  const auto events_after = [](const std::string& span) {
+    return run_heartbeats("  - sleep: " + span, false).report.flow_events;
+  };
+  CHECK(events_after("2h50m") == events_after("1h50m"));
 }
 
 }  // namespace

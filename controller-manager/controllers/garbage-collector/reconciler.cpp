@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "libs/base/planted.hpp"
+#include "libs/base/ticks.hpp"
 #include "libs/client/api_client.hpp"
 
 namespace kubeloop::controller_manager {
@@ -76,9 +77,10 @@ awaitable<void> GarbageCollector::settle_monitors() {
 }
 
 awaitable<void> GarbageCollector::rediscover_periodically() {
+  IdleTicks ticks(context_.env.clock, context_.options.gc_discovery_period, [this] { return !may_have_new_kinds_; });
   while (true) {
-    co_await sleep_for(context_.env, context_.options.gc_discovery_period);
-    if (!std::exchange(may_have_new_kinds_, false)) continue;
+    co_await ticks.sleep();
+    may_have_new_kinds_ = false;
     // g++ 12 miscompiles a co_await in a condition, if the coroutine has no variable.
     const bool is_discovered = co_await kinds_.refresh(client::Cause());
     if (!is_discovered || !kinds_.kinds().failed.empty()) may_have_new_kinds_ = true;

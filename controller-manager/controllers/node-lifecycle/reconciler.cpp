@@ -1,6 +1,7 @@
 // The node lifecycle controller: detects nodes that have stopped reporting, sets their conditions to Unknown and their
 // pods to not ready, and keeps node taints in line with node conditions. Everything is reverted when the node returns.
 // Source: Kubernetes' node lifecycle controller.
+#include <ranges>
 #include <set>
 #include <unordered_map>
 
@@ -59,13 +60,16 @@ class NodeLifecycle final : public PlanController {
     read(informers_.nodes).add_handler([this](const auto& before, const auto& after, std::uint64_t) {
       auto& watched = watched_[(after ? after : before)->metadata.name];
       watched.node = after;
+      has_node_changed_ = true;
       // Update the health now, so that the grace period starts when the change arrives and not at the next check.
       if (after && watched.health) update_health(*after, watched);
     });
     read(informers_.node_leases).add_handler([this](const auto& before, const auto& after, std::uint64_t) {
       auto& watched = watched_[(after ? after : before)->metadata.name];
       watched.lease = after;
-      if (after && watched.node && watched.health) note_renewal(*watched.health, after->spec.renewTime, wall());
+      if (!after || !watched.node || !watched.health) return;
+      take_skipped_heartbeats(watched);
+      note_renewal(*watched.health, after->spec.renewTime, wall());
     });
     queue_.add("check", client::Cause());
   }
@@ -76,7 +80,8 @@ class NodeLifecycle final : public PlanController {
     NodePtr node;
     std::shared_ptr<const api::Lease> lease;
     std::optional<NodeHealth> health;
-    const WallTime* skipped_renewal = nullptr;
+    const api::Heartbeat* renewal = nullptr;  // both null, if none is ever skipped
+    const api::Heartbeat* report = nullptr;
     // Derived from the node object `derived_from`; recomputed when the node changes.
     NodePtr derived_from;
     bool is_healthy = false;  // Ready and without a NoExecute taint
@@ -100,6 +105,7 @@ class NodeLifecycle final : public PlanController {
   }
 
   Effects check_nodes() {
+    has_node_changed_ = false;
     update_known_nodes(informers_.nodes.objects());
     std::map<std::string, ZoneCount> counts;
     for (const auto& [name, node] : known_) check_node(node, watched_[name], counts);
@@ -122,7 +128,31 @@ class NodeLifecycle final : public PlanController {
     }
     // By then the informer shows the new conditions, and the NoSchedule taints have been written.
     if (is_any_zone_open()) queue_.add_after("zones", kZonePoll, client::Cause());
-    return Effects().again_within(context_.options.node_monitor_period);
+    again_unless_idle("check", context_.options.node_monitor_period, [this] { return are_all_as_checked(); });
+    return {};
+  }
+
+  // Whether all nodes are healthy and fresh, as they were at the last check.
+  bool are_all_as_checked() {
+    if (has_node_changed_ || is_any_zone_open()) return false;
+    const WallTime now = wall();
+    return std::ranges::all_of(watched_ | std::views::values, [now](Watched& watched) {
+      if (!watched.node) return true;
+      if (!watched.is_healthy || !watched.health) return false;
+      if (now > watched.health->fresh_until) take_skipped_heartbeats(watched);
+      return now <= watched.health->fresh_until;
+    });
+  }
+
+  // They count when they would have arrived, and not when the API server writes them for somebody who looks.
+  static void take_skipped_heartbeats(Watched& watched) {
+    if (watched.renewal == nullptr || !watched.node || !watched.health) return;
+    note_heartbeat(*watched.health, std::max(watched.renewal->last_arrival(), watched.report->last_arrival()));
+    if (watched.lease && watched.lease->spec.renewTime == watched.renewal->settled_time())
+      watched.health->renew_time = watched.renewal->settled_time();
+    const auto* ready = api::find_condition(watched.node->status.conditions, "Ready");
+    if (ready != nullptr && ready->lastHeartbeatTime == watched.report->settled_time())
+      watched.health->ready_heartbeat = watched.report->settled_time();
   }
 
   void check_node(const NodePtr& node, Watched& watched, std::map<std::string, ZoneCount>& counts) {
@@ -132,9 +162,9 @@ class NodeLifecycle final : public PlanController {
       watched.is_counted = is_counted(*node);
       watched.zone = api::zone_key(*node);
     }
-    if (const auto& skipped = context_.options.skipped_heartbeats; skipped && watched.health) {
-      if (!watched.skipped_renewal) watched.skipped_renewal = skipped->find_last_renewal(node->metadata.name);
-      if (watched.skipped_renewal) note_heartbeat(*watched.health, *watched.skipped_renewal);
+    if (const auto& heartbeats = context_.options.heartbeats; heartbeats && watched.renewal == nullptr) {
+      watched.renewal = &heartbeats->of_lease("kube-node-lease", node->metadata.name);
+      watched.report = &heartbeats->of_node(node->metadata.name);
     }
     const bool is_fresh = watched.is_healthy && watched.health && wall() <= watched.health->fresh_until;
     const bool falls_silent = !is_fresh && update_health(*node, watched) && !unknown_conditions(*node).empty();
@@ -236,6 +266,7 @@ class NodeLifecycle final : public PlanController {
   bool update_health(const api::Node& node, Watched& watched) {
     const auto& options = context_.options;
     GracePeriods grace{options.node_monitor_grace_period, options.node_startup_grace_period};
+    take_skipped_heartbeats(watched);
     static const std::string kNever;
     const auto& renewed = watched.lease ? watched.lease->spec.renewTime : kNever;
     auto verdict = judge_health(std::move(watched.health), node, renewed, context_.env.clock.wall(), grace);
@@ -266,6 +297,7 @@ class NodeLifecycle final : public PlanController {
   std::map<std::string, ZoneQueue> zones_;
   std::map<std::string, ZoneState> zone_states_;
   bool are_all_zones_down_ = false;
+  bool has_node_changed_ = false;  // since the last check
 };
 
 }  // namespace

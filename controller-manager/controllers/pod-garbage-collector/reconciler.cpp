@@ -28,8 +28,9 @@ class PodGarbageCollector final : public PlanController {
   explicit PodGarbageCollector(const ControllerContext& context)
       : PlanController(context,
                        {.queue = "", .retry = {context.options.pod_gc_period, context.options.pod_gc_period}}) {
-    read(informers_.nodes);
+    read(informers_.nodes).add_handler([this](const auto&, const auto&, std::uint64_t) { has_news_ = true; });
     read(informers_.pods).add_handler([this](const auto& before, const auto& after, std::uint64_t) {
+      has_news_ = true;
       if (after && !after->spec.nodeName.empty()) used_nodes_.insert(after->spec.nodeName);
       if (after && (after->is_terminal() || is_being_deleted(*after))) {
         ending_[client::key_of(*after)] = after;
@@ -43,6 +44,7 @@ class PodGarbageCollector final : public PlanController {
  private:
   awaitable<Result<Effects>> ask_and_plan(std::string, client::Cause cause) override {
     const Instant now = context_.env.clock.now();
+    has_news_ = false;
     missing_ = missing_nodes(missing_, pods_without_node(), informers_.nodes.objects(), now);
     std::set<std::string> gone;
     for (const auto& [node, since] : missing_) {
@@ -50,7 +52,10 @@ class PodGarbageCollector final : public PlanController {
       const auto live = co_await context_.client.get(api::kNodes, "", node, cause);
       if (!live && live.error().code() == 404) gone.insert(node);
     }
-    co_return plan_collection_of_pods(gone);
+    auto effects = plan_collection_of_pods(gone);
+    if (!effects.writes.empty() || !missing_.empty()) co_return effects.again_within(context_.options.pod_gc_period);
+    again_unless_idle("pods", context_.options.pod_gc_period, [this] { return !has_news_; });
+    co_return effects;
   }
 
   // Without a look at each pod, which would be most of the work of a large cluster at rest.
@@ -85,10 +90,11 @@ class PodGarbageCollector final : public PlanController {
     const WantedCondition orphaned{"DisruptionTarget", "True", "DeletionByPodGC", "PodGC: node no longer exists"};
     if (!gone_nodes.empty()) collect(bound_to(pods, gone_nodes), "node-gone", true, orphaned);
     collect(unbound_terminating(ending_), "never-bound", false, std::nullopt);
-    return effects.again_within(context_.options.pod_gc_period);
+    return effects;
   }
 
   MissingNodes missing_;
+  bool has_news_ = false;             // of a pod or a node, since the last round
   std::set<std::string> used_nodes_;  // that pods have been bound to
   PodMap ending_;                     // those that have ended, or are being deleted
 };

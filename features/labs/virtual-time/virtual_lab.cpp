@@ -113,6 +113,7 @@ simulator::VirtualClusterOptions VirtualLab::cluster_options() {
   options.disks->is_lab = true;
   if (!situation.containers.empty()) options.disks->handover = nlohmann::json::from_cbor(situation.containers);
   options.is_driven_by_manifests = start_.lab.is_kubeadm;
+  options.heartbeats = std::make_shared<api::Heartbeats>();
   options.root_ca_pem = crypto::practice_ca().certificate_pem;
   options.adjust_hub = [this](apiserver::HubOptions& hub) {
     hub.tracks_managers = true;

@@ -7,7 +7,7 @@
 #include "features/scheduling/import/import.hpp"
 #include "features/scheduling/regression/recorder.hpp"
 #include "features/scheduling/replay/direct_replay.hpp"
-#include "scenario-runner/run/heartbeat_plan.hpp"
+#include "scenario-runner/run/readers.hpp"
 #include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
 

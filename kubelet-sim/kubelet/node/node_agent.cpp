@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "kubelet-sim/kubelet/node/device_driver.hpp"
-#include "kubelet-sim/kubelet/node/idle_ticks.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "libs/api/codec/view.hpp"
+#include "libs/base/ticks.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -144,23 +144,12 @@ awaitable<void> NodeAgent::keep_status() {
   Rng rng = context_.env.rng.fork("status");
   Instant next =
       context_.env.clock.now() + std::chrono::milliseconds(rng.below(static_cast<std::uint64_t>(period_ms) + 1));
+  IdleTicks ticks(context_.env.clock, timings.node_status_update, [this] { return !needs_status_sync(); });
   for (;;) {
-    if (may_skip_heartbeat(timings.node_status_update)) {
-      IdleTicks ticks(context_.env.clock, timings.node_status_update, [this] { return !needs_status_sync(); });
-      next = co_await ticks.sleep_from(next);
-    } else {
-      co_await sleep_until(context_.env, next);
-    }
-    if (needs_status_sync()) co_await sync_status();
+    next = co_await ticks.sleep_from(next);
+    co_await sync_status();
     next = std::max(next + timings.node_status_update, context_.env.clock.now());
   }
-}
-
-// Whether the heartbeat after this one, with some delay, still comes before anybody looks.
-bool NodeAgent::may_skip_heartbeat(Duration period) const {
-  if (skipped_ == nullptr || !skipped_->is_unseen(context_.env.clock.now() + period + period / 2)) return false;
-  // The Lease of a deleted Node is garbage-collected, so a renewal would have to create it.
-  return node_ && lease_.contains(node_->metadata.uid);
 }
 
 // False if nothing has changed since the last check found nothing to report, and no report is due.
@@ -171,11 +160,13 @@ bool NodeAgent::needs_status_sync() {
   if (!is_settled) return true;
   const Instant now = context_.env.clock.now();
   if (now - reported_at_ < context_.timings.node_status_report) return false;
-  if (!may_skip_heartbeat(context_.timings.node_status_report)) return true;
-  reported_at_ = now + Duration(1);  // after the response, as if there had been one
-  WallTime& last = skipped_->last_renewal_of(context_.profile.name);  // a report counts as a heartbeat too
-  last = std::max(last, context_.env.clock.wall());
-  return false;
+  return !skip_report();
+}
+
+bool NodeAgent::skip_report() {
+  if (report_ == nullptr || !report_->skip(context_.env.clock.wall())) return false;
+  reported_at_ = context_.env.clock.now() + report_->round_trip();
+  return true;
 }
 
 // Computes the status. Sends it when more than the heartbeat times changed, or when a report is due.
@@ -198,14 +189,17 @@ awaitable<void> NodeAgent::sync_status() {
     std::string facts = facts_;
     bool has_changed = facts != reported_facts_ || have_conditions_changed(before, conditions);
     bool is_report_due = clock.now() - reported_at_ >= context_.timings.node_status_report;
-    if (was_ready_ && !has_changed && !is_report_due) {
+    if (was_ready_ && !has_changed && (!is_report_due || skip_report())) {
       settled_node_ = node_;
       settled_images_ = images;
       settled_health_ = health;
       co_return;
     }
+    const Instant began = clock.now();
+    if (report_ != nullptr) report_->note_sending(has_changed);
     auto sent = co_await send_status(conditions, facts);
     if (sent) {
+      if (report_ != nullptr) report_->note_success(clock.now() - began);
       record_condition_events(before, conditions);
       was_ready_ = true;
       reported_at_ = clock.now();

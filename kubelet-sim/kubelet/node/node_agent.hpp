@@ -8,8 +8,8 @@
 #include "kubelet-sim/kubelet/node/node_context.hpp"
 #include "kubelet-sim/kubelet/node/node_pods.hpp"
 #include "kubelet-sim/kubelet/node/static_pods.hpp"
+#include "libs/api/heartbeats.hpp"
 #include "libs/api/views/node.hpp"
-#include "libs/client/skipped_heartbeats.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -30,7 +30,7 @@ class NodeAgent {
   void start_alone(bool is_booting) { static_pods_.start(is_booting); }
   void set_journal(decltype(NodeContext::journal) journal) { context_.journal = std::move(journal); }
   void set_network_plugin(bool is_there) { evictions_.set_network_plugin(is_there); }
-  void set_skipped_heartbeats(client::SkippedHeartbeats* skipped) { skipped_ = skipped; }
+  void skip_heartbeats(api::Heartbeats& heartbeats);
   void skip_normal_events() { context_.skips_normal_events = true; }
   void stop() { context_.tasks.stop(); }
   // If one of its tasks fails, `parent` fails too.
@@ -60,14 +60,14 @@ class NodeAgent {
   awaitable<void> register_node();
   awaitable<bool> try_register();
   awaitable<void> keep_status();
-  bool may_skip_heartbeat(Duration period) const;
   bool needs_status_sync();
+  bool skip_report();
   awaitable<void> sync_status();
   awaitable<void> sync_allocatable();
   awaitable<void> sync_served_at();
   awaitable<Result<void>> send_status(const std::vector<api::Condition>& conditions, const std::string& facts);
   awaitable<void> keep_lease();
-  awaitable<Instant> skip_renewals(Instant first, Duration round_trip);
+  bool skip_renewal();
   awaitable<void> ensure_lease();
   awaitable<bool> renew_lease();  // whether it has succeeded
   std::string lease_object() const;
@@ -82,7 +82,8 @@ class NodeAgent {
   Evictions evictions_;
   StaticPods static_pods_;
   const std::map<std::string, CachedImage>& images_;
-  client::SkippedHeartbeats* skipped_ = nullptr;
+  api::Heartbeat* renewal_ = nullptr;  // both null, if none is ever skipped
+  api::Heartbeat* report_ = nullptr;
   NodePtr node_;  // the newest known version
   Instant started_at_{};
   std::string reported_facts_;  // the status last reported, without the conditions

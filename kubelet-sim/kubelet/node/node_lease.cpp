@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "kubelet-sim/kubelet/node/idle_ticks.hpp"
 #include "kubelet-sim/kubelet/node/node_agent.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/ticks.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -70,28 +70,30 @@ awaitable<void> NodeAgent::keep_lease() {
   Rng rng = context_.env.rng.fork("lease");
   Instant next = context_.env.clock.now() + step * (1 + static_cast<int>(rng.below(kRenewalSteps)));
   next -= next.time_since_epoch() % step;
-  for (std::optional<Duration> round_trip;;) {  // of the last renewal, if that has succeeded
-    if (round_trip && may_skip_heartbeat(context_.timings.lease_renew)) {
-      next = co_await skip_renewals(next, *round_trip);
-    } else {
-      co_await sleep_until(context_.env, next);
-    }
+  IdleTicks ticks(context_.env.clock, context_.timings.lease_renew, [this] { return skip_renewal(); });
+  for (;;) {
+    next = co_await ticks.sleep_from(next);
     const Instant began = context_.env.clock.now();
+    if (renewal_ != nullptr) {
+      if (auto settled = renewal_->take_settled_object(); !settled.empty()) lease_ = std::move(settled);
+      renewal_->note_sending();
+    }
     const bool has_renewed = co_await renew_lease();
-    round_trip = has_renewed ? std::optional(context_.env.clock.now() - began) : std::nullopt;
+    if (has_renewed && renewal_ != nullptr) renewal_->note_success(context_.env.clock.now() - began);
     next = std::max(next + context_.timings.lease_renew, context_.env.clock.now());
   }
 }
 
-// Returns at the first renewal that must be sent, with its time.
-awaitable<Instant> NodeAgent::skip_renewals(Instant first, Duration round_trip) {
-  WallTime& last = skipped_->last_renewal_of(context_.profile.name);
-  IdleTicks ticks(context_.env.clock, context_.timings.lease_renew, [this, &last, round_trip] {
-    const bool skips = may_skip_heartbeat(context_.timings.lease_renew);
-    if (skips) last = context_.env.clock.wall() + round_trip;  // when the watchers would have seen it
-    return skips;
-  });
-  co_return co_await ticks.sleep_from(first);
+bool NodeAgent::skip_renewal() {
+  return renewal_ != nullptr && renewal_->skip(context_.env.clock.wall());
+}
+
+void NodeAgent::skip_heartbeats(api::Heartbeats& heartbeats) {
+  renewal_ = &heartbeats.of_lease(kLeaseNamespace, context_.profile.name);
+  report_ = &heartbeats.of_node(context_.profile.name);
+  // They may be those of the kubelet before.
+  renewal_->interrupt();
+  report_->interrupt();
 }
 
 awaitable<void> NodeAgent::ensure_lease() {

@@ -1,0 +1,92 @@
+"""A run tells the same story, with the same decisions and timestamps, whether or not it skips heartbeats.
+
+KUBELOOP names the program. SEEDS=FIRST-LAST selects the random scenarios. With KUBELOOP_THOROUGH=1 they are 200, and
+all built-in scenarios are compared.
+"""
+import json
+import os
+import pathlib
+import random
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+from random_scenarios import scenario_of, write
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "tools"))
+import suite  # noqa: E402
+
+# Heartbeats use up revisions, and are requests themselves.
+COUNTS = {"revision", "cause", "seen", "history", "flowEvents"}
+
+
+def seeds():
+    if chosen := os.environ.get("SEEDS"):
+        first, last = map(int, chosen.split("-"))
+        return range(first, last + 1)
+    first = random.randrange(10**9) if suite.IS_THOROUGH else 1
+    return range(first, first + (200 if suite.IS_THOROUGH else 6))
+
+
+def with_quiet_time(scenario, seed):
+    """Two of its steps come after some minutes of quiet."""
+    rng, steps = random.Random(seed), list(scenario["spec"]["steps"])
+    for _ in range(2):
+        steps.insert(rng.randint(1, len(steps)), {"sleep": f"{rng.randint(300_000, 800_000)}ms"})
+    return scenario | {"spec": scenario["spec"] | {"steps": steps}}
+
+
+class AllHeartbeats(unittest.TestCase):
+    maxDiff = 3000
+
+    def setUp(self):
+        self.directory = self.enterContext(tempfile.TemporaryDirectory())
+
+    def reports(self, path, *options):
+        ended = subprocess.run([os.environ["KUBELOOP"], "run", path, "--time", "virtual", "-o", "json", *options],
+                               env=dict(os.environ, KUBELOOP_HOME=self.directory), cwd=self.directory, text=True,
+                               stdin=subprocess.DEVNULL, capture_output=True, check=False)
+        self.assertTrue(ended.stdout, ended.stderr)
+        return json.loads(ended.stdout)["scenarios"]
+
+    def compare(self, path, *options):
+        """Returns whether heartbeats were skipped."""
+        def told(reports):
+            def without_counts(members):
+                return {name: value for name, value in members if name not in COUNTS}
+            text = re.sub(r"\b(revision|resourceVersion =) \d+", r"\1 N", json.dumps(reports))
+            return json.dumps(json.loads(text, object_pairs_hook=without_counts), indent=0).split("\n")
+
+        skipping, sending = self.reports(path, *options), self.reports(path, *options, "--all-heartbeats")
+        first, second = told(skipping), told(sending)
+        at = next((n for n, (a, b) in enumerate(zip(first, second, strict=False)) if a != b), len(first))
+        self.assertEqual(first[max(at - 8, 0):at + 3], second[max(at - 8, 0):at + 3])
+        return skipping[0]["flowEvents"] < sending[0]["flowEvents"]
+
+    def test_built_in_scenarios(self):
+        def is_virtual(path):
+            return subprocess.run([os.environ["KUBELOOP"], "run", path, "--time", "virtual"], cwd=self.directory,
+                                  capture_output=True, check=False).returncode != 2
+
+        paths = suite.sample_of(sorted((suite.ROOT / "scenarios").rglob("*.yaml")), 8)
+        skipped = 0
+        for path in filter(is_virtual, [*paths, suite.ROOT / "scenarios" / "node-failure.yaml"]):
+            with self.subTest(path.name):
+                skipped += self.compare(path)
+        self.assertGreater(skipped, 0)
+
+    def test_a_shuffled_run_keeps_its_order(self):
+        self.assertFalse(self.compare("node-failure", "--shuffle"))
+
+    def test_random_scenarios(self):
+        skipped = 0
+        for seed in seeds():
+            with self.subTest(seed=seed):
+                skipped += self.compare(write(with_quiet_time(scenario_of(seed), seed), self.directory))
+        self.assertGreater(skipped, 0)
+
+
+if __name__ == "__main__":
+    suite.main()
