@@ -124,7 +124,8 @@ void interrupt_heartbeats_after(const HubState& hub, const RequestContext& ctx, 
   const auto written = ctx.info.is_write() ? requested_heartbeats(ctx.info) : std::nullopt;
   if (!written || written->name.empty()) return;
   // An outside party has seen it, or may decide otherwise next time.
-  const bool is_seen = ctx.is_reviewed || ctx.audited || (hub.options.authorization && hub.options.authorization->webhook);
+  const auto& authorization = hub.options.authorization;
+  const bool is_seen = ctx.is_reviewed || ctx.audited || (authorization && authorization->webhook);
   if (is_from_own_component(hub, ctx) && !is_seen) return;
   for (Heartbeats::Entry* entry : heartbeats->select(*written)) entry->second.interrupt();
 }

@@ -195,7 +195,9 @@ class ListWriter {
       case Transform::kTable:
         if (endpoint_.kind->group_resource() == "storageclasses.storage.k8s.io") find_default_class(page);
         begin("Table", meta_version);
-        out_ += R"("columnDefinitions":)" + api::json_text(make_rows({}, IncludeObject::kNone).at("columnDefinitions")) + R"(,"rows":[)";
+        api::append_name(out_, "columnDefinitions");
+        api::append_document(out_, make_rows({}, IncludeObject::kNone).at("columnDefinitions"));
+        out_ += R"(,"rows":[)";
         return;
       case Transform::kPartialObjectMetadata:
         begin("PartialObjectMetadataList", meta_version);

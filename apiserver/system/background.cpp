@@ -25,7 +25,9 @@ constexpr Duration kLagInterval = std::chrono::seconds(1);
 }  // namespace
 
 awaitable<void> expire_objects(HubPtr hub) {
-  const auto expired = [&] { return hub->objects.expired(hub->env.clock.wall().time_since_epoch() / 1ms, kExpiredPerRound); };
+  const auto expired = [&] {
+    return hub->objects.expired(hub->env.clock.wall().time_since_epoch() / 1ms, kExpiredPerRound);
+  };
   IdleTicks ticks(hub->env.clock, kExpiryInterval, [&] { return expired().empty(); });
   for (;;) {
     co_await ticks.sleep();

@@ -59,7 +59,8 @@ VirtualCluster::State::State(SimLoop& l, Env e, VirtualClusterOptions o)
   disks = options.disks;
   const ControlPlane& plane = options.plane;
   if (plane.has_etcd || options.is_driven_by_manifests) options.heartbeats = nullptr;
-  if (options.heartbeats && (options.kill || options.hold_first_binding)) kill_plan_hold = options.heartbeats->hold_all();
+  if (options.heartbeats && (options.kill || options.hold_first_binding))
+    kill_plan_hold = options.heartbeats->hold_all();
   if (plane.has_etcd) etcd.emplace(env, std::max(plane.etcd_members, 1), has_faults, options.observer);
   for (const auto& name : apiserver_names(plane)) {
     auto& slot = hubs.emplace_back();

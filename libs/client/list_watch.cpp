@@ -26,6 +26,7 @@ constexpr int kLongestWatchSeconds = 600;
 // A watch that lasted this long counts as a success even without events, as in client-go. So the pause stays short when
 // several API servers die one after the other.
 constexpr Duration kLongLived = std::chrono::seconds(1);
+constexpr Duration kBeforeFirstReports = std::chrono::minutes(1);
 
 struct ListMeta {
   std::string resourceVersion, continue_;
@@ -143,7 +144,10 @@ Result<std::string> ListWatch::read_page(const std::string& page, Snapshot& snap
 void ListWatch::apply(Snapshot snapshot) {
   std::set<std::string> present;
   for (const auto& entry : snapshot.entries) present.insert(entry.key);
-  std::ranges::sort(snapshot.entries, {}, [](const Entry& entry) { return std::pair(entry.revision, entry.key); });
+  // Later, the revisions of Nodes only tell whose heartbeat was written last, and their order must not depend on that.
+  const bool is_by_name = resource_.plural == "nodes" && env_.clock.now() - Instant{} > kBeforeFirstReports;
+  std::ranges::sort(snapshot.entries, {},
+                    [&](const Entry& entry) { return std::pair(is_by_name ? 0 : entry.revision, entry.key); });
   is_listed_ = true;
   revision_ = snapshot.revision;
   for (auto& entry : snapshot.entries) put(std::move(entry));

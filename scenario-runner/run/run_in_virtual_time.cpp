@@ -122,12 +122,13 @@ void start_from(StartState& start, const Spectator& spectator, VirtualClusterOpt
   if (spectator.on_progress && cluster.steering.review) count_decisions(cluster, spectator.on_progress);
 }
 
-// Those who watch a run past the API server.
-bool sees_all_heartbeats(const Scenario& scenario, const VirtualRunOptions& options) {
+bool needs_all_heartbeats(const Scenario& scenario, const VirtualRunOptions& options) {
   if (options.skips_all_heartbeats) return false;
   const bool is_shown = options.detail == Detail::kObjects || options.spectator.on_event;
   const bool is_inspected = options.observer || options.commit_observer || options.before_jump || options.begins_at;
-  return options.plays_all_heartbeats || is_shown || is_inspected || reads_history(scenario);
+  // A failure that a sweep finds must come again in the run that shows it, with the same order and revisions.
+  const bool is_drawn = options.shuffle_seed || options.draws_faults || options.faults;
+  return options.plays_all_heartbeats || is_shown || is_inspected || is_drawn || reads_history(scenario);
 }
 
 RunReport empty_report(const Scenario& scenario, const VirtualRunOptions& options) {
@@ -190,7 +191,7 @@ struct PausableRun::Running {
     start_from(start, options.spectator, chosen);
     const auto heartbeats = chosen.heartbeats = std::make_shared<api::Heartbeats>();
     heartbeats->are_ignored = options.skips_all_heartbeats;
-    if (sees_all_heartbeats(scenario, options)) all_heartbeats = heartbeats->hold_all();
+    if (needs_all_heartbeats(scenario, options)) all_heartbeats = heartbeats->hold_all();
     chosen.observer = &observers;
     chosen.observes_requests = options.observer != nullptr || options.has_checkers || options.detail != Detail::kSteps;
     cluster = std::make_unique<VirtualCluster>(loop, env.child("cluster"), std::move(chosen));
@@ -198,8 +199,6 @@ struct PausableRun::Running {
     run = std::make_unique<VirtualRun>(loop, env, *cluster, checkers, recording.objects, scenario, options, report,
                                        std::move(at_end));
     run->set_timeline(timeline);
-    // The order is drawn among all tasks, and must be the same in the run that shows a failure.
-    if (options.shuffle_seed && !heartbeats->are_ignored) run->keep_until_rest(heartbeats->hold_all());
     driver->spawn("scenario", run->drive());
     if (options.spectator.on_jump) loop.on_jump(options.spectator.on_jump);
     if (options.before_jump)

@@ -133,7 +133,6 @@ awaitable<void> VirtualRun::heal_at(Instant at) {
 }
 
 awaitable<void> VirtualRun::wait_for_rest(Instant deadline) {
-  heartbeats_.reset();
   Instant beginning = env_.clock.now();
   const bool is_required = report_.healed != WallTime{};  // only after faults
   auto counted = std::ssize(flow_.events());
@@ -198,6 +197,7 @@ awaitable<void> VirtualRun::run_phases() {
   bool is_late = report_.verdict == Verdict::kTimeout || report_.verdict == Verdict::kAssertion;
   if (healed && is_late) report_.verdict = Verdict::kLiveness;
   if (!healed) fill_report();
+  if (options_.after_steps || at_end_) co_await cluster_.settle_heartbeats();
   if (options_.after_steps) options_.after_steps(cluster_);
   if (at_end_) {
     auto read = cluster_.read_store();

@@ -6,7 +6,6 @@
 #include "clusters/flow/flow_record.hpp"
 #include "clusters/flow/object_record.hpp"
 #include "clusters/observe/checkers.hpp"
-#include "libs/api/heartbeats.hpp"
 #include "libs/base/task_group.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scenario-runner/run/timeline.hpp"
@@ -25,7 +24,6 @@ class VirtualRun {
   bool is_done() const { return is_done_; }
   // It is played before the first step, and must outlive the run.
   void set_timeline(Timeline& timeline) { timeline_ = &timeline; }
-  void keep_until_rest(api::Heartbeats::Hold hold) { heartbeats_ = std::move(hold); }
 
  private:
   awaitable<void> run_phases();
@@ -45,7 +43,6 @@ class VirtualRun {
   RunReport& report_;
   AtEnd at_end_;
   Timeline* timeline_ = nullptr;
-  api::Heartbeats::Hold heartbeats_;
   Env observer_env_;  // for tasks that only observe
   FlowRecord flow_;
   ObjectRecord& objects_;

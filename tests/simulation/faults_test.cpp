@@ -63,6 +63,7 @@ Run run_in_fidelity(const Scenario& scenario, Fidelity fidelity) {
   Run out;
   VirtualRunOptions options;
   options.fidelity = fidelity;
+  options.plays_all_heartbeats = true;  // the measures count them
   out.report =
       run_in_virtual_time(scenario, options, [&out](VirtualCluster&, const auto& events) { out.events = events; });
   return out;

@@ -1,4 +1,5 @@
-// Tests that leaving out the heartbeats of nodes and leaders changes nothing that a scenario can see, by running it both ways.
+// Tests that leaving out the heartbeats of nodes and leaders changes nothing that a scenario can see, by running it
+// both ways.
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
@@ -132,7 +133,6 @@ TEST_CASE("whatever looks at heartbeats or breaks them in quiet time finds what 
                                          object.spec.renewTime < '2026-01-01T00:25'"}]}}}
   - apply: {inline: {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding,
       metadata: {name: p}, spec: {policyName: p, validationActions: [Deny]}}}
-  - wait: {objects: pods, count: 0}
   - sleep: 8m
   - assert: {object: node/node-1, condition: Ready})";
   const std::vector<std::string> cases = {

@@ -216,7 +216,10 @@ const std::vector<api::SelectedMember>& printed_members() {
   static const std::vector<api::SelectedMember> kMembers{
       {"metadata", {{"name"}, {"creationTimestamp"}, {"deletionTimestamp"}}},
       {"spec",
-       {{"containers", {{"name"}}}, {"initContainers", {{"name"}, {"restartPolicy"}}}, {"nodeName"}, {"readinessGates"}}},
+       {{"containers", {{"name"}}},
+        {"initContainers", {{"name"}, {"restartPolicy"}}},
+        {"nodeName"},
+        {"readinessGates"}}},
       {"status",
        {{"conditions", {{"type"}, {"status"}, {"reason"}}},
         {"containerStatuses", kStatus},
