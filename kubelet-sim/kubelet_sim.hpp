@@ -15,11 +15,14 @@
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/runtime/timings.hpp"
-#include "libs/api/heartbeats.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/result.hpp"
 #include "libs/client/pace.hpp"
 #include "libs/http/transport.hpp"
+
+namespace kubeloop::api {
+class Heartbeats;
+}
 
 namespace kubeloop::kubelet_sim {
 

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "apiserver/hub/hub.hpp"
+#include "apiserver/storage/store.hpp"
 #include "clusters/cluster/cluster.hpp"
 #include "clusters/cluster/virtual_options.hpp"
 #include "clusters/observe/observer.hpp"
@@ -16,6 +16,10 @@
 #include "kubelet-sim/kubelet_sim.hpp"
 #include "libs/base/env.hpp"
 #include "scheduler/review.hpp"
+
+namespace kubeloop::apiserver {
+struct HubOptions;
+}
 
 namespace kubeloop::scheduler {
 class Scheduler;

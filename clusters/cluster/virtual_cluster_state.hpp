@@ -7,11 +7,13 @@
 #include <string>
 #include <vector>
 
+#include "apiserver/hub/hub.hpp"
 #include "clusters/cluster/component_instance.hpp"
 #include "clusters/cluster/etcd/observed_etcd.hpp"
 #include "clusters/cluster/manifest_control_plane.hpp"
 #include "clusters/cluster/sim_storage.hpp"
 #include "clusters/cluster/virtual_cluster.hpp"
+#include "libs/api/heartbeats.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/base/task_group.hpp"
 

@@ -4,12 +4,14 @@
 
 #include <algorithm>
 
+#include "apiserver/hub/hub.hpp"
 #include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/observe/observer.hpp"
 #include "clusters/sim_loop.hpp"
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/program_launch.hpp"
 #include "clusters/spec/start_state.hpp"
+#include "libs/api/heartbeats.hpp"
 #include "libs/base/invariant.hpp"
 #include "libs/base/missing_feature.hpp"
 #include "libs/base/noted_texts.hpp"

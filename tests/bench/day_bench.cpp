@@ -12,6 +12,7 @@
 #include "clusters/cluster/virtual_cluster.hpp"
 #include "clusters/flow/flow_record.hpp"
 #include "clusters/sim_loop.hpp"
+#include "libs/api/heartbeats.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/client/api_client.hpp"
 

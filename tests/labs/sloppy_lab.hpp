@@ -1,9 +1,9 @@
 // A small lab for tests in virtual time.
 #pragma once
 #include <filesystem>
+#include <fstream>
 
 #include "features/labs/virtual-time/virtual_trials.hpp"
-#include "libs/base/whole_files.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::lab {
@@ -29,7 +29,7 @@ class SloppyLab {
 
   void write(const std::string& name, const std::string& text) const {
     std::filesystem::create_directories(std::filesystem::path(path() + "/" + name).parent_path());
-    write_file(path() + "/" + name, text, 0644).value();
+    std::ofstream(path() + "/" + name) << text;
   }
   std::string path() const { return folder_.path() + "/sloppy"; }
   LabStart start(std::uint64_t seed = 1) const { return prepare_lab(load_lab(path(), seed).value(), seed).value(); }

@@ -6,6 +6,7 @@
 
 #include <ranges>
 
+#include "apiserver/hub/hub.hpp"
 #include "clusters/cluster/manifest_control_plane.hpp"
 #include "clusters/sim_loop.hpp"
 #include "features/labs/node_console.hpp"
@@ -14,6 +15,7 @@
 #include "features/labs/virtual-time/lab_credentials.hpp"
 #include "features/labs/virtual-time/server_flags.hpp"
 #include "kubelet-sim/persistence.hpp"
+#include "libs/api/heartbeats.hpp"
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/invariant.hpp"
 

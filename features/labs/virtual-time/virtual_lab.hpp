@@ -11,6 +11,10 @@
 #include "features/labs/virtual-time/learner_machine.hpp"
 #include "libs/base/crypto/seeded_randomness.hpp"
 
+namespace kubeloop::apiserver {
+struct AuthenticationOptions;
+}
+
 namespace kubeloop::lab {
 
 // A lab at the end of its setup, from which any number of VirtualLabs can start.
