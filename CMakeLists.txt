@@ -1,6 +1,6 @@
 # One static library per folder, one program per component folder with a main.cpp, one test program per folder of tests/.
 # Who may link whom follows the table in ARCHITECTURE.md; tools/tidy checks the includes.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # clang 19 compiles this code fastest. Where there is none, or the user names a compiler, CMake chooses as usual.
 if(NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT DEFINED CMAKE_TOOLCHAIN_FILE)

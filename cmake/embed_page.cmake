@@ -13,7 +13,7 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
   return()
 endif()
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(frame ${SOURCES}/features/web/report/page)
 set(stage ${SOURCES}/features/web/stage/page)
 

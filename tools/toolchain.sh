@@ -3,6 +3,7 @@
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/kubeloop
 toolchain=$cache/toolchain
 test_programs=$cache/test-programs
+recent_cmake=$cache/cmake
 
 # On another system than Linux, names the alternatives and fails.
 require_linux() {
@@ -30,6 +31,9 @@ use_toolchain() {
     export CC=$toolchain/bin/gcc
     export CXX=$toolchain/bin/g++
     export CMAKE_PREFIX_PATH=$toolchain
+  fi
+  if has_environment "$recent_cmake"; then
+    export PATH=$recent_cmake/bin:$PATH
   fi
 }
 

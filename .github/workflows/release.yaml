@@ -31,8 +31,10 @@ jobs:
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
     - run: tools/package --profile-guided --arch ${{ matrix.arch }}
     - if: matrix.arch == 'amd64'
+      shell: bash
       run: |
         tools/install_packages --tests
+        source tools/toolchain.sh && use_toolchain
         tests/package/try_archive dist/*.tar.gz
         tests/package/try_wheel dist/*.whl
     - if: matrix.arch == 'arm64'
@@ -77,7 +79,9 @@ jobs:
     - if: inputs.pages
       id: pages
       uses: actions/configure-pages@v5
-    - run: tools/install_packages --tests && tools/playground
+    - run: tools/install_packages --tests && source tools/toolchain.sh && use_toolchain && echo "$PATH" >>"$GITHUB_PATH"
+      shell: bash
+    - run: tools/playground
       env:
         KUBELOOP_PLAYGROUND_URL: ${{ inputs.pages && format('{0}/playground/', steps.pages.outputs.base_url) || '' }}
     - run: KUBELOOP_PLAYGROUND_LINK=playground/ tools/manual_site && cp -r dist/playground build-site/

@@ -26,7 +26,7 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
   return()
 endif()
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 foreach(part IN ITEMS text flags images programs)
   include(${CMAKE_CURRENT_LIST_DIR}/${part}.cmake)
 endforeach()

@@ -8,7 +8,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 FILES = {
-    "CMakeLists.txt": f"""cmake_minimum_required(VERSION 3.25)
+    "CMakeLists.txt": f"""cmake_minimum_required(VERSION 4.4)
 project(small CXX)
 include("{ROOT}/cmake/coverage.cmake")
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY bin)

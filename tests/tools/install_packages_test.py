@@ -33,8 +33,10 @@ MOCKS = {
           download) : >package.deb ;;
         esac""",
     "dpkg-deb": MAKE_PROGRAM + """make "$3/usr/bin/kubectl" "${PACKAGED_KUBECTL:-v1.32.3}"
-        make "$3/usr/bin/etcd" 3.4.23; make "$3/usr/lib/go-1.26/bin/go" go1.26.1""",
-    "python3": MAKE_PROGRAM + 'make "$4/bin/pip" installed',
+        make "$3/usr/bin/etcd" 3.4.23; make "$3/usr/lib/go-1.27/bin/go" go1.27.1""",
+    "python3": MAKE_PROGRAM + '[ "$1" = --version ] && echo "Python ${PYTHON:-3.15.1}" || make "$4/bin/pip" installed',
+    "node": 'echo "v${NODE:-26.0.0}"',
+    "cmake": '[ "$1" = --version ] && echo "cmake version ${CMAKE:-4.10.0}"',
     "npm": "",
     **dict.fromkeys(SERVICE_MANAGERS, ""),
 }
@@ -96,12 +98,12 @@ class InstallPackagesTest(unittest.TestCase):
         self.assertEqual(self.calls("apt-get", "sudo"), first)
 
     def test_each_option_adds_only_its_own_packages(self):
-        steps = [([], {"cmake"}), (["--tests"], {"doctest-dev", "nodejs"}), (["--packaging"], {"patchelf"}),
+        steps = [([], {"ninja-build"}), (["--tests"], {"doctest-dev"}), (["--packaging"], {"patchelf"}),
                  (["--profiling"], {"llvm-19", "libclang-rt-19-dev"}),
-                 (["--ci"], {"clang-tidy-22", "shellcheck", "mypy", "maven"})]
+                 (["--ci"], {"clang-tidy-22", "shellcheck"})]
         for arguments, packages in steps:
             self.assertFalse(packages & self.installed(), arguments)
-            self.assertEqual(self.calls("npm", "python3"), [])
+            self.assertEqual(self.calls("npm", "python3 -m"), [])
             self.install(*arguments)
             self.assertLessEqual(packages, self.installed())
 
@@ -109,15 +111,24 @@ class InstallPackagesTest(unittest.TestCase):
         self.mock("go", "echo go version go1.19.8 linux/amd64")
         self.install("--ci")
         self.assertLessEqual({"doctest-dev", "patchelf", "llvm-19", "libclang-rt-19-dev"}, self.installed())
-        self.assertEqual(self.cached()["go"], "go1.26.1")
+        self.assertEqual(self.cached()["go"], "go1.27.1")
         self.assertIn("eslint", self.calls("npm install")[0])
 
     def test_suitable_programs_on_the_path_are_used(self):
-        for name, version in {"kubectl": "v1.27.0", "etcd": "", "helm": "", "go": "go1.25.0"}.items():
+        for name, version in {"kubectl": "v1.27.0", "etcd": "", "helm": "", "go": "go1.27.0"}.items():
             self.mock(name, f"echo {version}")
         self.mock("micromamba", MICROMAMBA)
         self.install("--ci")
         self.assertEqual(self.cached(), {})
+
+    def test_an_old_cmake_python_or_node_is_named_or_comes_from_conda_forge(self):
+        self.assertIn("no CMake 4.4 or newer", self.install(code=3, CMAKE="3.25.1"))
+        self.install(PYTHON="3.11.2")
+        for old in ({"PYTHON": "3.9.2"}, {"NODE": "18.20.4"}):
+            self.assertIn("no Python 3.15 and Node.js 26 or newer", self.install("--tests", code=3, **old))
+        self.mock("micromamba", MICROMAMBA)
+        self.install("--tests", CMAKE="4.3.9", NODE="24.1.0")
+        self.assertEqual(self.environments()[:2], ["cmake", "test-programs"])
 
     def test_an_old_kubectl_on_the_path_is_not_used(self):
         self.mock("kubectl", "echo 'Client Version: version.Info{GitVersion:\"v1.26.9\"}'")
@@ -175,6 +186,7 @@ class InstallPackagesTest(unittest.TestCase):
         shutil.copy(shutil.which("openssl"), self.home / "package/bin")
         (self.home / "bin/dpkg-query").unlink()
         (self.home / "bin/uname").unlink()
+        (self.home / "bin/cmake").unlink()
         self.mock("patchelf", "")
         for candidate, code in (("$(case $2 in libssl*) echo 2 ;; *) echo 1 ;; esac)", 1), ("1", 0)):
             self.mock("apt-cache", f'echo "  Installed: 1"; echo "  Candidate: {candidate}"')
@@ -193,11 +205,11 @@ class InstallPackagesTest(unittest.TestCase):
 
     def test_a_failure_to_get_what_is_required_is_an_error(self):
         self.assertIn("E: install failed", self.install(code=1, FAILING="install"))
-        self.assertIn("no Go 1.25", self.install("--ci", code=1, FAILING="download"))
+        self.assertIn("no Go 1.27", self.install("--ci", code=1, FAILING="download"))
 
     def test_without_sudo_it_names_the_packages(self):
         (self.home / "bin/sudo").unlink()
-        self.assertRegex(self.install(code=3), "missing packages: .*cmake")
+        self.assertRegex(self.install(code=3), "missing packages: .*ninja-build")
         self.assertEqual(self.calls("apt-get"), [])
 
     def test_the_compiler_and_boost_suit_the_release(self):
@@ -266,7 +278,7 @@ class InstallPackagesTest(unittest.TestCase):
         (self.home / "bin/apt-get").unlink()
         for name in ("micromamba", "cmake", "kubectl", "etcd", "helm", "git", "curl", "openssl", "pgrep", "jq",
                      "python3", "node"):
-            self.mock(name, "echo v1.35.0")
+            self.mock(name, "echo v1.35.0" if name == "kubectl" else "echo 26.0")
         self.assertEqual(self.install("--tests"), "")
         self.assertEqual(self.calls("micromamba", "sudo"), [])
 
@@ -301,7 +313,7 @@ class InstallPackagesTest(unittest.TestCase):
         (release / "kubectl.sha256").write_text(hashlib.sha256(program).hexdigest())
         self.install(**ubuntu)
         self.assertEqual(self.cached(), {"kubectl": "v1.36.3"})
-        self.mock("go", "echo go1.25.0")
+        self.mock("go", "echo go1.27.0")
         self.assertIn("no kubectl v1.35 in", self.install("--ci", **ubuntu))
         shutil.copytree(self.home / "release/v1.36.3", self.home / "release/v1.35.0")
         self.install("--ci", **ubuntu)

@@ -1,12 +1,13 @@
 # Part of tools/install_packages: conda environments in the cache, from conda-forge.
-: "${cache:?}" "${toolchain:?}" "${test_programs:?}"
+: "${cache:?}" "${toolchain:?}" "${test_programs:?}" "${recent_cmake:?}"
+: "${oldest_cmake:?}" "${oldest_python:?}" "${oldest_node:?}"
 # conda-gcc-specs makes g++ write the environment's lib/ into the rpath of each program.
 # An older spdlog bundles its own fmt, and the solver would choose it whenever that allows a newer fmt.
 readonly toolchain_packages=(
   gcc gxx conda-gcc-specs binutils cmake ninja ccache pkg-config libboost-headers openssl libsqlite zlib yaml
   'spdlog>=1.12' fmt nlohmann_json cli11 re2 libnghttp2 jemalloc libzip cmark-gfm tomlplusplus doctest
 )
-readonly test_program_packages=(python=3.13 nodejs git curl openssl procps-ng jq)
+readonly test_program_packages=("python>=$oldest_python" "nodejs>=$oldest_node" git curl openssl procps-ng jq)
 readonly newest_header_packages=(libboost-headers=1.91.0 fmt=12.1.0 spdlog=1.17.0 openssl=4.0.1)
 readonly cxx_runtime_version=16.2
 
@@ -44,6 +45,7 @@ provide_toolchain() {
   quietly "$conda" install -y -p "$toolchain" --override-channels -c conda-forge --freeze-installed "${added[@]}"
   echo "${toolchain_packages[*]}" >"$toolchain/kubeloop-packages"
 }
+provide_cmake() { create_environment "$recent_cmake" "cmake>=$oldest_cmake"; }
 provide_test_programs() { create_environment "$test_programs" "${test_program_packages[@]}"; }
 
 provide_newest_headers() {

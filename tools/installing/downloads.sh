@@ -5,9 +5,10 @@ readonly oldest_kubectl_minor=27
 # kubectl supports servers that are one minor version older or newer, so this suits 1.35 to 1.37.
 readonly kubectl_version=v1.36.3
 readonly simulated_kubectl_version=v1.35.0
-readonly oldest_go_minor=25 # see tests/e2e/clients/go/go.mod
-readonly go_version=1.26 helm_version=4.2.0 ruff_version=0.17.8
-readonly script_linters=(typescript@5.9.3 eslint@9.39.1 @eslint/js@9.39.1)
+readonly oldest_go_minor=27 # see tests/e2e/clients/go/go.mod
+readonly go_version=1.27 helm_version=4.2.0
+readonly python_linters=(ruff==0.17.9 mypy==2.5.0)
+readonly script_linters=(typescript@7.1.2 eslint@10.17.0 @eslint/js@10.0.1)
 PATH=$tools/bin:$PATH
 
 link_program() {
@@ -184,10 +185,11 @@ provide_go() {
 
 # tools/lint looks in this directory first.
 provide_linters() {
-  if [[ $("$linters/bin/ruff" --version 2>/dev/null) != "ruff $ruff_version" ]]; then
-    echo "installing: ruff $ruff_version from PyPI, in $linters" >&2
+  if [[ $(cat "$linters/python-linters" 2>/dev/null) != "${python_linters[*]}" ]]; then
+    echo "installing: ${python_linters[*]} from PyPI, in $linters" >&2
     quietly python3 -m venv --clear "$linters"
-    quietly "$linters/bin/pip" install "ruff==$ruff_version"
+    quietly "$linters/bin/pip" install "${python_linters[@]}"
+    echo "${python_linters[*]}" >"$linters/python-linters"
   fi
   if [[ $(cat "$linters/script-linters" 2>/dev/null) != "${script_linters[*]}" ]]; then
     echo "installing: ${script_linters[*]} from npm, in $linters" >&2

@@ -37,7 +37,7 @@ is_offered() { is_installed "$1" || [[ -n $(apt-cache show "$1" 2>/dev/null) ]];
 
 # No package here may bring a daemon or a timer, because Debian enables them. Use unpack_packages for those.
 list_packages() {
-  local packages=(cmake ninja-build ccache pkg-config "${libraries[@]}")
+  local packages=(ninja-build ccache pkg-config "${libraries[@]}")
   has curl || packages+=(curl ca-certificates) # for kubectl
   # clang 19 builds much faster than g++, but is older than the libstdc++ of releases after Debian 13.
   if ((glibc <= debian_13_glibc)) && is_offered clang-19; then
@@ -54,7 +54,6 @@ list_packages() {
     packages+=(doctest-dev python3 git curl openssl procps dash mawk jq xxd bsdextrautils)
     packages+=(dpkg-dev gcc make python3-venv libdeflate-tools)  # for tools/playground
     has busybox || packages+=(busybox) # it conflicts with busybox-static, which ubuntu-standard needs
-    has node || packages+=(nodejs)
   fi
   if needs_packaging; then
     packages+=(binutils patchelf python3)
@@ -66,11 +65,8 @@ list_packages() {
     packages+=(clang-19 lld-19 libclang-rt-19-dev llvm-19 openssl)
   fi
   if [[ $purpose == --ci ]]; then
-    packages+=(clang-19 clang-tidy-22 clang-tools-22 shellcheck mypy libclang-rt-19-dev llvm-19)
+    packages+=(clang-19 clang-tidy-22 clang-tools-22 shellcheck libclang-rt-19-dev llvm-19)
     packages+=(g++ iproute2 chromium-headless-shell fonts-dejavu-core vim)
-    has npm || packages+=(npm)
-    has javac || packages+=(default-jdk-headless)
-    has mvn || packages+=(maven)
   fi
   printf '%s\n' "${packages[@]}" | sort -u
 }
@@ -131,7 +127,7 @@ print_install_command() {
     return
   done
   cat <<'END'
-Install these with your own package manager, the libraries with their headers: g++ 12 or clang 19 or newer, CMake 3.25,
+Install these with your own package manager, the libraries with their headers: g++ 12 or clang 19 or newer, CMake 4.4,
 Ninja, Boost 1.81, OpenSSL 3, SQLite, zlib, libyaml, spdlog, fmt, nlohmann-json, CLI11, RE2, nghttp2, libzip,
 cmark-gfm and toml++.
 CMake names whatever is missing; see docs/guides/installing.md.

@@ -21,7 +21,7 @@ Metadata-Version: 2.1
 Name: kubeloop
 Version: {version}
 Summary: Kubernetes control plane in miniature, for learning and testing
-Requires-Python: >=3.9
+Requires-Python: >=3.15
 Classifier: Framework :: Pytest
 """
 

@@ -1,5 +1,5 @@
 # Configures only if this system has all that the build needs. tools/install_packages asks before it uses conda-forge.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 if(NOT DEFINED ENV{CXX})
   find_program(CMAKE_CXX_COMPILER NAMES clang++-19 c++ g++ clang++)
   find_program(CMAKE_C_COMPILER NAMES clang-19 cc gcc clang)

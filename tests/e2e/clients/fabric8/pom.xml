@@ -5,7 +5,11 @@
   <groupId>dev.kubeloop</groupId>
   <artifactId>fabric8-client-test</artifactId>
   <version>1</version>
+  <prerequisites>
+    <maven>3.10</maven>
+  </prerequisites>
   <properties>
+    <maven.compiler.release>25</maven.compiler.release>
     <fabric8.version>8.0.0</fabric8.version>
   </properties>
   <dependencies>
