@@ -24,8 +24,10 @@ namespace {
 
 using namespace simulator;
 
-RunReport run_virtual(const RunCommand& command, const Scenario& scenario, Detail detail, Terminal& terminal) {
+RunReport run_virtual(const RunCommand& command, const Scenario& scenario, Detail detail, bool has_reports,
+                      Terminal& terminal) {
   VirtualRunOptions options = virtual_options(command, scenario);
+  options.shows_revisions = has_reports || text_verbosity(command) != Verbosity::kPlain;
   options.detail = detail;
   options.story_level = story_level(command.verbosity);
   const Interruption interruption;
@@ -186,7 +188,7 @@ bool run_each(const RunCommand& command, const std::vector<SelectedRun>& runs, c
     const bool is_live =
         runs.size() == 1 && wanted.has_text() && text_verbosity(command) == Verbosity::kPlain && !is_benchmark;
     bool is_interrupted = false;
-    reports.push_back(is_virtual ? run_virtual(command, scenario, detail, terminal)
+    reports.push_back(is_virtual ? run_virtual(command, scenario, detail, wanted.has_other_than_junit(), terminal)
                                  : run_real_time(command, scenario, detail, is_live, terminal, is_interrupted));
     RunReport& report = reports.back();
     report.command = repeating_command(command, file, scenario, report.is_virtual, report.seed, report.shuffle_seed);

@@ -28,6 +28,7 @@ namespace {
 
 // The virtual time that an aborted run has for stopping its components.
 constexpr Duration kStopTime = std::chrono::minutes(10);
+constexpr Duration kShortRun = std::chrono::minutes(10);
 
 // Records the states of the objects when the report needs them.
 struct Recording final : Observer {
@@ -194,6 +195,7 @@ struct PausableRun::Running {
     const auto heartbeats = chosen.heartbeats = std::make_shared<api::Heartbeats>();
     heartbeats->are_ignored = options.skips_all_heartbeats;
     if (needs_all_heartbeats(scenario, options)) all_heartbeats = heartbeats->hold_all();
+    if (options.shows_revisions) loop.arm(Instant(kShortRun), [held = heartbeats->hold_all()] {});
     chosen.observer = &observers;
     chosen.observes_requests = options.observer != nullptr || options.has_checkers || options.detail != Detail::kSteps;
     cluster = std::make_unique<VirtualCluster>(loop, env.child("cluster"), std::move(chosen));

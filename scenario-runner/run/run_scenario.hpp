@@ -70,6 +70,8 @@ struct VirtualRunOptions {
   std::function<void(VirtualCluster&)> after_steps;  // may be null
   std::function<void(VirtualCluster&, Instant, Instant)> before_jump;  // from and to; replaces spectator.on_jump
   bool plays_all_heartbeats = false;  // also those that nothing can see (libs/api/heartbeats.hpp)
+  // A short run then skips no heartbeat, so that its revisions are the same with and without an HTML report.
+  bool shows_revisions = false;
   bool skips_all_heartbeats = false;  // the caller promises that no step reads them
   // The caller promises that no step reads Normal events or the steps of the kubelets. They are then left out, unless
   // the run is shown.

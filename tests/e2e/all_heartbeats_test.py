@@ -31,11 +31,11 @@ def seeds():
 
 
 def with_quiet_time(scenario, seed):
-    """Two of its steps come after some minutes of quiet."""
+    """It begins when a run with a JSON report may skip heartbeats, and two later steps come after minutes of quiet."""
     rng, steps = random.Random(seed), list(scenario["spec"]["steps"])
     for _ in range(2):
         steps.insert(rng.randint(1, len(steps)), {"sleep": f"{rng.randint(300_000, 800_000)}ms"})
-    return scenario | {"spec": scenario["spec"] | {"steps": steps}}
+    return scenario | {"spec": scenario["spec"] | {"steps": [{"sleep": "10m"}, *steps]}}
 
 
 class AllHeartbeats(unittest.TestCase):
@@ -66,19 +66,23 @@ class AllHeartbeats(unittest.TestCase):
         return skipping[0]["flowEvents"] < sending[0]["flowEvents"]
 
     def test_built_in_scenarios(self):
-        def is_virtual(path):
-            return subprocess.run([os.environ["KUBELOOP"], "run", path, "--time", "virtual"], cwd=self.directory,
-                                  capture_output=True, check=False).returncode != 2
+        def story(path, *options):
+            ended = subprocess.run([os.environ["KUBELOOP"], "run", path, "--time", "virtual", *options], text=True,
+                                   cwd=self.directory, capture_output=True, check=False)
+            return ended.returncode, ended.stdout
 
-        paths = suite.sample_of(sorted((suite.ROOT / "scenarios").rglob("*.yaml")), 8)
-        skipped = 0
-        for path in filter(is_virtual, [*paths, suite.ROOT / "scenarios" / "node-failure.yaml"]):
+        compared = 0
+        for path in suite.sample_of(sorted((suite.ROOT / "scenarios").rglob("*.yaml")), 8):
+            if (skipping := story(path))[0] == 2:  # it needs real time
+                continue
             with self.subTest(path.name):
-                skipped += self.compare(path)
-        self.assertGreater(skipped, 0)
+                self.assertEqual(skipping, story(path, "--all-heartbeats"))
+                self.compare(path)
+                compared += 1
+        self.assertGreater(compared, 5)
 
     def test_a_shuffled_run_keeps_its_order(self):
-        self.assertFalse(self.compare("node-failure", "--shuffle"))
+        self.assertFalse(self.compare("node-autoscaling", "--shuffle"))
 
     def test_random_scenarios(self):
         skipped = 0
