@@ -211,7 +211,7 @@ Value Machine::percent_format(const Value& format, const Value& values) {
     }
     const FieldLayout layout = take_percent_layout(rest);
     if (layout.kind != '%' && !value) {
-      if (used == length(all)) raise("TypeError", "not enough arguments for format string");
+      if (used == length(all)) raise("TypeError", fmt::format("not enough arguments for format string (got {})", used));
       value = item(all, integer(used++));
     }
     append_text(result, layout.kind == '%' ? "%" : percent_field(*this, *value, layout));

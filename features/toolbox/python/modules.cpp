@@ -159,14 +159,25 @@ Value random_whole(Call& call, Whole from, const Value& end) {
       call.machine, call.machine.make(Type::kRange, "", {integer(from), integer(call.machine.whole(end)), integer(1)}));
 }
 
-Value within_domain(Call& call, bool is_allowed, double result) {
-  if (!is_allowed) call.machine.raise("ValueError", "math domain error");
-  return floating(result);
+Value square_root(Call& call) {
+  if (call.real(0) < 0)
+    call.machine.raise("ValueError", "expected a nonnegative input, got " + call.machine.shown(floating(call.real(0))));
+  return floating(std::sqrt(call.real(0)));
+}
+
+double natural_logarithm(Call& call, std::size_t argument) {
+  if (call.real(argument) <= 0) {
+    const std::string got = call[argument].is_whole() ? "" : ", got " + call.machine.shown(call[argument]);
+    call.machine.raise("ValueError", "expected a positive input" + got);
+  }
+  return std::log(call.real(argument));
 }
 
 Value logarithm(Call& call) {
-  const double base = call[1].is_none() ? std::numbers::e : call.real(1);
-  return within_domain(call, call.real(0) > 0 && base > 0 && base != 1, std::log(call.real(0)) / std::log(base));
+  const double natural = natural_logarithm(call, 0);
+  const double divisor = call[1].is_none() ? 1 : natural_logarithm(call, 1);
+  if (divisor == 0) call.machine.raise("ZeroDivisionError", "division by zero");
+  return floating(natural / divisor);
 }
 
 constexpr Native kModuleFunctions[] = {
@@ -217,7 +228,7 @@ constexpr Native kModuleFunctions[] = {
     {"math.inf", "=", [](Call&) { return floating(HUGE_VAL); }},
     {"math.floor", "x", [](Call& c) { return integer(truncated(c.machine, std::floor(c.real(0)))); }},
     {"math.ceil", "x", [](Call& c) { return integer(truncated(c.machine, std::ceil(c.real(0)))); }},
-    {"math.sqrt", "x", [](Call& c) { return within_domain(c, c.real(0) >= 0, std::sqrt(c.real(0))); }},
+    {"math.sqrt", "x", square_root},
     {"math.log", "x base?", logarithm},
     {"math.pow", "x y", [](Call& c) { return c.machine.calculate("**", floating(c.real(0)), c[1]); }},
     {"math.exp", "x", [](Call& c) { return floating(std::exp(c.real(0))); }},

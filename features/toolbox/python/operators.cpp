@@ -33,8 +33,7 @@ __int128 calculate_wholes(Machine& machine, std::string_view sign, __int128 a, W
     if (b < 0) machine.raise("ValueError", "negative shift count");
     return sign == ">>" ? a >> std::min<Whole>(b, 64) : a * (__int128{1} << std::min<Whole>(b, 64));
   }
-  if (b == 0)
-    machine.raise("ZeroDivisionError", sign == "%" ? "integer modulo by zero" : "integer division or modulo by zero");
+  if (b == 0) machine.raise("ZeroDivisionError", "division by zero");
   const __int128 rest = (a % b + b) % b;
   return sign == "%" ? rest : (a - rest) / b;
 }
@@ -44,17 +43,14 @@ double calculate_reals(Machine& machine, std::string_view sign, double a, double
   if (sign == "-") return a - b;
   if (sign == "*") return a * b;
   if (sign == "**") {
-    if (a == 0 && b < 0) machine.raise("ZeroDivisionError", "0.0 cannot be raised to a negative power");
+    if (a == 0 && b < 0) machine.raise("ZeroDivisionError", "zero to a negative power");
     if (a < 0 && b != std::floor(b)) throw Obstacle{"it computes a complex number"};
     const double power = std::pow(a, b);
     if (std::isinf(power) && std::isfinite(a) && std::isfinite(b))
       machine.raise("OverflowError", "(34, 'Numerical result out of range')");
     return power;
   }
-  if (b == 0)
-    machine.raise("ZeroDivisionError", sign == "%"   ? "float modulo"
-                                       : sign == "/" ? "float division by zero"
-                                                     : "float floor division by zero");
+  if (b == 0) machine.raise("ZeroDivisionError", "division by zero");
   if (sign == "/") return a / b;
   double rest = std::fmod(a, b);
   if (rest != 0 && (rest < 0) != (b < 0)) rest += b;

@@ -204,7 +204,12 @@ void Machine::assign(const Node& target, const Value& value, const Value& scope)
   if (!value.object) raise("TypeError", fmt::format("cannot unpack non-iterable {} object", type_name(value)));
   const Value all = list_of(value);
   const std::size_t wanted = target.parts.size(), got = all->items.size();
-  if (got > wanted) raise("ValueError", fmt::format("too many values to unpack (expected {})", wanted));
+  if (got > wanted) {
+    const bool is_counted =
+        value.type == Type::kTuple || value.type == Type::kDict || (value.type == Type::kList && value->text.empty());
+    raise("ValueError", fmt::format("too many values to unpack (expected {}{})", wanted,
+                                    is_counted ? fmt::format(", got {}", got) : ""));
+  }
   if (got < wanted) raise("ValueError", fmt::format("not enough values to unpack (expected {}, got {})", wanted, got));
   for (std::size_t i = 0; i < wanted; ++i) assign(target.parts[i], all->items[i], scope);
 }
