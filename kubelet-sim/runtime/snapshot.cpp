@@ -4,6 +4,7 @@
 #include "kubelet-sim/runtime/snapshot.hpp"
 
 #include <nlohmann/json.hpp>
+#include <sys/stat.h>
 
 #include "kubelet-sim/runtime/runtime.hpp"
 #include "kubelet-sim/runtime/saved_records.hpp"
@@ -23,6 +24,7 @@ namespace {
 using nlohmann::json;
 
 constexpr int kSnapshotFormat = 2;  // 1 has no API calls
+constexpr const char* kWrittenAt = "written_at";  // only in memory: the time of a file of format 1
 
 json saved_container(const Container& inside) {
   json log = json::array();
@@ -68,12 +70,18 @@ bool may_have_certificates(const api::Pod& pod, const std::string& volume) {
 Result<std::string> read_snapshot(const std::string& path) {
   std::string bytes = read_text_file(path).value_or("");
   if (bytes.empty()) return bytes;
-  const json saved = json::from_cbor(bytes, /*strict=*/true, /*allow_exceptions=*/false);
+  json saved = json::from_cbor(bytes, /*strict=*/true, /*allow_exceptions=*/false);
   if (auto known = api::check_format_mark(saved, path, kSnapshotFormat); !known) return failure(known.error());
   for (const char* key : {"began", "claims", "containers", "volumes"}) {
     if (!saved.contains(key)) return failure(400, "BadRequest", path + " is damaged; `kubeloop lab reset` begins anew");
   }
-  return bytes;
+  // Format 1 does not say how far its commands had come. If they caught up with the days since, they would end, and
+  // their containers would lose the files of the lab.
+  struct stat file{};
+  if (saved.value("format", 1) > 1 || stat(path.c_str(), &file) != 0) return bytes;
+  saved[kWrittenAt] = Duration(std::chrono::seconds(file.st_mtime + 1)).count();
+  const auto migrated = json::to_cbor(saved);
+  return std::string(migrated.begin(), migrated.end());
 }
 
 void Runtime::for_each_resumable_pod(const std::function<void(const PodRuntime&)>& visit) const {
@@ -153,11 +161,14 @@ void Runtime::hide_own_changes(const PodRuntime& pod, const api::Container& spec
 
 void Runtime::hold_at_saved_time(const PodRuntime& pod, ContainerRecord& record) const {
   const auto& first = record.inside->main();
-  if (!first || !is_saved(pod.uid) || !saved_->contains("at")) return;
+  if (!first || !is_saved(pod.uid)) return;
+  const bool has_times = saved_->contains("at");
+  if (!has_times && !saved_->contains(kWrittenAt)) return;
   const json& own = api::member_of(saved_->at("containers"), record.id);
   // After a crash, the record of the pod may be newer than the index.
-  const std::int64_t at = std::max(api::number_at(*saved_, "at"), api::number_at(own, "at"));
-  const std::int64_t began = own.is_null() ? at : api::number_at(own, "began");
+  const std::int64_t at = std::max(api::number_at(*saved_, has_times ? "at" : kWrittenAt), api::number_at(own, "at"));
+  std::int64_t began = own.is_null() ? at : api::number_at(own, "began");
+  if (!has_times) began = record.started_wall.time_since_epoch().count();
   const Duration age = first->lag;
   first->lag = Duration(std::max<std::int64_t>(at - began, 0));
   record.paused = kernel_.clock.wall() - first->lag - record.started_wall;
