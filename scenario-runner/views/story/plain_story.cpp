@@ -64,6 +64,7 @@ class StoryTeller::State {
     for (; next_event_ < events.size() && events[next_event_].time <= until; ++next_event_) {
       const FlowEvent& event = events[next_event_];
       if (event.kind != FlowKind::kGap) now_ = event.time;
+      if (!is_background(event) || event.object_name().starts_with("events/")) last_news_ = now_;
       sequencer_.push(event, now_);
       while (const auto happening = sequencer_.pop(now_)) take(*happening, frame);
     }
@@ -111,7 +112,7 @@ class StoryTeller::State {
       loop.facts = {{"subject", loop_subject(finding)}, {"predicate", loop_predicate(finding)}};
     }
     for (Moment closing : frame.closing) {
-      closing.begin = closing.end = end;
+      closing.begin = closing.end = std::max(last_news_, frame.last_step);
       pending_.push_back(std::move(closing));
     }
   }
@@ -209,6 +210,7 @@ class StoryTeller::State {
   std::size_t next_event_ = 0;
   std::uint64_t next_revision_ = 0;  // the first whose state the reader may lack
   WallTime now_{};
+  WallTime last_news_{};  // `now_` without heartbeats, which a run may skip
   std::size_t nodes_ = 0;            // that have registered before the first step
   std::vector<std::size_t> causes_;  // by the ID of a moment
   std::set<std::size_t> taken_outside_;
