@@ -117,7 +117,7 @@ if(KUBELOOP_TESTS)
   find_package(doctest QUIET)
   kubeloop_require("for the tests, doctest" "${doctest_FOUND}" "${doctest_VERSION}" 2.4 doctest-dev)
   find_package(Python3 QUIET COMPONENTS Interpreter)
-  kubeloop_require("for the tests, Python" "${Python3_FOUND}" "${Python3_VERSION}" 3.11 python3)
+  kubeloop_require("for the tests, Python" "${Python3_FOUND}" "${Python3_VERSION}" 3.15 python3)
 endif()
 
 if(missing)

@@ -34,7 +34,11 @@ MOCKS = {
         esac""",
     "dpkg-deb": MAKE_PROGRAM + """make "$3/usr/bin/kubectl" "${PACKAGED_KUBECTL:-v1.32.3}"
         make "$3/usr/bin/etcd" 3.4.23; make "$3/usr/lib/go-1.27/bin/go" go1.27.1""",
-    "python3": MAKE_PROGRAM + '[ "$1" = --version ] && echo "Python ${PYTHON:-3.15.1}" || make "$4/bin/pip" installed',
+    "python3": MAKE_PROGRAM + """case "$1 $2" in
+        --version*) echo "Python ${PYTHON:-3.15.1}" ;;
+        -c*) [ -z "$LACKS_YAML" ] ;;
+        "-m venv") make "$4/bin/pip" installed ;;
+        esac""",
     "node": 'echo "v${NODE:-26.0.0}"',
     "cmake": '[ "$1" = --version ] && echo "cmake version ${CMAKE:-4.10.0}"',
     "npm": "",
@@ -129,6 +133,12 @@ class InstallPackagesTest(unittest.TestCase):
         self.mock("micromamba", MICROMAMBA)
         self.install("--tests", CMAKE="4.3.9", NODE="24.1.0")
         self.assertEqual(self.environments()[:2], ["cmake", "test-programs"])
+
+    def test_the_tests_get_pyyaml_if_python_lacks_it(self):
+        self.install("--tests")
+        self.assertEqual(self.calls("python3 -m"), [])
+        self.install("--tests", LACKS_YAML="1")
+        self.assertRegex(self.calls("python3 -m")[0], "pip install .*kubeloop/python-packages PyYAML==")
 
     def test_an_old_kubectl_on_the_path_is_not_used(self):
         self.mock("kubectl", "echo 'Client Version: version.Info{GitVersion:\"v1.26.9\"}'")

@@ -1,5 +1,5 @@
 # Part of tools/install_packages: programs and libraries that go into the cache, for which nobody needs to be root.
-: "${cache:?}" "${work:?}" "${libraries:?}"
+: "${cache:?}" "${work:?}" "${libraries:?}" "${python_packages:?}"
 readonly tools=$cache/tools linters=$cache/linters
 readonly oldest_kubectl_minor=27
 # kubectl supports servers that are one minor version older or newer, so this suits 1.35 to 1.37.
@@ -7,7 +7,7 @@ readonly kubectl_version=v1.36.3
 readonly simulated_kubectl_version=v1.35.0
 readonly oldest_go_minor=27 # see tests/e2e/clients/go/go.mod
 readonly go_version=1.27 helm_version=4.2.0
-readonly python_linters=(ruff==0.17.9 mypy==2.5.0)
+readonly python_linters=(ruff==0.17.9 mypy==2.5.0) python_yaml=PyYAML==6.0.5
 readonly script_linters=(typescript@7.1.2 eslint@10.17.0 @eslint/js@10.0.1)
 PATH=$tools/bin:$PATH
 
@@ -143,6 +143,13 @@ provide_helm() {
   has helm && return
   install_from_conda_forge helm "kubernetes-helm=$helm_version" && return
   echo "no helm: the tests of the Helm labs are skipped. To run them, put helm or micromamba on your PATH" >&2
+}
+
+# Debian's python3-yaml is for its own, older Python.
+provide_python_yaml() {
+  python3 -c 'import yaml' &>/dev/null && return
+  echo "installing: $python_yaml from PyPI, in $python_packages" >&2
+  quietly python3 -m pip install --upgrade --target "$python_packages" "$python_yaml"
 }
 
 # Unpacks the libraries for arm64 in the cache. apt's lists are temporary, so those of the system do not change.
