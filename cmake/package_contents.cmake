@@ -1,6 +1,6 @@
 # CPack runs this on the installed files before it packs them. It adds every shared library that the programs need
 # except those of the C library, makes the programs find them, and adds the notices of all libraries inside.
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 set(prefix ${CPACK_TEMPORARY_DIRECTORY}${CPACK_PACKAGING_INSTALL_PREFIX})
 cmake_path(NORMAL_PATH prefix)
 string(REGEX REPLACE "/$" "" prefix ${prefix})
@@ -75,15 +75,16 @@ file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${programs} RESOLVED_DEPENDENCIES_VAR 
      ${search})
 file(MAKE_DIRECTORY ${library_folder})
 foreach(library IN LISTS libraries)
-  find_owner(${library})
-  if(package STREQUAL libc6)
-    continue()
-  endif()
   cmake_path(GET library FILENAME name)
+  # The machine's own copy of such a library may come from a GCC that is not Debian's.
   if(EXISTS ${cxx_runtime}/lib/${name})
     set(library ${cxx_runtime}/lib/${name})
     add_runtime_notice(lib/kubeloop/${name})
   else()
+    find_owner(${library})
+    if(package STREQUAL libc6)
+      continue()
+    endif()
     add_notice(${package} lib/kubeloop/${name})
   endif()
   file(REAL_PATH ${library} real)
