@@ -4,7 +4,6 @@ cache=${XDG_CACHE_HOME:-$HOME/.cache}/kubeloop
 toolchain=$cache/toolchain
 test_programs=$cache/test-programs
 recent_cmake=$cache/cmake
-python_packages=$cache/python-packages
 
 # On another system than Linux, names the alternatives and fails.
 require_linux() {
@@ -22,7 +21,7 @@ END
 # has_environment PREFIX: whether this conda environment was installed to the end.
 has_environment() { [[ -f $1/kubeloop-packages ]]; }
 
-# Exports the variables with which CMake and the tests find what is installed in the cache.
+# Exports the variables with which CMake and the tests find the conda environments, if there are any.
 use_toolchain() {
   if has_environment "$test_programs"; then
     export PATH=$test_programs/bin:$PATH
@@ -32,9 +31,6 @@ use_toolchain() {
     export CC=$toolchain/bin/gcc
     export CXX=$toolchain/bin/g++
     export CMAKE_PREFIX_PATH=$toolchain
-  fi
-  if [[ -d $python_packages && :${PYTHONPATH:-}: != *":$python_packages:"* ]]; then
-    export PYTHONPATH=$python_packages${PYTHONPATH:+:$PYTHONPATH}
   fi
   if has_environment "$recent_cmake"; then
     export PATH=$recent_cmake/bin:$PATH

@@ -12,13 +12,11 @@ import tarfile
 import tempfile
 import unittest
 
-import yaml
-
-from helm_charts import CLUSTER, Helms, compare
-
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path.append(str(TESTS / "tools"))
 import suite  # noqa: E402
+import yaml  # noqa: E402
+from helm_charts import CLUSTER, Helms, compare  # noqa: E402
 
 DATA = TESTS / "e2e/helm-charts"
 VERSION = shutil.which("helm") and subprocess.check_output(["helm", "version", "--short"], text=True)

@@ -7,6 +7,9 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SKIPPED_EXIT_CODE = 77
 IS_THOROUGH = os.environ.get("KUBELOOP_THOROUGH") == "1"
+# Where tools/install_packages puts PyYAML. In PYTHONPATH, pip would take it for a part of every virtual environment.
+CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "kubeloop"
+sys.path.append(str(CACHE / "python-packages"))
 
 
 def sample_of(cases, step, first=0):

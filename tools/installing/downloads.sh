@@ -1,6 +1,6 @@
 # Part of tools/install_packages: programs and libraries that go into the cache, for which nobody needs to be root.
-: "${cache:?}" "${work:?}" "${libraries:?}" "${python_packages:?}"
-readonly tools=$cache/tools linters=$cache/linters
+: "${cache:?}" "${work:?}" "${libraries:?}"
+readonly tools=$cache/tools linters=$cache/linters python_packages=$cache/python-packages
 readonly oldest_kubectl_minor=27
 # kubectl supports servers that are one minor version older or newer, so this suits 1.35 to 1.37.
 readonly kubectl_version=v1.36.3
@@ -145,9 +145,9 @@ provide_helm() {
   echo "no helm: the tests of the Helm labs are skipped. To run them, put helm or micromamba on your PATH" >&2
 }
 
-# Debian's python3-yaml is for its own, older Python.
+# Debian's python3-yaml is for its own, older Python. tests/tools/suite.py finds this one.
 provide_python_yaml() {
-  python3 -c 'import yaml' &>/dev/null && return
+  PYTHONPATH=$python_packages python3 -c 'import yaml' &>/dev/null && return
   echo "installing: $python_yaml from PyPI, in $python_packages" >&2
   quietly python3 -m pip install --upgrade --target "$python_packages" "$python_yaml"
 }

@@ -49,6 +49,7 @@ Result<json> call_run_scenarios(Engine& /*engine*/, const json& call) {
     options.seed = call.value("seed", scenario->seed);
     options.shuffle_seed = scenario->shuffle_seed;
     options.detail = is_json ? simulator::Detail::kStory : simulator::Detail::kObjects;
+    options.shows_revisions = true;
     reports.push_back(simulator::run_in_virtual_time(*scenario, options));
   }
   return json(is_json ? simulator::to_json_text(reports) : simulator::to_html(reports));
