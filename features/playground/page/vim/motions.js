@@ -362,7 +362,7 @@ function textObject(vim, call, object) {
     const end = (starts[last + 1] ?? vim.lines.length) - 1;
     return {from: {line: starts[first], column: 0}, to: {line: end, column: 0}, kind: 'line'};
   }
-  let [from, to] = [0, 0];
+  let from, to;
   if (/w/i.test(object)) {
     if (!vim.line) throw notSimulated(`${call.key}${object} in an empty line`);
     const pieces = [...vim.line.matchAll(new RegExp(`[ \\t]+|${(object === 'w' ? WORDS : BIG_WORDS).source}`, 'gu'))];

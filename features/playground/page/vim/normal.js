@@ -340,7 +340,9 @@ export function* runNormalCommand(vim) {
   const actionIn = (/** @type {[string[], Action][]} */ table) => table.find(([keys]) => keys.includes(key))?.[1];
   const shared = actionIn(IN_BOTH_MODES);
   if (shared) return yield* shared(vim, command) ?? [];
-  let [selection, isChange] = [/** @type {Region | undefined} */ (undefined), false];
+  /** @type {Region | undefined} */
+  let selection;
+  let isChange;
   if (vim.visual) {
     const repeated = vim.repeatedSelection && vim.lastChange?.selection; // it may have been cut off at the end
     selection = yield* runOnSelection(vim, command);
