@@ -80,6 +80,7 @@ class AllHeartbeats(unittest.TestCase):
                 self.compare(path)
                 compared += 1
         self.assertGreater(compared, 5)
+        self.assertTrue(self.compare("node-autoscaling"))  # long enough for its JSON run to skip some
 
     def test_a_shuffled_run_keeps_its_order(self):
         self.assertFalse(self.compare("node-autoscaling", "--shuffle"))
