@@ -36,5 +36,6 @@ set(native_paths
     features/manifests/find/ features/manifests/render/ features/manifests/check/
     scenario-runner/sweep/ scenario-runner/language/path_contents
     features/scheduling/batch/ features/scheduling/cases/ features/scheduling/regression/ features/scheduling/replay/
+    features/scheduling/rules/ features/scheduling/check/
     features/scheduling/whatif/ features/toolbox/clusters/kubeadm_up)
 list(JOIN native_paths "|" KUBELOOP_NATIVE_ONLY)
