@@ -279,7 +279,7 @@ int select_and_run(const RunCommand& command, ReportFiles& wanted, std::vector<F
   if (const auto& pages = features.pages; pages && command.shows_page) {
     if (const int code = pages->serve_recording(pages->html_of(reports), command.page); code != 0) return code;
   }
-  return static_cast<int>(worse(verdict, written ? Verdict::kPassed : Verdict::kError));
+  return exit_code_for(worse(verdict, written ? Verdict::kPassed : Verdict::kError));
 }
 
 }  // namespace

@@ -237,7 +237,7 @@ int run_sweep(const RunCommand& command, const std::vector<SelectedRun>& runs, c
     auto shrunk = shrink_failure(command, run, one, failed, terminal);
     if (!shrunk) terminal.error(shrunk.error().message());
   }
-  return static_cast<int>(written ? result->verdict() : worse(result->verdict(), Verdict::kError));
+  return exit_code_for(written ? result->verdict() : worse(result->verdict(), Verdict::kError));
 }
 
 }  // namespace kubeloop::cli

@@ -358,6 +358,7 @@ awaitable<CheckOutcome> CheckRunner::judge(const NamedCheck& named, Duration at_
   auto judged = co_await judge_in_time(named, at_least);
   outcome.ended = env_.clock.wall();
   if (!judged) outcome.problem = judged.error().message();
+  outcome.is_undecided = !judged && is_cannot_tell(judged.error());
   co_return outcome;
 }
 

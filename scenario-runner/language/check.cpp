@@ -141,7 +141,7 @@ std::string to_line(const CheckOutcome& outcome) {
     points = outcome.is_passed() ? fmt::format(" [{} points]", *outcome.points)
                                  : fmt::format(" [0 of {} points]", *outcome.points);
   }
-  const char* mark = outcome.is_passed() ? "ok  " : "FAIL";
+  const std::string mark = outcome.is_passed() ? "ok  " : verdict_label(outcome.verdict());
   return fmt::format("{} {}: {}{}", mark, outcome.name, outcome.is_passed() ? outcome.text : outcome.problem, points);
 }
 
@@ -161,6 +161,7 @@ nlohmann::ordered_json to_json(const CheckOutcome& outcome) {
   nlohmann::ordered_json out = {
       {"check", outcome.name}, {"text", outcome.text}, {"line", outcome.line}, {"passed", outcome.is_passed()}};
   if (!outcome.problem.empty()) out["problem"] = outcome.problem;
+  if (outcome.is_undecided) out["cannotTell"] = true;
   if (outcome.points) {
     out["points"] = *outcome.points;
     out["earned"] = outcome.is_passed() ? *outcome.points : 0.0;

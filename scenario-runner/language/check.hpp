@@ -15,6 +15,7 @@
 #include "clusters/spec/object_reference.hpp"
 #include "libs/base/time.hpp"
 #include "scenario-runner/language/text_check.hpp"
+#include "scenario-runner/verdict/verdict.hpp"
 
 namespace kubeloop::simulator {
 
@@ -145,6 +146,7 @@ struct AccessCheck {
 struct ControlLoopsCheck {
   std::string actor;                 // "": all
   std::vector<std::string> without;  // of kLoopProblemNames
+  std::optional<Duration> patience{};  // how long it waits for what the cluster itself has due
 };
 
 struct Check {
@@ -188,8 +190,13 @@ struct CheckOutcome {
   std::string problem;  // why it failed, one sentence; "" = passed
   std::optional<double> points;
   WallTime started{}, ended{};
+  bool is_undecided = false;  // `problem` says why it cannot be judged
 
   bool is_passed() const { return problem.empty(); }
+  [[nodiscard]] Verdict verdict() const {
+    if (is_passed()) return Verdict::kPassed;
+    return is_undecided ? Verdict::kCannotTell : Verdict::kAssertion;
+  }
   bool operator==(const CheckOutcome&) const = default;
 };
 

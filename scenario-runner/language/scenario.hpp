@@ -26,6 +26,7 @@
 #include "scenario-runner/language/deployer.hpp"
 #include "scenario-runner/language/finding_rules.hpp"
 #include "scenario-runner/language/object_template.hpp"
+#include "scenario-runner/verdict/verdict.hpp"
 
 namespace kubeloop::simulator {
 
@@ -227,6 +228,9 @@ struct Scenario : ClusterSpec {
   std::vector<Step> steps;
   std::size_t setup_steps = 0;     // so many of the first steps come from spec.setup
   std::vector<NamedCheck> checks;  // judged after the last step
+  // What was left out when it was made of the user's files. The report of each run gets these entries.
+  std::vector<LeftOut> left_out;
+  std::vector<AcceptedEntry> accepted;
 };
 
 // The values that --set gives to parameters of the matrix: name -> value as typed.

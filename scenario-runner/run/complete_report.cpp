@@ -67,4 +67,9 @@ void note_unrun_steps(RunReport& report, const Scenario& scenario) {
   for (; next != scenario.steps.end(); ++next) report.unrun.push_back({next->text, next->line});
 }
 
+void note_left_out(RunReport& report, const Scenario& scenario) {
+  report.left_out = scenario.left_out;
+  settle_verdict(report, scenario.accepted);
+}
+
 }  // namespace kubeloop::simulator

@@ -174,6 +174,7 @@ awaitable<void> run_on_daemons(const Env& env, boost::asio::io_context& context,
   report.unrun.clear();
   note_unrun_steps(report, scenario);
   complete_report(report, frame, flow, objects, options.detail, since);
+  note_left_out(report, scenario);
   if (error && options.on_interruption) options.on_interruption(report);
   if (!error) co_await fetch_logs(env, cluster.admin(), report.stage.logs);
   readers.stop();

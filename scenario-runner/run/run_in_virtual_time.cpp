@@ -239,6 +239,7 @@ struct PausableRun::Running {
     cluster.reset();
     add_violations(checkers, loop, report);
     note_unrun_steps(report, scenario);
+    note_left_out(report, scenario);
   }
 
   const Scenario& scenario;

@@ -127,6 +127,8 @@ void note_begun_step(std::vector<StepOutcome>& steps, const Step& step, WallTime
 void note_outcome(RunReport& report, ScenarioOutcome outcome);
 // Lists the steps that the run did not reach.
 void note_unrun_steps(RunReport& report, const Scenario& scenario);
+// Call last: gives the report what the scenario has left out, and settles the verdict.
+void note_left_out(RunReport& report, const Scenario& scenario);
 
 // --- Real time.
 

@@ -1,6 +1,5 @@
-// Runs the steps of a scenario against a cluster, one after the other, and returns the outcome of each. Also defines
-// the verdicts of runs, which are the exit codes of the command line. The same code runs in real and in virtual time;
-// scenario-runner/run/ calls it.
+// Runs the steps of a scenario against a cluster, one after the other, and returns the outcome of each. The same
+// code runs in real and in virtual time; scenario-runner/run/ calls it.
 #pragma once
 #include <algorithm>
 #include <functional>
@@ -16,21 +15,9 @@
 #include "scenario-runner/diagnosis/diagnosis.hpp"
 #include "scenario-runner/language/check.hpp"
 #include "scenario-runner/language/scenario.hpp"
+#include "scenario-runner/verdict/verdict.hpp"
 
 namespace kubeloop::simulator {
-
-// The result of a run. The values are the exit codes of the command line.
-enum class Verdict : int {
-  kPassed = 0,
-  kError = 1,
-  kUsage = 2,
-  kAssertion = 4,
-  kTimeout = 5,
-  kDiverged = 6,
-  kInUse = 7,
-  kSafety = 8,    // a checker saw a state that must never occur
-  kLiveness = 9,  // the cluster did not recover after all faults had ended
-};
 
 struct StepOutcome {
   std::string text;  // Step::text

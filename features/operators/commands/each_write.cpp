@@ -141,7 +141,7 @@ int run_each_write(const RunCommand& command, const std::vector<SelectedRun>& ru
   if (const auto written = reports.write(output.reports, why_unfinished); !written)
     return terminal.fail(written.error());
   for (const RunReport& report : output.reports) verdict = worse(verdict, report.verdict);
-  return code != 0 ? code : static_cast<int>(verdict);
+  return code != 0 ? code : exit_code_for(verdict);
 }
 
 }  // namespace kubeloop::cli

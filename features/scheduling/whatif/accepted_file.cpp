@@ -18,7 +18,7 @@
 #include "libs/base/text.hpp"
 #include "libs/base/time.hpp"
 #include "libs/base/user_file.hpp"
-#include "libs/base/utf8.hpp"
+#include "scenario-runner/language/accepted_entries.hpp"
 #include "scenario-runner/language/fields.hpp"
 
 namespace kubeloop::simulator {
@@ -107,26 +107,6 @@ Result<AcceptedDocument> read_accepted_document(std::string_view text, const std
   fields.finish();
   if (auto error = source.first_error()) return failure(*error);
   return document;
-}
-
-// Escapes what YAML does not allow, or reads as a line break. A byte that is not UTF-8 becomes U+FFFD.
-std::string quoted_for_yaml(std::string_view text) {
-  std::string quoted = "\"";
-  while (!text.empty()) {
-    const auto [code, length] = decode_utf8(text);
-    const bool is_control = code < 0x20 || (code >= 0x7F && code <= 0xA0);
-    const bool is_special = code == 0x2028 || code == 0x2029 || code == 0xFEFF || code == 0xFFFE || code == 0xFFFF;
-    if (length == 0) {
-      quoted += "\uFFFD";
-    } else if (is_control || is_special) {
-      quoted += fmt::format("\\u{:04X}", static_cast<unsigned>(code));
-    } else {
-      if (code == '"' || code == '\\') quoted += '\\';
-      quoted += text.substr(0, length);
-    }
-    text.remove_prefix(std::max<std::size_t>(length, 1));
-  }
-  return quoted + "\"";
 }
 
 std::string accepted_entries_text(const std::vector<AcceptedWeakness>& entries, const std::string& indent = "") {

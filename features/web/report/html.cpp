@@ -67,7 +67,7 @@ std::string facts(const RunReport& report) {
   out += fact("Seed", std::to_string(report.seed));
   if (report.shuffle_seed) out += fact("Shuffle", std::to_string(*report.shuffle_seed));
   out += fact(report.is_virtual ? "Took (virtual)" : "Took", shown_seconds(report.duration()));
-  out += fact("Exit code", std::to_string(static_cast<int>(report.verdict)));
+  out += fact("Exit code", std::to_string(exit_code_for(report.verdict)));
   out += fact("Pods", std::to_string(report.pods.size()));
   out += fact("Recorded events", std::to_string(report.flow_events));
   if (!report.history.empty()) out += fact("History hash", report.history.substr(0, 12));

@@ -15,18 +15,29 @@ namespace {
 
 constexpr int kAnnotationsKeptByGitHub = 10;  // of each level, in one step of a job
 
-// Whether the run has failed for another reason than its findings.
-bool has_other_failure(const RunReport& report) {
-  const StepOutcome* step = report.last_diagnosed_step();
-  return report.verdict != Verdict::kPassed &&
-         (step == nullptr || !step->diagnosis || step->verdict == Verdict::kPassed);
+// The verdicts of the runs that have not passed for a reason that is neither a finding nor an entry of `left_out`.
+std::vector<std::string> unexplained_failures(const std::vector<RunReport>& reports) {
+  std::vector<std::string> lines;
+  for (const RunReport& report : reports) {
+    const StepOutcome* step = report.last_diagnosed_step();
+    const bool has_findings = step != nullptr && step->diagnosis && step->verdict != Verdict::kPassed;
+    const bool is_left_out = report.verdict == Verdict::kCannotTell && count_open(report.left_out) > 0;
+    if (report.verdict != Verdict::kPassed && !has_findings && !is_left_out && !report.has_unreadable_file())
+      lines.push_back(verdict_line(report));
+  }
+  return lines;
 }
 
-// Whether a finding in a file says why the run could not begin.
-bool has_unreadable_file(const RunReport& report) {
-  const StepOutcome* step = report.last_diagnosed_step();
-  const auto is_unreadable = [](const ObjectDiagnosis& object) { return object.kind == "File" && !object.is_ready(); };
-  return step != nullptr && std::ranges::any_of(step->findings()->objects, is_unreadable);
+std::vector<std::string> unexplained_failures(const Judgement& judgement, const std::vector<PlacedFinding>& findings) {
+  const bool is_explained = !judgement.is_broken && !std::ranges::all_of(findings, &PlacedFinding::is_warning);
+  if (judgement.found == Verdict::kPassed || is_explained) return {};
+  return {judgement.headline()};
+}
+
+std::vector<PlacedFinding> with_left_out(std::vector<PlacedFinding> findings, const Judgement& judgement) {
+  for (PlacedFinding& finding : placed_left_out(judgement.left_out, judgement.name))
+    findings.push_back(std::move(finding));
+  return findings;
 }
 
 std::string sarif_uri(const std::string& path) {
@@ -71,40 +82,39 @@ std::string workflow_escaped(std::string_view text, std::string_view special = "
   return escaped;
 }
 
-}  // namespace
-
-std::string to_sarif(const std::vector<RunReport>& reports) {
+std::string sarif_log(const Judgement& judgement, std::vector<PlacedFinding> findings,
+                      const std::vector<std::string>& failures) {
   nlohmann::ordered_json log = {{"$schema", "https://json.schemastore.org/sarif-2.1.0.json"}, {"version", "2.1.0"}};
   auto& run = log["runs"][0];
   run["tool"]["driver"]["name"] = "kubeloop";
   for (const auto& rule : finding_rules())
     run["tool"]["driver"]["rules"].push_back({{"id", rule.id}, {"shortDescription", {{"text", rule.summary}}}});
+  run["tool"]["driver"]["rules"].push_back(
+      {{"id", kLeftOutRule}, {"shortDescription", {{"text", "An input was not read, applied, run or judged."}}}});
   auto& invocation = run["invocations"][0];
-  invocation["executionSuccessful"] = std::ranges::none_of(reports, has_other_failure);
-  for (const RunReport& report : reports) {
-    if (has_other_failure(report))
-      invocation["toolExecutionNotifications"].push_back(
-          {{"level", "error"}, {"message", {{"text", verdict_line(report)}}}});
-  }
+  invocation["executionSuccessful"] = !judgement.is_broken;
+  for (const std::string& line : failures)
+    invocation["toolExecutionNotifications"].push_back({{"level", "error"}, {"message", {{"text", line}}}});
   run["results"] = nlohmann::ordered_json::array();
-  for (const auto& finding : placed_findings(reports)) run["results"].push_back(sarif_result(finding));
+  for (const auto& finding : with_left_out(std::move(findings), judgement))
+    run["results"].push_back(sarif_result(finding));
   return log.dump(2) + "\n";
 }
 
-std::string to_github_annotations(const std::vector<RunReport>& reports) {
+std::string workflow_commands(const Judgement& judgement, std::vector<PlacedFinding> findings,
+                              const std::vector<std::string>& failures) {
   std::string out;
   int errors = 0;
   int warnings = 0;
-  for (const auto& finding : placed_findings(reports)) {
+  for (const auto& finding : with_left_out(std::move(findings), judgement)) {
     const std::string file = workflow_escaped(printable_line(finding.place.file), "%:,");
     const std::string place = finding.has_file ? fmt::format("file={},line={},", file, finding.place.line) : "";
     out += fmt::format("::{} {}title={}::{}\n", finding_level(finding), place, finding.rule,
                        workflow_escaped(finding.message));
     ++(finding.is_warning ? warnings : errors);
   }
-  for (const RunReport& report : reports) {
-    if (!has_other_failure(report) || has_unreadable_file(report)) continue;
-    out += "::error::" + workflow_escaped(verdict_line(report)) + "\n";
+  for (const std::string& line : failures) {
+    out += "::error::" + workflow_escaped(line) + "\n";
     ++errors;
   }
   for (const auto& [count, level] : {std::pair(errors, "errors"), std::pair(warnings, "warnings")}) {
@@ -114,6 +124,26 @@ std::string to_github_annotations(const std::vector<RunReport>& reports) {
                        kAnnotationsKeptByGitHub, count, level);
   }
   return out;
+}
+
+}  // namespace
+
+std::string to_sarif(const std::vector<RunReport>& reports) {
+  return sarif_log(judgement_of(reports), placed_findings(reports), unexplained_failures(reports));
+}
+
+std::string to_sarif(const Judgement& judgement, std::vector<PlacedFinding> findings) {
+  const auto failures = unexplained_failures(judgement, findings);
+  return sarif_log(judgement, std::move(findings), failures);
+}
+
+std::string to_github_annotations(const std::vector<RunReport>& reports) {
+  return workflow_commands(judgement_of(reports), placed_findings(reports), unexplained_failures(reports));
+}
+
+std::string to_github_annotations(const Judgement& judgement, std::vector<PlacedFinding> findings) {
+  const auto failures = unexplained_failures(judgement, findings);
+  return workflow_commands(judgement, std::move(findings), failures);
 }
 
 }  // namespace kubeloop::simulator

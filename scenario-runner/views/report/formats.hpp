@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "libs/base/utf8.hpp"
+#include "scenario-runner/views/report/placed_findings.hpp"
 #include "scenario-runner/views/report/run_report.hpp"
 
 namespace kubeloop::simulator {
@@ -19,10 +20,10 @@ struct SkippedScenario {
 // JUnit XML for build servers: one test suite per run, one test case per step. A failed assertion or a timeout is a
 // failure, any other problem an error; a step that was not reached, or left out under faults, is skipped. A run that
 // failed without a failed step gets a test case of its own. Each failure names the command that repeats the run.
-// Each object of the last diagnosis is a test case too.
+// Each object of the last diagnosis is a test case too, and so is each input that was left out.
 std::string to_junit(const std::vector<RunReport>& reports, const std::vector<SkippedScenario>& skipped = {});
 
-// The findings of each run's last diagnosis, except ignored ones and those that only say what was not checked.
+// The findings of each run's last diagnosis (see placed_findings.hpp), and what it has left out.
 std::string to_sarif(const std::vector<RunReport>& reports);
 std::string to_github_annotations(const std::vector<RunReport>& reports);
 
@@ -64,5 +65,14 @@ struct JunitCase {
 // The same format with one suite for each scenario, by its name, for results that are no whole reports.
 std::string suites_to_junit(const std::vector<std::pair<std::string, std::vector<JunitCase>>>& suites,
                             const std::vector<SkippedScenario>& skipped = {});
+
+// --- The same formats for any command that judges. An open entry is a failed test case or an error; an accepted one is
+// a skipped test case, and no finding.
+
+// `suites` has what was checked. If the judgement is no pass and no case shows that, a case with its headline is added.
+std::string to_junit(const Judgement& judgement, std::vector<std::pair<std::string, std::vector<JunitCase>>> suites);
+// `executionSuccessful` is false only if the judgement is broken: GitHub refuses such a file.
+std::string to_sarif(const Judgement& judgement, std::vector<PlacedFinding> findings);
+std::string to_github_annotations(const Judgement& judgement, std::vector<PlacedFinding> findings);
 
 }  // namespace kubeloop::simulator

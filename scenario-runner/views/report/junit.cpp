@@ -18,11 +18,19 @@ std::string junit_seconds(Duration d) {
 }
 
 bool is_failure(Verdict verdict) {
-  return verdict == Verdict::kAssertion || verdict == Verdict::kTimeout || verdict == Verdict::kDiverged;
+  return verdict == Verdict::kAssertion || verdict == Verdict::kTimeout || verdict == Verdict::kDiverged ||
+         verdict == Verdict::kCannotTell;
 }
 
 JunitCase skipped_case(std::string name, std::string why) {
   return {std::move(name), Duration::zero(), Verdict::kPassed, std::move(why), true};
+}
+
+JunitCase left_out_case(const LeftOut& entry) {
+  const std::string name = fmt::format("left out: {}{} ({})", entry.subject,
+                                       entry.scope.empty() ? "" : " in " + entry.scope, entry.cause);
+  if (entry.accepted) return skipped_case(name, entry.sentence() + "; accepted: " + *entry.accepted);
+  return {name, Duration::zero(), Verdict::kCannotTell, entry.sentence()};
 }
 
 JunitCase object_case(const StepOutcome& step, const ObjectDiagnosis& object) {
@@ -48,8 +56,7 @@ std::vector<JunitCase> cases_of(const RunReport& report) {
     cases.push_back(std::move(test));
   }
   for (const auto& check : report.checks) {
-    JunitCase test{"check " + check.name, check.ended - check.started,
-                  check.is_passed() ? Verdict::kPassed : Verdict::kAssertion, check.problem};
+    JunitCase test{"check " + check.name, check.ended - check.started, check.verdict(), check.problem};
     has_failed_step = has_failed_step || !check.is_passed();
     cases.push_back(std::move(test));
   }
@@ -57,7 +64,9 @@ std::vector<JunitCase> cases_of(const RunReport& report) {
   for (const auto& step : report.unrun) {
     cases.push_back(skipped_case(fmt::format("{:02} {}", cases.size() + 1, step.text), kNotReached));
   }
-  if (report.verdict != Verdict::kPassed && !has_failed_step) {
+  for (const LeftOut& entry : report.left_out) cases.push_back(left_out_case(entry));
+  const bool is_left_out = report.verdict == Verdict::kCannotTell && count_open(report.left_out) > 0;
+  if (report.verdict != Verdict::kPassed && !has_failed_step && !is_left_out) {
     cases.push_back({"the run as a whole", Duration::zero(), report.verdict, report.message});
   }
   if (const StepOutcome* step = report.last_diagnosed_step(); step && step->diagnosis) {
@@ -158,6 +167,20 @@ std::string suites_to_junit(const std::vector<std::pair<std::string, std::vector
   std::string text;
   for (const auto& [scenario, tests] : suites) text += plain_suite_text(scenario, tests, total);
   return junit_document(total, std::move(text), skipped);
+}
+
+std::string to_junit(const Judgement& judgement, std::vector<std::pair<std::string, std::vector<JunitCase>>> suites) {
+  std::vector<JunitCase> own;
+  for (const LeftOut& entry : judgement.left_out) own.push_back(left_out_case(entry));
+  const auto shows_verdict = [&judgement](const JunitCase& test) {
+    return !test.is_skipped && verdict_label(test.verdict) == verdict_label(judgement.verdict());
+  };
+  const auto suite_shows_it = [&](const auto& suite) { return std::ranges::any_of(suite.second, shows_verdict); };
+  if (judgement.verdict() != Verdict::kPassed && std::ranges::none_of(own, shows_verdict) &&
+      std::ranges::none_of(suites, suite_shows_it))
+    own.push_back({"the result as a whole", Duration::zero(), judgement.verdict(), judgement.headline()});
+  if (!own.empty()) suites.emplace_back(judgement.name, std::move(own));
+  return suites_to_junit(suites);
 }
 
 }  // namespace kubeloop::simulator

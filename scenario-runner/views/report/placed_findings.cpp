@@ -124,4 +124,20 @@ std::vector<PlacedFinding> placed_findings(const std::vector<RunReport>& reports
   return findings;
 }
 
+std::vector<PlacedFinding> placed_left_out(const std::vector<LeftOut>& left_out, const std::string& name) {
+  std::vector<PlacedFinding> findings;
+  std::map<std::uint64_t, int> uses_of_hash;
+  for (const LeftOut& entry : left_out) {
+    if (entry.accepted) continue;
+    PlacedFinding finding{kLeftOutRule, false, printable_line(entry.subject), entry.sentence()};
+    if (!entry.remedy.empty()) finding.message += "\nRemedy: " + printable_line(entry.remedy);
+    finding.has_file = !entry.file.empty() && !is_name_of_pipe(entry.file);
+    finding.place = {finding.has_file ? path_in_repository(entry.file) : name, std::max(entry.line, 1)};
+    const std::uint64_t hash = fnv1a(concatenated({entry.subject, "\n", entry.cause, "\n", entry.scope}));
+    finding.fingerprint = fmt::format("{:016x}:{}", hash, ++uses_of_hash[hash]);
+    findings.push_back(std::move(finding));
+  }
+  return findings;
+}
+
 }  // namespace kubeloop::simulator

@@ -24,5 +24,9 @@ struct PlacedFinding {
 // Those of each run's last diagnosis, except ignored ones and those that only say what was not checked. What several
 // runs find at the same line, as the overlays of one base do, is one finding, whose message names these runs.
 std::vector<PlacedFinding> placed_findings(const std::vector<RunReport>& reports);
+// The open entries, as errors of the rule `left-out`. One that is in no file has `name` as its place.
+std::vector<PlacedFinding> placed_left_out(const std::vector<LeftOut>& left_out, const std::string& name);
+
+inline constexpr const char* kLeftOutRule = "left-out";
 
 }  // namespace kubeloop::simulator

@@ -1,4 +1,4 @@
-// Writes the report of a run as text and as JSON, and compares verdicts.
+// Writes the report of a run as text and as JSON.
 #include "scenario-runner/views/report/run_report.hpp"
 
 #include <fmt/format.h>
@@ -108,6 +108,7 @@ std::string steps_text(const RunReport& report, bool shows_all) {
     if (step.diagnosis || (is_passed && step.message.empty() && !shows_all)) continue;
     double took = static_cast<double>((step.ended - step.started).count()) / 1e9;
     const char* mark = is_passed ? "ok  " : "FAIL";
+    if (step.verdict == Verdict::kCannotTell) mark = "CANNOT TELL";
     if (step.is_skipped) mark = "skip";
     out += fmt::format("  {} {:<6} {} ({:.3f}s)\n", mark, fmt::format("l.{}", step.line), step.text, took);
     if (!step.message.empty()) out += fmt::format("       {}\n", fmt::join(split(step.message, '\n'), "\n       "));
@@ -119,7 +120,7 @@ std::string steps_text(const RunReport& report, bool shows_all) {
   }
   for (const auto& name : report.skipped_checks) out += "  skip " + name + ": skipped under fault injection\n";
   if (!report.checks.empty()) out += "  " + summary(report.checks) + "\n";
-  return out;
+  return out + left_out_text(report.left_out);
 }
 
 ordered time_json(const std::optional<WallTime>& time) {
@@ -147,6 +148,28 @@ ordered story_json(const std::vector<StoryLine>& story) {
     lines.push_back(std::move(entry));
   }
   return lines;
+}
+
+ordered left_out_json(const std::vector<LeftOut>& left_out) {
+  ordered list = ordered::array();
+  for (const LeftOut& entry : left_out) {
+    ordered item = {{"stage", stage_name(entry.stage)}, {"subject", entry.subject}, {"cause", entry.cause}};
+    if (!entry.scope.empty()) item["in"] = entry.scope;
+    item["text"] = entry.text;
+    if (!entry.remedy.empty()) item["remedy"] = entry.remedy;
+    if (!entry.file.empty()) item.update({{"file", entry.file}, {"line", entry.line}});
+    if (entry.accepted) item["accepted"] = *entry.accepted;
+    list.push_back(ordered::parse(item.dump(-1, ' ', false, ordered::error_handler_t::replace)));  // any file name
+  }
+  return list;
+}
+
+// A failed check is an answer, and so is a file that a finding names as unreadable.
+bool is_broken_run(const RunReport& report) {
+  if (report.verdict != Verdict::kError && report.verdict != Verdict::kDiverged && report.verdict != Verdict::kInUse &&
+      report.verdict != Verdict::kSafety)
+    return false;
+  return !report.has_unreadable_file();
 }
 
 ordered report_json(const RunReport& report) {
@@ -185,6 +208,7 @@ ordered report_json(const RunReport& report) {
   if (report.release != KubernetesRelease()) out["kubernetesVersion"] = report.release.text();
   out["verdict"] = verdict_name(report.verdict);
   if (!report.message.empty()) out["message"] = report.message;
+  if (!report.left_out.empty()) out["leftOut"] = left_out_json(report.left_out);
   if (!report.history.empty()) out["history"] = report.history;
   if (report.violation) {
     out["violation"] = {{"checker", report.violation->checker},
@@ -269,35 +293,32 @@ const StepOutcome* RunReport::last_diagnosed_step() const {
   return step == steps.rend() ? nullptr : &*step;
 }
 
-std::string verdict_name(Verdict verdict) {
-  switch (verdict) {
-    case Verdict::kPassed:
-      return "passed";
-    case Verdict::kError:
-      return "error";
-    case Verdict::kUsage:
-      return "usage";
-    case Verdict::kAssertion:
-      return "assertion failed";
-    case Verdict::kTimeout:
-      return "timed out";
-    case Verdict::kDiverged:
-      return "diverged";
-    case Verdict::kInUse:
-      return "in use";
-    case Verdict::kSafety:
-      return "safety violated";
-    case Verdict::kLiveness:
-      return "not live";
-  }
-  return "error";
+bool RunReport::has_unreadable_file() const {
+  const StepOutcome* step = last_diagnosed_step();
+  const auto is_unreadable = [](const ObjectDiagnosis& object) { return object.kind == "File" && !object.is_ready(); };
+  return step != nullptr && std::ranges::any_of(step->findings()->objects, is_unreadable);
 }
 
-Verdict worse(Verdict a, Verdict b) {
-  static constexpr Verdict kOrder[] = {Verdict::kPassed, Verdict::kTimeout, Verdict::kLiveness, Verdict::kAssertion,
-                                       Verdict::kSafety, Verdict::kInUse,   Verdict::kError,    Verdict::kDiverged};
-  auto rank = [](Verdict verdict) { return std::ranges::find(kOrder, verdict); };
-  return rank(a) >= rank(b) ? a : b;
+void settle_verdict(RunReport& report, const std::vector<AcceptedEntry>& accepted) {
+  accept_left_out(report.left_out, accepted);
+  const bool is_only_ground = report.verdict == Verdict::kCannotTell && report.message.empty();
+  report.verdict = verdict_with(is_only_ground && !report.left_out.empty() ? Verdict::kPassed : report.verdict,
+                                report.left_out);
+}
+
+Judgement judgement_of(const std::vector<RunReport>& reports) {
+  Judgement all{.name = reports.size() == 1 ? reports.front().scenario : "kubeloop run"};
+  for (const RunReport& report : reports) {
+    all.found = worse(all.found, report.verdict);
+    all.left_out.insert(all.left_out.end(), report.left_out.begin(), report.left_out.end());
+    all.is_broken = all.is_broken || is_broken_run(report);
+  }
+  return all;
+}
+
+void add_judgement(ordered& document, const Judgement& judgement) {
+  document["result"] = verdict_label(judgement.verdict());
+  if (!judgement.left_out.empty()) document["leftOut"] = left_out_json(judgement.left_out);
 }
 
 std::string verdict_line(const RunReport& report) {

@@ -69,6 +69,7 @@ struct RunReport {
   std::size_t flow_events = 0;
   bool is_truncated = false;  // limits were exceeded, so the story has gaps
   WallTime began{};           // times are shown relative to this
+  std::vector<LeftOut> left_out{};  // call settle_verdict() after a change
 
   // From the first event to the end of the last step.
   Duration duration() const;
@@ -78,7 +79,16 @@ struct RunReport {
   std::vector<std::string> skipped() const;
   // The last step that has findings(); null if there is none.
   const StepOutcome* last_diagnosed_step() const;
+  // Whether a finding in a file says why the run could not begin.
+  [[nodiscard]] bool has_unreadable_file() const;
 };
+
+// Marks the entries of `left_out` that are accepted. With an open one, a run that has passed gets kCannotTell.
+void settle_verdict(RunReport& report, const std::vector<AcceptedEntry>& accepted = {});
+// The result of all these runs, with the worst verdict and all their entries, but no summary.
+Judgement judgement_of(const std::vector<RunReport>& reports);
+// Adds "result" ("PASS", "FAIL" or "CANNOT TELL") and, if there is any entry, "leftOut".
+void add_judgement(nlohmann::ordered_json& document, const Judgement& judgement);
 
 // How much the text tells.
 enum class Verbosity : std::uint8_t {
@@ -100,10 +110,6 @@ std::string to_diagnosis_text(const std::vector<RunReport>& reports);
 std::string to_json_text(const std::vector<RunReport>& reports);
 // One line: "pod-creation (virtual, seed 1): passed, 10 steps".
 std::string verdict_line(const RunReport& report);
-std::string verdict_name(Verdict verdict);
-// Returns the worse verdict. From worst: diverged, error, in use, safety violated, assertion failed, not live, timed
-// out.
-Verdict worse(Verdict a, Verdict b);
 // The phases of the pods as text bars, `width` characters wide.
 std::string gantt(const std::vector<PodPhases>& pods, std::size_t width = 60);
 
