@@ -76,7 +76,7 @@ kubeloop_library(kubeloop_base libs/base Threads::Threads fmt::fmt spdlog::spdlo
                  ${CMARK_EXTENSIONS_LIBRARY} ${CMARK_LIBRARY})
 # These two files are separate libraries, because tests of other libraries use them without the rest of clusters/.
 kubeloop_library(kubeloop_sim_loop clusters/sim_loop.cpp kubeloop_base)
-kubeloop_library(kubeloop_power_loss clusters/faults/sqlite_power_loss_vfs.cpp kubeloop_base SQLite::SQLite3)
+kubeloop_library(kubeloop_power_loss clusters/faults/sqlite_power_loss_vfs.cpp kubeloop_base SQLite3::SQLite3)
 # A faster malloc, with large pages for virtual time and without for the daemons. The sanitizers bring their own.
 foreach(name malloc daemon_malloc)
   add_library(kubeloop_${name} INTERFACE)
@@ -93,7 +93,7 @@ kubeloop_library(kubeloop_cel libs/cel kubeloop_api kubeloop_re2)
 kubeloop_library(kubeloop_client libs/client kubeloop_api)
 kubeloop_library(kubeloop_os libs/os kubeloop_base nlohmann_json::nlohmann_json ZLIB::ZLIB)
 kubeloop_library(kubeloop_admission libs/admission kubeloop_cel)
-kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_admission SQLite::SQLite3 ZLIB::ZLIB
+kubeloop_library(kubeloop_apiserver apiserver kubeloop_api kubeloop_admission SQLite3::SQLite3 ZLIB::ZLIB
                  kubeloop_etcd)
 kubeloop_library(kubeloop_scheduler scheduler kubeloop_client kubeloop_cel)
 kubeloop_library(kubeloop_controller_manager controller-manager kubeloop_client kubeloop_admission)

@@ -22,7 +22,7 @@ set(NGHTTP2_LIBRARY ${KUBELOOP_WASM_LIBRARIES}/lib/libnghttp2.a)
 set(YAML_LIBRARY ${KUBELOOP_WASM_LIBRARIES}/lib/libyaml.a)
 set(ZIP_LIBRARY ${KUBELOOP_WASM_LIBRARIES}/lib/libzip.a)
 set(CMARK_LIBRARY ${KUBELOOP_WASM_LIBRARIES}/lib/libcmark-gfm.a) # with its extensions
-set(targets OpenSSL::SSL OpenSSL::Crypto SQLite::SQLite3 ZLIB::ZLIB kubeloop_re2)
+set(targets OpenSSL::SSL OpenSSL::Crypto SQLite3::SQLite3 ZLIB::ZLIB kubeloop_re2)
 set(archives ssl crypto sqlite3 z re2)
 foreach(target archive IN ZIP_LISTS targets archives)
   add_library(${target} INTERFACE IMPORTED)
