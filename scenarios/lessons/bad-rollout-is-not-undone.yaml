@@ -3,7 +3,7 @@ apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
   name: bad-rollout-is-not-undone
-  description: A rollout to a missing image stays stuck, long after its deadline, until it is undone.
+  description: A rollout to a missing image stays stuck, long after its deadline.
   labels: {suite: lessons, topic: deployments, featured: "true"}
 spec:
   question: Does Kubernetes roll back a rollout that fails?
@@ -36,8 +36,3 @@ spec:
   - sleep: 5m
   - assert: {object: deployment/default/web, shows: {READY: 3/4, UP-TO-DATE: 2, AVAILABLE: 3}}
   - wait: {objects: pods, selector: app=web, shows: {STATUS: {$in: [ErrImagePull, ImagePullBackOff]}}, count: 2, within: 1s}
-  - undo: {object: deployment/default/web}
-  - wait: {object: deployment/default/web, shows: {READY: 4/4, UP-TO-DATE: 4}, matches: {metadata: {annotations: {deployment.kubernetes.io/revision: "3"}}}, within: 60s}
-  - wait: {objects: replicasets, selector: app=web, count: 2, within: 1s}
-  - wait: {objects: replicasets, selector: app=web, matches: {metadata: {annotations: {deployment.kubernetes.io/revision: "3"}}, spec: {replicas: 4}}, count: 1, within: 1s}
-  - wait: {objects: replicasets, selector: app=web, matches: {metadata: {annotations: {deployment.kubernetes.io/revision: "2"}}, spec: {replicas: 0}}, count: 1, within: 1s}

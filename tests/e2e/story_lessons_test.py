@@ -111,10 +111,16 @@ class Stories(unittest.TestCase):
     def test_a_wait_that_is_cut_short_is_not_told_as_fulfilled(self):
         text = story("bad-rollout-is-not-undone")
         self.assertIn("3 pods are available and maxUnavailable 1 requires 3", text)
-        self.assertRegex(text, r"That is still so 15m\w* later, when the Deployment is changed")
+        self.assertRegex(story("bad-rollout-and-undo"), r"That is still so 2\ds later, when the Deployment is changed")
         self.assertNotIn("That lasts", text)
         self.assertIn("pull the image nginx:1.72 for", text)
         self.assertRegex(story("deployment-rollout"), r"still lacks 1 available pod[^.]*\. That lasts \d")
+
+    def test_a_rollout_tells_no_step_that_only_obeys(self):
+        text = story("rollout-keeps-its-limits")
+        self.assertEqual((text.count("controller creates the pod"), text.count("controller creates 3 pods")), (0, 1))
+        self.assertNotIn("from the API", text)
+        self.assertEqual(story("bad-rollout-is-not-undone").count("waits 10s before the next attempt"), 1)
 
     def test_a_rollout_shows_the_new_pod_join_the_service(self):
         self.assertRegex(story("deployment-rollout"), r"adds web-\S+ to the Service web")

@@ -2,10 +2,12 @@
 #include "scenario-runner/views/story/selection.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <ranges>
 #include <utility>
 
 #include "libs/api/codec/json_member.hpp"
+#include "libs/base/text.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
 #include "scenario-runner/views/moments/plain_words.hpp"
 #include "scenario-runner/views/moments/sequencer.hpp"
@@ -130,8 +132,10 @@ void Selection::begin_act(bool goes_on) {
   followed_.clear();
   messages_.clear();
   created_.clear();
-  if (!goes_on) scalings_.clear();
-  if (!goes_on) obeyed_.clear();
+  if (!goes_on) owed_.clear();
+  if (!goes_on) rolling_.clear();
+  troubles_.clear();
+  back_offs_.clear();
   grounds_.clear();
   is_draining_ = false;
 }
@@ -192,12 +196,53 @@ void Selection::follow_start(WeighedMoment& one, const StoryFrame& frame) {
   }
 }
 
-// That a ReplicaSet follows the size which its Deployment gives it is told once in each direction.
+// That a ReplicaSet follows the size which its Deployment gives it is told once in each direction. In a rollout, it is
+// not told that an old pod is removed if it stops at once and has served no Service.
 bool Selection::only_obeys(const Moment& moment) {
-  if (moment.is<fact::Scaled>() && !is_client(moment.actor)) scalings_.insert(moment.id);
-  if (!moment.is<fact::Created, fact::Terminating>() || moment.object.resource != "pods") return false;
-  const auto first = obeyed_.try_emplace(moment.family + (moment.is<fact::Created>() ? "+" : "-"), moment.cause).first;
-  return first->second != moment.cause && scalings_.contains(moment.cause);
+  if (is_client(moment.actor)) return false;
+  const auto* scaled = moment.as<fact::Scaled>();
+  const auto* created = moment.as<fact::Created>();
+  if (moment.object.resource == "replicasets") {
+    const auto* changed = moment.as<fact::Changed>();
+    if ((created != nullptr && created->revision != "1") || (changed != nullptr && !changed->was_revision.empty()))
+      rolling_.insert(moment.family);
+    const std::int64_t change = scaled != nullptr ? scaled->to - scaled->from : created != nullptr ? created->pods : 0;
+    if (change == 0) return false;
+    const std::string direction = moment.family + (change > 0 ? "+" : "-");
+    const bool is_news = !rolling_.contains(moment.family) || told_directions_.insert(direction).second;
+    (is_news ? owed_[direction].told : owed_[direction].untold) += std::abs(change);
+  }
+  if (const auto* endpoints = moment.as<fact::Endpoints>()) {
+    for (const std::string& pod : endpoints->removed)
+      leaving_.erase(concatenated({"pods/", moment.object.namespace_, "/", pod}));
+  }
+  if (moment.object.resource != "pods") return false;
+  if (const auto* removed = moment.as<fact::Removed>()) {
+    return removed->how == fact::Removed::How::kConfirmed && leaving_.erase(moment.key) > 0 && !moment.names_field() &&
+           (obedient_.erase(moment.key) > 0 || !removed->was_running);
+  }
+  if (created == nullptr && !moment.is<fact::Terminating>()) return false;
+  auto& [told, untold] = owed_[moment.family + (created != nullptr ? "+" : "-")];
+  if (told + untold == 0 || member_of(moment.reason, "rule") != "set-size") return false;
+  if (created == nullptr && rolling_.contains(moment.family)) leaving_.insert(moment.key);
+  const bool is_told = told > 0;
+  --(is_told ? told : untold);
+  return !is_told;
+}
+
+// A pod's status repeats the failure that its kubelet has met, and its back-off that of another replica.
+bool Selection::repeats_failure(const Moment& moment) {
+  if (const auto* step = moment.as<fact::KubeletStep>())
+    troubles_.insert(concatenated({moment.family, " ", step->subject, ": ", step->detail}));
+  if (const auto* pod = moment.as<fact::PodState>(); pod != nullptr && pod->phase == "Pending")
+    return troubles_.contains(moment.family + " " + pod->trouble);
+  const auto* wait = moment.as<fact::BackOff>();
+  if (wait == nullptr) return false;
+  auto& [pod, seconds] = back_offs_[concatenated({moment.family, " ", wait->step, " ", wait->container})];
+  if (pod != moment.key && wait->seconds <= seconds) return true;
+  pod = moment.key;
+  seconds = wait->seconds;
+  return false;
 }
 
 // The scheduler gives the same fields for each pod of a workload, as a chain of reasons. Returns whether that leaves
@@ -269,7 +314,8 @@ std::vector<WeighedMoment> Selection::choose(std::vector<WeighedMoment> moments,
     if (!moment.is<fact::Silence, fact::Output>()) last_news_ = moment.begin;
     follow_start(one, frame);
     if (one.weight == Weight::kNotable) subject.families.insert(moment.family);
-    if (!is_told(one, frame, subject) || (frame.level == StoryLevel::kShort && only_obeys(moment))) {
+    if (!is_told(one, frame, subject) ||
+        (frame.level == StoryLevel::kShort && (only_obeys(moment) || repeats_failure(moment)))) {
       const auto* step = moment.as<fact::KubeletStep>();
       if (step != nullptr && !step->exit_code.empty()) obedient_[moment.key] = step->signal;
     } else if (fit_to_story(moment)) {

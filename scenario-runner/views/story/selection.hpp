@@ -39,10 +39,16 @@ class Selection {
   [[nodiscard]] bool is_followed(const Moment& moment) const;
 
  private:
+  // The pods that a ReplicaSet has yet to create or delete, after its Deployment has scaled it.
+  struct OwedPods {
+    std::int64_t told = 0, untold = 0;
+  };
+
   bool is_told(const WeighedMoment& one, const StoryFrame& frame, const Subject& subject);
   bool drop_repeated_message(Moment& moment);
   void follow_start(WeighedMoment& one, const StoryFrame& frame);
   bool only_obeys(const Moment& moment);
+  bool repeats_failure(const Moment& moment);
   bool drop_told_grounds(Moment& moment, const fact::Placement& placement);
   bool fit_to_story(Moment& moment);
 
@@ -52,8 +58,12 @@ class Selection {
   std::map<std::string, std::string> starting_;  // pods that do not run yet, and their nodes
   std::set<std::string> placed_;                 // the families for which a choice of the scheduler has been told
   std::set<std::string> grounds_;                // the rules behind its choices that were told, with their families
-  std::set<std::size_t> scalings_;               // the IDs of a controller's scalings in this act
-  std::map<std::string, std::size_t> obeyed_;    // the cause of the first such creation or deletion, by family
+  std::map<std::string, OwedPods> owed_;         // by family and direction
+  std::set<std::string> told_directions_;        // of the scalings in rollouts, with their families
+  std::set<std::string> rolling_;                // the families with a rollout in this act
+  std::set<std::string> leaving_;                // the pods that a rollout has deleted
+  std::set<std::string> troubles_;               // the failures of kubelets that were told, with their families
+  std::map<std::string, std::pair<std::string, std::int64_t>> back_offs_;  // the pod and the seconds of the last one
   std::set<std::string> created_;                // by a client in this act, other than workloads
   bool is_draining_ = false;
   bool has_told_no_owner_ = false;
