@@ -34,6 +34,19 @@ bool is_start_of_kubelet(const FlowEvent& event) {
          event.request->verb == "create" && event.actor().starts_with("kubelet-sim/");
 }
 
+// The decisions in a note. A failed attempt of the scheduler is one, and holds until its next attempt.
+nlohmann::json decisions_in_note(const std::string& text) {
+  if (text.starts_with(R"({"decisions":[)")) return api::member_of(api::parse_document(text), "decisions");
+  const bool is_first_success = text.starts_with(R"({"attempt":1,)") && text.contains(R"(,"selected":)");
+  if (!text.starts_with(R"({"attempt":)") || is_first_success) return nullptr;
+  const nlohmann::json note = api::parse_document(text);
+  const nlohmann::json decision = {{"outcome", note.contains("verdict") ? "waits" : api::kDecisionIsOver},
+                                   {"reason", {{"rule", "failed-attempt"}, {"why", api::member_of(note, "reason")}}},
+                                   {"subject", "pods/" + api::text_at(note, "pod")},
+                                   {"uid", api::text_at(note, "uid")}};
+  return nlohmann::json::array({decision});
+}
+
 }  // namespace
 
 void PresentDecisions::take(const FlowEvent& event) {
@@ -41,10 +54,8 @@ void PresentDecisions::take(const FlowEvent& event) {
     if (kubelet_starts_.size() >= kMaxKubeletStarts) kubelet_starts_.clear();
     kubelet_starts_[event.actor()] = event.time;
   }
-  if (event.kind != FlowKind::kNote || !event.data || !event.data->starts_with(R"({"decisions":[)")) return;
-  nlohmann::json note = api::parse_document(*event.data);
-  if (!note.is_object()) return;
-  for (nlohmann::json& decision : note["decisions"]) put(event.actor(), event.time, decision);
+  if (event.kind != FlowKind::kNote || !event.data) return;
+  for (nlohmann::json& decision : decisions_in_note(*event.data)) put(event.actor(), event.time, decision);
   while (bytes_ > max_bytes_) erase(entries_.find(*(over_.empty() ? holding_ : over_).front()));
 }
 

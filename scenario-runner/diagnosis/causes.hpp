@@ -11,6 +11,8 @@ using Finding = std::optional<RootCause>;
 using Rule = FindingRule;
 using ObstacleKind = kubelet_sim::traffic::Obstacle::Kind;
 
+inline constexpr const char* kOwnNodes = "; define nodes with --cluster-config of `kubeloop up` or `kubeloop run`";
+
 // A pod, with the spec that its user wrote: its own, or that in the template of its workload.
 struct PodCase {
   Evidence& evidence;
@@ -41,6 +43,13 @@ std::string pod_in_words(const Part& pod);
 RootCause as_warning(RootCause cause);
 RootCause reached_by(std::string link, RootCause cause);
 
+// --- decided.cpp: the causes that a component has recorded.
+// The fields of a reason about `subject` that a user can change. `written` stands for the spec of the subject.
+std::vector<FaultyField> deciding_fields(Evidence& evidence, const nlohmann::json& reason, const Part& subject,
+                                         const Part& written);
+// Why a component leaves the object as it is, or waits for what may never come. `written` is as above.
+Finding decided_cause(Evidence& evidence, const Part& subject, const Part& written);
+
 // --- refusals.cpp: why the API server does not take an object.
 RootCause refusal_cause(Evidence& evidence, const Part& manifest, const Status& refusal);
 // `message` is that of the refusal.
@@ -50,7 +59,8 @@ Part amount_field(const PodCase& at, const std::string& list, const std::string&
 
 // --- placement.cpp: why a pod has no node.
 RootCause placement_cause(const PodCase& at);
-RootCause node_selection_cause(const PodCase& at);
+// Names the values that the nodes have if `field` is in a nodeSelector.
+std::string label_remedy(const PodCase& at, const FaultyField& field, const std::string& otherwise);
 
 // --- queues.cpp: what a batch queue says about what waits in it.
 // For a suspended Job or a gated pod that Kueue manages. Only a note if the cluster has no Kueue.

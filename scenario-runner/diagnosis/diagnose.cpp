@@ -205,13 +205,14 @@ awaitable<Result<Diagnosis>> diagnose(client::ApiClient& client, const std::vect
   co_return found;
 }
 
-Diagnosis diagnose_stored(const ListStored& list_stored, const std::vector<Patient>& patients, WallTime now) {
+Diagnosis diagnose_stored(const ListStored& list_stored, const StoredDecisions& decisions,
+                          const std::vector<Patient>& patients, WallTime now) {
   diagnosis::Evidence evidence(now, {}, {}, false);
   Diagnosis found;
   for (const Patient& patient : patients) {
     ObjectDiagnosis one = diagnosis::examine(evidence, patient);
     while (!evidence.is_complete()) {
-      evidence.fill(list_stored);
+      evidence.fill(list_stored, decisions);
       one = diagnosis::examine(evidence, patient);
     }
     if (!one.state.empty()) found.objects.push_back(std::move(one));

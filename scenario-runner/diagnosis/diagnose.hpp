@@ -31,8 +31,11 @@ awaitable<Result<Diagnosis>> diagnose(client::ApiClient& client, const std::vect
 
 // Returns the objects of a built-in resource as a JSON array. `space` is "" for a resource without namespaces.
 using ListStored = std::function<nlohmann::json(const std::string& plural, const std::string& space)>;
-// The same rules on stored objects alone: they get no log and no answer of a kubelet, so they may find less. Pure.
-Diagnosis diagnose_stored(const ListStored& list_stored, const std::vector<Patient>& patients, WallTime now);
+// Returns the decisions about the object with this key, as an API server would.
+using StoredDecisions = std::function<std::string(std::string_view key)>;
+// The same rules on a recording: they get no log and no answer of a kubelet, so they may find less. Pure.
+Diagnosis diagnose_stored(const ListStored& list_stored, const StoredDecisions& decisions,
+                          const std::vector<Patient>& patients, WallTime now);
 
 // Moves the causes that an entry or the annotation kubeloop.dev/ignore covers to their object's `ignored`, and warns
 // about unknown rules in that annotation. Pure (ignored.cpp).

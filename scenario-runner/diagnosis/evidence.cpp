@@ -147,9 +147,12 @@ void Evidence::add_list(const ListKey& key, json items) {
   }
 }
 
-void Evidence::fill(const ListStored& list_stored) {
+void Evidence::fill(const ListStored& list_stored, const StoredDecisions& decisions) {
   for (const ListKey& key : std::exchange(wanted_lists_, {})) add_list(key, list_stored(key.first, key.second));
-  wanted_answers_.clear();
+  for (const std::string& target : std::exchange(wanted_answers_, {})) {
+    if (const http::Url url = http::parse_url(target); decisions && url.has("decisions"))
+      answers_[target] = decisions(url.get("decisions"));
+  }
 }
 
 awaitable<Result<void>> Evidence::fetch(client::ApiClient& client) {

@@ -70,7 +70,7 @@ class Evidence {
   // The message of the object's latest Event with this reason that contains `words`; "" if there is none.
   std::string event(const Part& object, std::string_view reason, std::string_view words = "",
                     const std::string& container = "");
-  // The reasons of the current decisions about the object that have this outcome. None for recorded objects.
+  // The reasons of the current decisions about the object that have this outcome.
   std::vector<nlohmann::json> reasons(const Part& object, std::string_view outcome);
   // The response to a GET; "" if it fails.
   const std::string& answer(const std::string& target);
@@ -78,8 +78,8 @@ class Evidence {
   [[nodiscard]] bool is_complete() const { return wanted_lists_.empty() && wanted_answers_.empty(); }
   // Fails if a list cannot be read.
   awaitable<Result<void>> fetch(client::ApiClient& client);
-  // Takes the lists from `list_stored` instead. Every other GET fails.
-  void fill(const ListStored& list_stored);
+  // Takes the lists and the decisions from these instead. Every other GET fails.
+  void fill(const ListStored& list_stored, const StoredDecisions& decisions = nullptr);
 
  private:
   using ListKey = std::pair<std::string, std::string>;

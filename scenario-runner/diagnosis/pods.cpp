@@ -235,12 +235,7 @@ Finding pod_cause(const PodCase& at) {
   }
   if (has_condition(*at.pod, "Ready")) return std::nullopt;
   if (status["phase"].text() == "Pending") return setup_cause(at);
-  const std::string& message = status["conditions"].find("type", "Ready")["message"].text();
-  if (at.spec["readinessGates"])
-    return RootCause{Rule::kUnfinished,
-                     message,
-                     "remove the gate, or run the controller that sets its condition",
-                     {at.spec["readinessGates"]}};
+  if (auto cause = decided_cause(at.evidence, at.pod, at.spec)) return cause;
   if (at.pod["spec"]["restartPolicy"].text() != "Always" && status["phase"].text() == "Running")
     return std::nullopt;  // some containers are done
   return RootCause{Rule::kUnfinished, "its kubelet does not report it as Ready", "wait"};

@@ -1,8 +1,6 @@
 // Checks the ConfigMaps, Secrets and PVCs that a pod names. Declared in causes.hpp.
 #include "clusters/flow/reason_words.hpp"
-#include "libs/api/quantity.hpp"
 #include "scenario-runner/diagnosis/causes.hpp"
-#include "scenario-runner/language/source.hpp"
 
 namespace kubeloop::simulator::diagnosis {
 namespace {
@@ -31,38 +29,12 @@ Finding passed_over_cause(Evidence& evidence, const Part& claim, const Part& spe
     const bool is_taken = static_cast<bool>(volume["spec"]["claimRef"]);
     best = {Rule::kUnboundPvc, fmt::format("the PV {} does not fit: {}", volume.name(), reason_in_words(*verdict)),
             is_taken ? "add a PV for each PVC" : "make the two match"};
-    for (const Part& field : verdict["fields"].items()) {
-      const Part named = (field["object"] ? claim : volume).below(pointer_of_field(field["path"].text()));
-      const std::string in_spec = text_after(FaultyField(named).pointer, "/spec", "");
-      best->fields.insert(field["object"] ? best->fields.begin() : best->fields.end(),
-                          field["object"] && !in_spec.empty() ? spec.below(in_spec) : named);
-    }
+    const nlohmann::json own = {{"candidates", {*group}}};
+    best->fields = deciding_fields(evidence, own, claim, spec);
     if (is_taken || best->fields.empty()) best->fields = {spec["storageClassName"]};
     if (is_of_class && !is_taken) break;
   }
   return best;
-}
-
-// For a PVC that waits for its first pod: the binder compares no PV with it, and the scheduler names no single field.
-Finding mismatch_cause(const Part& volume, const Part& claim, const Part& spec) {
-  const Part has = volume["spec"], wants = claim["spec"], size = has["capacity"]["storage"];
-  const auto differ = [&](const std::string& pointer, const Part& offered) {
-    const auto shown = [](const Part& value) { return value && !value.shown().empty() ? value.shown() : "none"; };
-    return RootCause{Rule::kUnboundPvc,
-                     fmt::format("the PVC requests the {} {}, and the PV {} has {}", wants.below(pointer).key(),
-                                 shown(wants.below(pointer)), volume.name(), shown(offered)),
-                     "make the two match",
-                     {spec.below(pointer), offered}};
-  };
-  for (const std::string key : {"storageClassName", "volumeMode"}) {
-    if (has[key].text() != wants[key].text()) return differ("/" + key, has[key]);
-  }
-  const auto is_lacking = [&](const auto& mode) { return std::ranges::count(*has["accessModes"], mode) == 0; };
-  if (std::ranges::any_of(*wants["accessModes"], is_lacking)) return differ("/accessModes", has["accessModes"]);
-  if (api::quantity_value(size.text()) < api::quantity_value(wants["resources"]["requests"]["storage"].text()))
-    return differ("/resources/requests/storage", size);
-  if (has_labels(volume, wants["selector"]["matchLabels"])) return std::nullopt;
-  return differ("/selector/matchLabels", volume["metadata"]["labels"]);
 }
 
 }  // namespace
@@ -142,36 +114,19 @@ Finding volume_cause(const PodCase& at) {
 Finding claim_cause(Evidence& evidence, const Part& claim, const Part& spec) {
   if (claim["status"]["phase"].text() == "Bound") return std::nullopt;
   if (auto missing = missing_object(evidence, "persistentvolumes", spec["volumeName"])) return missing;
-  const Part storage = evidence.find("storageclasses", "", claim["spec"]["storageClassName"].text());
-  const bool waits = storage["volumeBindingMode"].text() == "WaitForFirstConsumer";
-  const std::string& provisioner = storage["provisioner"].text();
-  if (!storage || spec["volumeName"] || spec["selector"] || provisioner == "kubernetes.io/no-provisioner") {
-    for (const auto& reason : evidence.reasons(claim, "leaves")) {
-      if (auto cause = passed_over_cause(evidence, claim, spec, reason)) return cause;
-    }
-    Finding nearest;
-    for (const Part& volume : waits ? evidence.list("persistentvolumes", "") : std::vector<Part>()) {
-      if (const Part taken = volume["spec"]["claimRef"]; taken && taken["name"].text() != claim.name()) continue;
-      const auto cause = mismatch_cause(volume, claim, spec);
-      if (!cause) return std::nullopt;
-      if (!nearest || volume["spec"]["storageClassName"].text() == storage.name()) nearest = cause;
-    }
-    if (nearest) return nearest;
-    if (auto missing = missing_object(evidence, "storageclasses", spec["storageClassName"])) return missing;
-    return RootCause{Rule::kUnboundPvc,
-                     "no available PV matches, and no provisioner creates one",
-                     "add a PV, or name a StorageClass with a provisioner",
-                     {spec[spec["volumeName"] ? "volumeName" : "storageClassName"]}};
+  auto cause = decided_cause(evidence, claim, spec);
+  const auto waits_for_pod = [](const auto& reason) { return Part(reason)["rule"].text() == "first-consumer"; };
+  if (!cause && std::ranges::any_of(evidence.reasons(claim, "waits"), waits_for_pod)) return std::nullopt;
+  if (!cause) cause = {Rule::kUnboundPvc, "no volume is bound to it yet", "wait, and check that its controller runs"};
+  for (const auto& reason : evidence.reasons(claim, "leaves")) {
+    if (Part(reason)["rule"].text() == "new-volume-instead") continue;
+    if (auto unfit = passed_over_cause(evidence, claim, spec, reason)) return unfit;
   }
-  if (const auto failure = evidence.event(claim, "ProvisioningFailed"); !failure.empty()) {
-    const Part field = failure.contains("plugin") ? storage["provisioner"] : spec["accessModes"];
-    return RootCause{Rule::kUnboundPvc, failure, "request only what the StorageClass offers", {field}};
-  }
-  if (waits && !claim["metadata"]["annotations"]["volume.kubernetes.io/selected-node"]) return std::nullopt;
-  return RootCause{Rule::kUnboundPvc,
-                   "the provisioner " + provisioner + " has not created a PV",
-                   "check its name; kubeloop simulates only the usual provisioners",
-                   {storage["provisioner"], spec["storageClassName"]}};
+  if (auto missing = missing_object(evidence, "storageclasses", spec["storageClassName"])) return missing;
+  const FaultyField class_ = spec["storageClassName"];
+  const auto is_class = [&](const FaultyField& field) { return field.pointer == class_.pointer; };
+  if (std::ranges::none_of(cause->fields, is_class)) cause->fields.push_back(class_);
+  return cause;
 }
 
 }  // namespace kubeloop::simulator::diagnosis

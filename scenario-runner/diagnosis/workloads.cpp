@@ -110,21 +110,13 @@ Finding worst_pod_cause(Evidence& evidence, const Part& spec, const std::vector<
   return worst;
 }
 
-// The reason for which its controller leaves the object as it is, if it has this rule.
-std::string reason_to_leave(Evidence& evidence, const Part& object, std::string_view rule) {
-  for (const auto& reason : evidence.reasons(object, "leaves")) {
-    if (Part(reason)["rule"].text() == rule) return reason_in_words(reason);
-  }
-  return "";
-}
-
 // For a workload that is not complete although none of its pods is to blame.
 RootCause shortfall_cause(Evidence& evidence, const Part& workload, const Part& maker) {
   const Part spec = template_of(workload)["spec"], conditions = maker["status"]["conditions"];
   const Part job = (workload.kind() == "CronJob" ? workload["spec"]["jobTemplate"] : workload)["spec"];
   if (maker && is_queued_job(workload_plural(maker), *maker)) return kueue_cause(evidence, maker);
-  if (*workload["spec"]["paused"] == true)
-    return {Rule::kUnfinished, "its rollout is paused", "kubectl rollout resume", {workload["spec"]["paused"]}};
+  if (auto cause = workload.kind() == "Deployment" ? decided_cause(evidence, workload, workload["spec"]) : std::nullopt)
+    return *cause;
   if (auto missing = missing_object(evidence, "nodes", spec["nodeName"])) return *missing;
   if (const Part failed = conditions.find("type", "Failed")) {
     if (failed["reason"].text() == "DeadlineExceeded")
@@ -135,9 +127,7 @@ RootCause shortfall_cause(Evidence& evidence, const Part& workload, const Part& 
             "correct the command; restartPolicy Never keeps the failed pods and their logs",
             {container[container["args"] ? "args" : "command"]}};
   }
-  if (const auto idle = maker.kind() == "Job" ? reason_to_leave(evidence, maker, "job-without-pods") : "";
-      !idle.empty())
-    return {Rule::kUnfinished, "it gets no pod: " + idle, "raise its parallelism", {job["parallelism"]}};
+  if (auto cause = maker.kind() == "Job" ? decided_cause(evidence, maker, job) : std::nullopt) return *cause;
   if (maker["status"]["active"].number() > 0)
     return as_warning({Rule::kUnfinished,
                        "its pods still run",
@@ -149,8 +139,7 @@ RootCause shortfall_cause(Evidence& evidence, const Part& workload, const Part& 
   if (!refusal.empty())
     return reached_by("the API server rejects the objects that its controller creates",
                       pod_refusal_cause({evidence, spec}, refusal));
-  if (const Part wait = workload["spec"]["minReadySeconds"]; wait.number() > 0)
-    return {Rule::kUnfinished, "its pods have not been Ready for long enough", "wait", {wait}};
+  if (auto cause = maker ? decided_cause(evidence, maker, workload["spec"]) : std::nullopt) return *cause;
   return {Rule::kUnfinished, "its controller has not finished yet", "wait, and check that the controller manager runs"};
 }
 
@@ -198,15 +187,15 @@ void diagnose_workload(Evidence& evidence, const Part& workload, ObjectDiagnosis
       cause = reached_by(with_reason("it waits", reason), *cause);
   }
   if (!cause && workload.kind() == "DaemonSet" && pods.empty()) {
-    cause = node_selection_cause({evidence, spec});
+    cause = decided_cause(evidence, workload, workload["spec"])
+                .value_or(RootCause{Rule::kUnschedulable, "it has no pod on any node", "add nodes", {spec}});
+    if (!cause->fields.empty())
+      cause->remedy = label_remedy({evidence, spec}, cause->fields.front(), cause->remedy + kOwnNodes);
     cause->is_warning = spec["nodeSelector"]["kubernetes.io/os"].text() == "windows";
   }
   if (cause) out.causes.push_back(*cause);
-  if (const auto never = workload.kind() == "CronJob" ? reason_to_leave(evidence, workload, "never-due") : "";
-      !never.empty()) {
-    out.causes.push_back(as_warning(
-        {Rule::kUnfinished, never, "correct it, unless its Jobs are started by hand", {workload["spec"]["schedule"]}}));
-  }
+  if (auto never = workload.kind() == "CronJob" ? decided_cause(evidence, workload, workload["spec"]) : std::nullopt)
+    out.causes.push_back(as_warning(*never));
   add_doubts(evidence, spec, out);
   add_annotation_warnings(workload, out);
   if (evidence.is_thorough()) add_volume_warnings(evidence, workload, pods, out);

@@ -48,7 +48,7 @@ class QuestionsTest(unittest.TestCase):
             assert created["kind"] != "Status", created
         wait_until("only picky has a problem", lambda: [
             (found["name"], found["causes"][0]["cause"]) for found in home.kubeloop_json("explain")["objects"]
-        ] == [("picky", "no node has the label disk=ssd")] * 2)
+        ] == [("picky", "no usable node matches: its nodeSelector wants disk=ssd")] * 2)
 
     def ask(self, line, code=0):
         return self.home.kubeloop(*line.split(), code=code, with_stderr=True)

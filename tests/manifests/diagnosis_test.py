@@ -120,6 +120,41 @@ class Manifests(Case):
         never = manifest("batch/v1", "CronJob", "c", spec={"schedule": "0 0 30 2 *", "jobTemplate": {"spec": job}})
         self.assertIn("names no time that comes", self.cause_of(never, code=0))
 
+    def test_a_cause_is_the_decision_of_the_component(self):
+        term = {"matchExpressions": [{"key": "zone", "operator": "In", "values": ["a"]}]}
+        required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}
+        for fields, words, field in [
+            ({"affinity": {"nodeAffinity": required}}, "wants key zone, operator In, values a", "matchExpressions[0]"),
+            ({"readinessGates": [{"conditionType": "a.io/b"}]}, "its kubelet keeps it", "[0].conditionType"),
+            ({"nodeSelector": {"kubernetes.io/os": "linx"}}, "node-1 say linux", "nodeSelector[kubernetes.io/os]"),
+        ]:
+            found = self.causes({"Pod": manifest("v1", "Pod", "a", spec=pod_spec("sleep", "1d", **fields))})[0]
+            self.assertIn(words, found["cause"])
+            self.assertEqual([one["field"].endswith(field) for one in found["fields"]], [True], found)
+
+    def test_a_pvc_that_waits_for_its_pod_in_vain(self):
+        common = {"storageClassName": "local", "accessModes": ["ReadWriteOnce"]}
+        for size, code in (("1Gi", 0), ("5Gi", 4)):
+            found = self.causes({
+                "Class": manifest("storage.k8s.io/v1", "StorageClass", "local", volumeBindingMode="WaitForFirstConsumer",
+                                  provisioner="kubernetes.io/no-provisioner"),
+                "PV": manifest("v1", "PersistentVolume", "disk",
+                               spec=common | {"capacity": {"storage": "1Gi"}, "hostPath": {"path": "/d"}}),
+                "PVC": manifest("v1", "PersistentVolumeClaim", "data",
+                                spec=common | {"resources": {"requests": {"storage": size}}}),
+                "Pod": manifest("v1", "Pod", "idle", spec=pod_spec("sleep", "1d"))}, code=code)
+            self.assertEqual([one["fields"][0]["field"] for one in found], ["spec.resources.requests.storage"][:code])
+
+    def test_the_page_of_a_run_has_the_recorded_decisions(self):
+        self.write("pod.yaml", {"Pod": manifest("v1", "Pod", "a", spec=pod_spec("true", nodeSelector={"disk": "ssd"}))})
+        self.told("run", "pod.yaml", "--report=html=page.html", code=4)
+        self.assertRegex((self.root / "page.html").read_text(), r'"problems":[^\n]*matches: its nodeSelector wants disk=ssd')
+
+    def test_the_trial_of_a_cronjob_is_not_the_deed_of_the_user(self):
+        job = {"spec": {"template": {"spec": pod_spec("true", restartPolicy="Never")}}}
+        self.write("c.yaml", {"c": manifest("batch/v1", "CronJob", "c", spec={"schedule": "@yearly", "jobTemplate": job})})
+        self.assertIn("The check creates the Job c-trial-", self.told("run", "c.yaml", "--report=text"))
+
     def test_a_job_is_judged_although_it_would_be_gone_or_not_yet_due(self):
         for policy in ["Never", "OnFailure"]:
             spec = pod_spec("sh", "-c", "echo no such table; exit 2", restartPolicy=policy)

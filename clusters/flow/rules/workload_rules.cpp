@@ -142,6 +142,7 @@ constexpr auto kWorkloadRules = std::to_array<RuleWords>({
      "skips a run of {names}"},
     {"waits-forbid", "concurrencyPolicy is Forbid, and {job} still runs", "holds back the due run of {object}"},
     {"cron-suspended", "spec.suspend is true", "starts no Job for {object}"},
+    {"cron-trial", "the CronJob {name} may not be due for days, and is tried once now"},
     {"job-replaced", "the next run is due, and concurrencyPolicy is Replace"},
     {"job-history", "the CronJob keeps only {limit:Job that is|Jobs that are} {ending}"},
     {"ttl-passed", "it has finished, and its ttlSecondsAfterFinished of {seconds} have passed"},

@@ -136,9 +136,16 @@ Reason with_class_field(const char* rule, const api::StorageClass& class_, const
       .field_of(api::flow_key(api::kStorageClasses, class_.metadata), path, value);
 }
 
-Effects wait_for_consumer(const Claim& claim, const api::StorageClass& class_, const std::vector<std::string>& pods) {
-  auto effects =
-      wait_with_claim(claim, with_class_field("first-consumer", class_, "volumeBindingMode", class_.volumeBindingMode));
+Effects wait_for_consumer(const ClaimSituation& situation, const api::StorageClass& class_) {
+  const Claim& claim = situation.claim;
+  const auto& pods = situation.waiting_pods;
+  const bool is_hopeless = class_.provisioner == "kubernetes.io/no-provisioner" && !best_match(situation, false);
+  const auto reason = [&](const char* rule, const char* path, const std::string& value) {
+    return with_class_field(rule, class_, path, value);
+  };
+  auto effects = is_hopeless
+                     ? leave_without_volume(situation, reason("no-provisioner", "provisioner", class_.provisioner))
+                     : wait_with_claim(claim, reason("first-consumer", "volumeBindingMode", class_.volumeBindingMode));
   if (pods.empty()) {
     return effects.normal(about_claim(claim), "WaitForFirstConsumer",
                           "waiting for first consumer to be created before binding");
@@ -202,7 +209,7 @@ Effects plan_claim(const ClaimSituation& situation) {
   if (const auto* volume = best_match(situation, scheduler_chooses))
     return bind_both(*volume, claim, situation.candidates);
   if (scheduler_chooses && !claim.metadata.annotations.contains(api::kSelectedNode))
-    return wait_for_consumer(claim, *class_, situation.waiting_pods);
+    return wait_for_consumer(situation, *class_);
   if (class_) return ask_provisioner(situation, *class_);
   if (!class_name.empty()) {
     return leave_without_volume(situation, with_class_of(Reason("no-such-class"), claim))

@@ -270,7 +270,8 @@ awaitable<Result<void>> Installation::start_trial_job(const json& manifest) {
   job["metadata"]["generateName"] = owner.name() + "-trial-";
   job["metadata"]["ownerReferences"].push_back(
       {{"apiVersion", "batch/v1"}, {"kind", "CronJob"}, {"name", owner.name()}, {"uid", owner.uid()}});
-  const auto created = co_await client_.create(api::kJobs, owner.space(), job.dump(), client::Cause());
+  auto tester = client_.as({.actor = "kubeloop/trial"}).because(api::Reason("cron-trial").with("name", owner.name()));
+  const auto created = co_await tester.create(api::kJobs, owner.space(), job.dump(), client::Cause());
   if (!created) co_return failure(created.error());
   co_return Result<void>();
 }

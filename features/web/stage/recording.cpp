@@ -107,6 +107,7 @@ class StageRecorder {
     while (const auto happening = sequencer_.pop(now)) {
       const FlowEvent& event = happening->event;
       if (happening->change) diagnose_before(event);
+      decisions_.take(event);
       rank_ = std::max(rank_, 2 * event.seq);
       if (event.kind == FlowKind::kGap) take(remark_step(now_, "More events occurred than the API server could keep."));
       if (event.kind == FlowKind::kCommit) absorb_before(event.revision, event.time);
@@ -121,7 +122,7 @@ class StageRecorder {
       if (change.type == "DELETED") stored_.erase(change.key);
     }
     diagnosed_at_ = time;
-    return {.time = time, .details = {{"problems", recorded_problems(stored_, time, cost_)}}};
+    return {.time = time, .details = {{"problems", recorded_problems(stored_, decisions_, time, cost_)}}};
   }
 
   // Diagnoses the state that this commit ends.
@@ -208,6 +209,7 @@ class StageRecorder {
   ObjectRecord::Changes::const_iterator next_change_;  // the first that the director has not got
   ObjectRecord::Changes::const_iterator next_stored_;  // the first that `stored_` lacks
   ChangesByObject stored_;
+  apiserver::PresentDecisions decisions_;
   WallTime diagnosed_at_;
   WallTime changed_at_{};
   std::uint64_t first_revision_ = 0;  // after the start of the cluster

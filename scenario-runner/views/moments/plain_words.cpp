@@ -70,7 +70,7 @@ std::string actor_in_words(std::string_view actor) {
   const auto slash = actor.find('/');
   const std::string_view component = actor.substr(0, slash);
   const std::string part(slash == std::string_view::npos ? "" : actor.substr(slash + 1));
-  if (component == kScenarioActor) return "the user";
+  if (component == kScenarioActor) return part == "trial" ? "the check" : "the user";
   if (component == "kube-proxy") return "kube-proxy";
   if (component == "apiserver") return "the API server";
   if (component == "scheduler") return part == "cluster-autoscaler" ? "the cluster autoscaler" : "the scheduler";

@@ -47,8 +47,9 @@ std::string decision_rows(const nlohmann::json& decision, WallTime now) {
   for (const nlohmann::json& field : api::member_of(decision, "fields")) {
     const nlohmann::json& value = api::member_of(field, "value");
     const std::string shown = value.is_string() ? value.get<std::string>() : api::json_text(value);
-    rows += decision_row("field:", fmt::format("{} of {} is {}", api::text_at(field, "path"),
+    rows += decision_row("field:", fmt::format("{} of {} {} {}", api::text_at(field, "path"),
                                                object_in_words(object_parts(api::text_at(field, "object"))),
+                                               is_current ? "is" : "was",
                                                value.is_null() ? "not set" : shown));
   }
   return rows;
@@ -79,6 +80,10 @@ awaitable<Result<nlohmann::json>> ask_for_decisions(client::ApiClient& client, s
     entry.second = lease.value_or("");
   }
   nlohmann::json decisions = stated_decisions(key, now, answer);
+  // The scheduler explains its attempts itself, node by node.
+  std::erase_if(decisions.get_ref<nlohmann::json::array_t&>(), [](const nlohmann::json& one) {
+    return api::text_at(api::member_of(one, "reason"), "rule") == "failed-attempt";
+  });
   for (nlohmann::json& one : decisions) {
     one["text"] = printable_line(actor_in_words(api::text_at(one, "actor")) + " " + decision_predicate(one));
     one["fields"] = fields_of_reason(api::member_of(one, "reason"), key);
@@ -89,7 +94,11 @@ awaitable<Result<nlohmann::json>> ask_for_decisions(client::ApiClient& client, s
 std::string decisions_text(const nlohmann::json& decisions, const std::string& object, WallTime now) {
   if (decisions.empty()) return printable_line("No component has recorded a decision about " + object + ".") + "\n";
   std::string text = "Decisions:\n";
-  for (const nlohmann::json& one : decisions) text += decision_rows(one, now);
+  for (const bool is_settled : {false, true}) {
+    for (const nlohmann::json& one : decisions) {
+      if ((api::text_at(one, "outcome") == "settled") == is_settled) text += decision_rows(one, now);
+    }
+  }
   return text;
 }
 

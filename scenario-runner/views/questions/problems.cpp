@@ -97,7 +97,8 @@ json keyed_diagnosis(const Diagnosis& found) {
   return objects;
 }
 
-json recorded_problems(const ChangesByObject& stored, WallTime now, std::size_t& cost) {
+json recorded_problems(const ChangesByObject& stored, const apiserver::PresentDecisions& decisions, WallTime now,
+                       std::size_t& cost) {
   const auto visit = [&](const std::string& prefix, const std::function<void(json)>& take) {
     for (auto at = stored.lower_bound(prefix); at != stored.end() && at->first.starts_with(prefix); ++at) {
       if (at->first.starts_with("clusterrolebindings/system:")) continue;
@@ -113,7 +114,12 @@ json recorded_problems(const ChangesByObject& stored, WallTime now, std::size_t&
     visit(key_in_diagram(plural, space, ""), [&items](json object) { items.push_back(std::move(object)); });
     return items;
   };
-  return suspects.problems(diagnose_stored(list, suspects.patients(), now));
+  const auto exists = [&stored](std::string_view key, std::string_view uid) {
+    const auto found = stored.find(std::string(key));
+    return found != stored.end() && found->second->object.text().contains(uid);
+  };
+  const auto decided = [&](std::string_view key) { return decisions.lines_about(key, false, exists); };
+  return suspects.problems(diagnose_stored(list, decided, suspects.patients(), now));
 }
 
 }  // namespace kubeloop::simulator

@@ -4,6 +4,7 @@
 #include <array>
 #include <span>
 
+#include "apiserver/request/present_decisions.hpp"
 #include "clusters/flow/flow_text.hpp"
 #include "clusters/flow/object_record.hpp"
 #include "scenario-runner/diagnosis/diagnose.hpp"
@@ -39,6 +40,7 @@ nlohmann::json keyed_diagnosis(const Diagnosis& found);
 // The latest state of each object that exists, by its key.
 using ChangesByObject = std::map<std::string, const RecordedChange*>;
 // Diagnoses recorded objects, so without logs and connection tests. Adds the bytes that it has parsed to `cost`.
-nlohmann::json recorded_problems(const ChangesByObject& stored, WallTime now, std::size_t& cost);
+nlohmann::json recorded_problems(const ChangesByObject& stored, const apiserver::PresentDecisions& decisions,
+                                 WallTime now, std::size_t& cost);
 
 }  // namespace kubeloop::simulator
