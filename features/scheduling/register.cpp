@@ -1,14 +1,13 @@
 // Fills the core's tables, and runs a scenario whose scheduler is a program of its own.
 #include "features/scheduling/register.hpp"
 
-#include <fmt/format.h>
-
 #include "clusters/spec/component_options.hpp"
+#include "features/scheduling/check/rules_run.hpp"
 #include "features/scheduling/import/import.hpp"
 #include "features/scheduling/schedulers/scheduler_program.hpp"
 #include "features/scheduling/schedulers/verdicts.hpp"
-#include "libs/base/printable.hpp"
 #include "scenario-runner/run/pausable_run.hpp"
+#include "scenario-runner/run/rules_runner.hpp"
 #include "scenario-runner/run/run_features.hpp"
 
 namespace kubeloop::simulator {
@@ -19,8 +18,7 @@ Result<RunReport> run_with_scheduler_program(const Scenario& scenario, const Vir
   auto launch = read_launch(setup);
   if (!launch) return failure(launch.error());
   launch->release = release_of(scenario);
-  // A scenario may come from somebody else.
-  fmt::print(stderr, "note: the scenario runs a program on this machine: {}\n", printable_line(setup.program.line));
+  announce_scheduler_program(setup);
   SchedulerProgram program(*launch, options.spectator.has_quit);
   Scenario driven = scenario;
   driven.components["scheduler"] = driver_setup(setup, launch->names);
@@ -48,4 +46,7 @@ void kubeloop::register_scheduling() {
   using namespace simulator;
   state_reader() = {.load = load_start_state, .peek_header = peek_state_header};
   run_features().run_with_scheduler_program = run_with_scheduler_program;
+#ifndef __EMSCRIPTEN__  // the playground has no room for it
+  rules_runner() = run_with_rules;
+#endif
 }

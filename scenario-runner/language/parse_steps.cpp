@@ -10,6 +10,7 @@
 #include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/language/document_parts.hpp"
 #include "scenario-runner/language/match.hpp"
+#include "scenario-runner/language/rules_step.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -261,7 +262,7 @@ const std::map<std::string, StepParser>& step_parsers() {
       {"heal", parse_heal_step},      {"exec-in", parse_exec_in_step},
       {"explain", parse_explain},     {"diagnose", parse_diagnose},
       {"kubectl", parse_kubectl},     {"program", parse_program_step},
-      {"jobs", parse_jobs_step}};
+      {"jobs", parse_jobs_step},      {kRulesStep, parse_rules_step}};
   return kParsers;
 }
 

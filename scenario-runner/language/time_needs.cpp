@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "scenario-runner/language/rules_step.hpp"
 #include "scheduler/config/configuration.hpp"
 
 namespace kubeloop::simulator {
@@ -20,7 +21,8 @@ TimeNeed need_of_step(const Scenario& scenario, std::size_t index) {
                                   ? fmt::format("/spec/setup/{}/", index)
                                   : fmt::format("/spec/steps/{}/", index - scenario.setup_steps);
   const auto* fault = std::get_if<FaultStep>(&step.action);
-  const std::string key = std::holds_alternative<ExecStep>(step.action) ? "exec" : "program";
+  std::string key = std::holds_alternative<ExecStep>(step.action) ? "exec" : "program";
+  if (rule_choice_of(step) != nullptr) key = kRulesStep;
   TimeNeed need = fault != nullptr ? need_of_fault(step.time, fault->fault, pointer + "fault")
                                    : TimeNeed{step.time, "the step \"" + key + "\"", pointer + key};
   need.line = step.line;

@@ -15,9 +15,11 @@
 #include "libs/base/invariant.hpp"
 #include "libs/base/missing_feature.hpp"
 #include "libs/base/noted_texts.hpp"
+#include "scenario-runner/language/rules_step.hpp"
 #include "scenario-runner/language/run_size.hpp"
 #include "scenario-runner/run/pausable_run.hpp"
 #include "scenario-runner/run/readers.hpp"
+#include "scenario-runner/run/rules_runner.hpp"
 #include "scenario-runner/run/run_features.hpp"
 #include "scenario-runner/run/size_guard.hpp"
 #include "scenario-runner/run/virtual_run.hpp"
@@ -293,8 +295,9 @@ RunReport PausableRun::finish() {
 
 RunReport run_in_virtual_time(const Scenario& scenario, const VirtualRunOptions& options, AtEnd at_end) {
   const ComponentSetup setup = scheduler_setup(scenario.components);
-  if (setup.program.line.empty()) return PausableRun(scenario, options, std::move(at_end)).finish();
-  const auto run = run_features().run_with_scheduler_program;
+  const bool has_rules = rules_runner() != nullptr && std::ranges::any_of(scenario.steps, rule_choice_of);
+  if (!has_rules && setup.program.line.empty()) return PausableRun(scenario, options, std::move(at_end)).finish();
+  const auto run = has_rules ? rules_runner() : run_features().run_with_scheduler_program;
   auto report = run ? run(scenario, options, std::move(at_end)) : missing_feature("a scheduler program", "scheduling");
   return report ? std::move(*report) : with_error(empty_report(scenario, options), report.error());
 }

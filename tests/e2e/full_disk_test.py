@@ -57,6 +57,7 @@ WITHOUT_CLUSTER = [
     (f"run web.yaml -o json {REPORTS} --report junit=old.xml --report sarif=old.sarif --report mermaid=old.mmd",
      PRINTS, WRITES),
     ("run s.yaml --seeds 1 --report junit=old.xml", PRINTS, WRITES), ("run fails.yaml --shrink old.yaml", PRINTS, WRITES),
+    ("sched check --cases 1 --report junit=old.xml", PRINTS, WRITES),
     ("sched record s.yaml", PRINTS), ("sched record s.yaml --out baseline.json", SILENT, WRITES),
     ("sched diff baseline.json s.yaml --report text=old.txt --report junit=old.xml", PRINTS, WRITES),
     ("sched generate --nodes 1 --pods 1", PRINTS, WRITES), ("import dump.yaml", PRINTS, WRITES),

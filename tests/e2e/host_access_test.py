@@ -86,7 +86,7 @@ refused regarding region replicas reschedule resource restless rolledOut rule ru
 seed selector service serviceAccount set sharedCounters shows shuffle sleep spec spread start startError startup
 stderr stdin stdout steps stop storageClasses store subresource sustained tail taints template templates timeout times
 to topologyKey toRevision unchanged underFaults undo user value verb wait watch webhook with within without wouldFit
-writes zones jobs requeueDelay answer kubeProxyDelay question podStart pace
+writes zones jobs requeueDelay answer kubeProxyDelay question podStart pace scheduling-rules skip knownBugs patience
 configMaps default deployedBy hostPaths ingressClasses namespaces nodeNames persistentVolumeClaims persistentVolumes ports
 priorityClasses provisioner runtimeClasses runtimeHandlers serviceAccounts services sysctls volumesForClaims
 """.split())

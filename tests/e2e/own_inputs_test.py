@@ -34,6 +34,7 @@ WRITES = {
     "run": ("web.yaml", {"--report": "--report=json={}", "--save": "--save={}", "--shrink": "--shrink={}"}),
     "whatif": ("dump.yaml --add-nodes=1 --fail-if=pending>0",
                {"--report": "--report=text={}", "--accepted": "--update-accepted --accepted={}"}),
+    "sched check": ("--cases=1", {"--report": "--report=json={}"}),
     "sched record": ("s.yaml", {"--out": "--out={}"}),
     "sched diff": ("s.yaml", {"--report": "--report=json={}"}),
     "lab check": ("", {"--report": "--report=json={}"}),
@@ -44,12 +45,13 @@ WRITES = {
 WRITES_OTHERWISE = {
     "copy": "DIR", "up": "--kubeconfig --data-dir", "down": "--kubeconfig", "snapshot save": "FILE", "export logs": "DIR",
     "repair": "--data-dir", "lab new": "DIR", "lab pack": "FILE", "envtest": "--report-dir --dir", "import": "--out",
-    "sched diff": "--shrink", "sched generate": "--out",
+    "sched diff": "--shrink", "sched generate": "--out", "sched check": "--out",
 }
 READS = {
     "run": "SCENARIO --then --values --stdin-filename --cluster-config --exclude --project --etcd-cafile --etcd-certfile "
            "--etcd-keyfile --scheduler-config",
     "whatif": "DUMP --apply --accepted --node-pools --scheduler-config",
+    "sched check": "--scheduler-config --apply",
     "sched record": "SCENARIO --dump --scheduler-config --against",
     "sched diff": "SCENARIO --dump --scheduler-config --build",
     "quiz exam": "--questions", "import": "FILE --scheduler-config", "lab pack": "DIR",
@@ -216,7 +218,7 @@ class Failures(Case):
         self.write("app/etcd", "mine\n")
         for line in ("sched generate --nodes 1 --out made", "sched generate --nodes 1 --jobs 1 --out made",
                      "sched diff made/replay.yaml --kubernetes-version 1.36 --shrink made", "copy pod-creation app",
-                     "lab new app", "envtest --dir app", "envtest --report-dir input"):
+                     "lab new app", "envtest --dir app", "envtest --report-dir input", "sched check --out input"):
             self.assert_changes_nothing(line, 1, "exists|Not a directory")
 
     def test_an_archive_of_labs(self):

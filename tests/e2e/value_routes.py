@@ -26,7 +26,7 @@ OTHERS = {
         --remove-zone --report --report-dir --resource --runs --save --scheduler-config --scheduler-name
         --scheduler-timeout --schema --seed --seeds --selector --server --shard --shrink --shuffle --speed
         --stdin-filename --store --subresource --surge --tail --time --track --upgrade-nodes --with --without
-        --workers""",
+        --workers --cases --first-case --patience --skip""",
     "field": """
         $in absent actor admits allFilters allow allowMultipleAllocations also always answer api apiVersion
         apiserver apiservers arrives as ask assert at atCall atTurn atWrite attributes background barrier
@@ -50,7 +50,8 @@ OTHERS = {
         services set setup sharedCounters shows shuffle signsIn sleep spec spread start startError startup state
         stderr stdout steps stop storageClasses store subresource sustained sysctls tail taints template timeout
         times to toRevision topologyKey unchanged underFaults undo untouched user value values verb
-        volumesForClaims wait watch webhook within without wouldFit writes wrong zones""",
+        volumesForClaims wait watch webhook within without wouldFit writes wrong zones
+        knownBugs patience scheduling-rules skip""",
     "deployer": """
         apiVersion chart chartRef commonAnnotations commonLabels commonMetadata components count destination
         digest directories directory exclude fileParameters forceString generators git helm

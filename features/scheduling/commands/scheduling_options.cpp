@@ -5,6 +5,7 @@
 #include <span>
 
 #include "features/scheduling/commands/register.hpp"
+#include "features/scheduling/commands/sched_check.hpp"
 #include "features/scheduling/commands/scheduling_commands.hpp"
 #include "features/scheduling/regression/outcome.hpp"
 #include "features/scheduling/whatif/whatif.hpp"
@@ -146,10 +147,11 @@ void define_sched_generate(CommandLine& parent, GenerateCommand& generate) {
   add_version_option(command, generate.release, "the version of Kubernetes");
 }
 
-void define_sched(CommandLine& line, SchedCommand& sched) {
-  auto command = line.add_command("sched", "record and compare scheduling decisions, for regression tests");
+void define_sched(CommandLine& line, SchedCommand& sched, SchedCheckCommand& check) {
+  auto command = line.add_command("sched", "check a scheduler, or record and compare its decisions");
   command.set_examples(
       "kubeloop sched record preemption --out golden.json\nkubeloop sched diff golden.json preemption");
+  define_sched_check(command, check);
   auto record = command.add_command("record", "run scenarios in virtual time, and record each pod's node and scores");
   record.set_examples("kubeloop sched record preemption --out golden.json");
   define_selection(record, sched.selection);
@@ -246,15 +248,17 @@ CommandRunner define_scheduling_commands(CommandLine& line) {
   struct Options {
     ImportCommand import;
     SchedCommand sched;
+    SchedCheckCommand check;
     WhatIfCommand what_if;
   };
   const auto options = std::make_shared<Options>();
   line.begin_group("Test scheduling");
   define_import(line, options->import);
-  define_sched(line, options->sched);
+  define_sched(line, options->sched, options->check);
   define_what_if(line, options->what_if);
   return [options](const CommandLine& parsed, const std::vector<std::string>& arguments) -> std::optional<int> {
     if (parsed.has_command("import")) return run_import(options->import);
+    if (parsed.has_command("sched check")) return run_sched_check(options->check);
     if (parsed.has_command("sched record")) return run_sched_record(options->sched);
     if (parsed.has_command("sched generate")) return run_sched_generate(options->sched.generate);
     if (parsed.has_command("sched diff")) return run_sched_diff(options->sched);

@@ -10,11 +10,20 @@
 
 namespace kubeloop::simulator {
 
+inline constexpr std::string_view kOwnAffinity = "affinity", kOwnAntiAffinity = "anti-affinity";
+inline constexpr std::string_view kOthersAntiAffinity = "anti-affinity of another pod";
+
 struct Objection {
   std::string plugin;  // the one of kube-scheduler that guards this: "TaintToleration"
   std::string text;    // "node-1 has the taint dedicated=db:NoSchedule, which web does not tolerate"
   bool is_certain = true;
+  std::string_view detail{};  // for InterPodAffinity, one of the three above
 };
+
+// A pod counts for such a rule from the moment of its decision, and bindings need not arrive in that order.
+inline bool depends_on_order(const Objection& objection) {
+  return objection.plugin == "PodTopologySpread" || objection.detail == kOwnAffinity;
+}
 
 enum class BindingStage : std::uint8_t {
   kDecided,  // the scheduler has chosen the node; claims may still get their volumes and devices

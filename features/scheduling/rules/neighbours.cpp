@@ -50,7 +50,7 @@ void check_repulsion(Placement& at, const api::PodAffinityTerm& term, const Held
   at.objections.push_back({"InterPodAffinity",
                            fmt::format("the anti-affinity of {} forbids {} in the same {}, and {} is on {}",
                                        owner.name(), target.name(), term.topologyKey, other.name(), other.node),
-                           match == TermMatch::kYes});
+                           match == TermMatch::kYes, &owner == &at.pod ? kOwnAntiAffinity : kOthersAntiAffinity});
 }
 
 void check_anti_affinity(Placement& at) {
@@ -106,7 +106,8 @@ void check_affinity(Placement& at) {
   at.objections.push_back({"InterPodAffinity",
                            fmt::format("the affinity of {} needs a pod with {} in the same {}, and {} has none there",
                                        at.pod.name(), labels, term.topologyKey, at.node_name()),
-                           unmet != nullptr && (self == TermMatch::kNo || anywhere == TermMatch::kYes)});
+                           unmet != nullptr && (self == TermMatch::kNo || anywhere == TermMatch::kYes),
+                           kOwnAffinity});
 }
 
 bool is_hard_spread(const api::TopologySpreadConstraint& constraint) {

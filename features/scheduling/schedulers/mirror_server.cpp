@@ -41,20 +41,6 @@ class MirrorClock final : public Clock {
   RealClock real_;
 };
 
-http::Peer mirror_peer() {
-  http::Peer peer;
-  peer.common_name = "kubeloop";
-  peer.organizations.assign(1, "system:masters");
-  return peer;
-}
-
-apiserver::HubOptions mirror_hub_options(MirrorServer::Use use) {
-  apiserver::HubOptions options;
-  options.tracks_managers = use == MirrorServer::Use::kJobs;
-  options.store_name = "memory";
-  return options;
-}
-
 std::string mirror_kubeconfig(int port, const std::string& ca_pem, const std::string& token) {
   return api::write_kubeconfig({.server = fmt::format("https://127.0.0.1:{}", port), .ca_pem = ca_pem, .token = token});
 }
@@ -66,10 +52,29 @@ awaitable<void> keep_result(awaitable<T> task, std::optional<T>* result) {
 
 }  // namespace
 
+http::Peer mirror_peer() {
+  http::Peer peer;
+  peer.common_name = "kubeloop";
+  peer.organizations.assign(1, "system:masters");
+  return peer;
+}
+
+apiserver::HubOptions mirror_hub_options(MirrorServer::Use use) {
+  apiserver::HubOptions options;
+  options.tracks_managers = use == MirrorServer::Use::kJobs;
+  options.store_name = "memory";
+  if (use == MirrorServer::Use::kHistories) {
+    options.disabled_admission_plugins = {"ServiceAccount", "TaintNodesByCondition", "DefaultTolerationSeconds",
+                                          "StorageObjectInUseProtection"};
+  }
+  return options;
+}
+
 struct MirrorServer::State {
   State(KubernetesRelease release, Use use)
       : env(context.get_executor(), clock, Rng(1), Log(), no_faults, release),
-        hub(env.child("hub"), store, mirror_hub_options(use)) {}
+        hub(env.child("hub"), store, mirror_hub_options(use)),
+        drops_events(use == Use::kHistories) {}
 
   template <class T>
   Result<T> finish(awaitable<Result<T>> task) {
@@ -115,7 +120,8 @@ struct MirrorServer::State {
       if (absent_resources.size() < kMaxNamedAbsentResources) absent_resources.insert(absent);
       co_return serve_absent_resource(url);
     }
-    if (clock.date && request.method == "POST" && path.ends_with("/events"))
+    if (listener) listener(request, path);
+    if ((clock.date || drops_events) && request.method == "POST" && path.ends_with("/events"))
       co_return http::Response(201, std::string(request.headers.get("Content-Type")), std::move(request.body));
     if (clock.date) request.body = with_simulated_transition_times(std::move(request.body), *clock.date);
     const bool is_held = std::ranges::any_of(held_paths, [&path](const auto& part) { return path.contains(part); });
@@ -179,6 +185,8 @@ struct MirrorServer::State {
   Env env;
   apiserver::MemoryStore store{env, {Duration::zero(), Duration::zero(), Duration::zero()}};
   apiserver::Hub hub;
+  bool drops_events;
+  RequestListener listener;
   http::DirectTransport own_transport{env.child("own"), std::bind_front(&apiserver::Hub::handle, &hub), mirror_peer(),
                                       Duration::zero()};
   client::ApiClient own_client{own_transport, {.actor = "kubeloop"}};
@@ -262,6 +270,18 @@ void MirrorServer::set_time(WallTime now) {
 std::vector<apiserver::Change> MirrorServer::take_foreign_changes() {
   state_->catch_up();
   return std::exchange(state_->unread, {});
+}
+
+const Env& MirrorServer::env() const {
+  return state_->env;
+}
+
+http::Transport& MirrorServer::admin() {
+  return state_->own_transport;
+}
+
+void MirrorServer::listen_to_requests(RequestListener listener) {
+  state_->listener = std::move(listener);
 }
 
 std::vector<HeldWrite>& MirrorServer::held_writes() {

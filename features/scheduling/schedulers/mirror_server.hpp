@@ -3,6 +3,7 @@
 // block, and meanwhile virtual time stands still.
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <set>
 #include <string>
@@ -13,6 +14,11 @@
 #include "libs/base/kubernetes_release.hpp"
 #include "libs/base/result.hpp"
 #include "libs/base/signal.hpp"
+#include "libs/http/transport.hpp"
+
+namespace kubeloop::apiserver {
+struct HubOptions;
+}
 
 namespace kubeloop::simulator {
 
@@ -27,7 +33,8 @@ class MirrorServer {
   // For a replay of jobs, it also tracks field managers, and has the time of set_time(). That time replaces each
   // lastTransitionTime that a program takes from its own clock. Events are accepted and dropped: they come at any
   // moment, and would change the UIDs of later objects, by which programs break ties.
-  enum class Use : std::uint8_t { kPods, kJobs };
+  // For the histories of `sched check`, it drops Events too, and admission expects no controller or kubelet.
+  enum class Use : std::uint8_t { kPods, kJobs, kHistories };
   static Result<std::unique_ptr<MirrorServer>> open(KubernetesRelease release, Use use = Use::kPods);
   ~MirrorServer();
   MirrorServer(const MirrorServer&) = delete;
@@ -57,6 +64,13 @@ class MirrorServer {
   // What others have written since the last call.
   std::vector<apiserver::Change> take_foreign_changes();
 
+  // For coroutines of the caller, which run within serve(). Their writes count as those of others.
+  const Env& env() const;
+  http::Transport& admin();
+  // Gets each request of the program before it is served, with its path. It may be null.
+  using RequestListener = std::function<void(const http::Request&, const std::string&)>;
+  void listen_to_requests(RequestListener listener);
+
   // From now on, writes wait in held_writes() if their path contains one of these parts.
   void hold_writes(std::set<std::string> parts);
   std::vector<HeldWrite>& held_writes();
@@ -67,5 +81,9 @@ class MirrorServer {
 
   std::unique_ptr<State> state_;
 };
+
+apiserver::HubOptions mirror_hub_options(MirrorServer::Use use);
+// The administrator.
+http::Peer mirror_peer();
 
 }  // namespace kubeloop::simulator

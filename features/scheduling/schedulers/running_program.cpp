@@ -15,6 +15,10 @@ namespace kubeloop::simulator {
 
 constexpr Duration kProgramLookPeriod = std::chrono::milliseconds(20);
 
+void announce_scheduler_program(const ComponentSetup& setup) {
+  fmt::print(stderr, "note: the scenario runs a program on this machine: {}\n", printable_line(setup.program.line));
+}
+
 Result<void> RunningScheduler::start_process() {
   for (;;) {
     process_ = std::make_unique<ProgramProcess>(is_score_line);

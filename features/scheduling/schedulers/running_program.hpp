@@ -11,6 +11,9 @@ namespace kubeloop::simulator {
 
 inline constexpr const char* kPlugPod = "default/kubeloop-holds-the-queue";
 
+// On stderr, because a scenario may come from somebody else.
+void announce_scheduler_program(const ComponentSetup& setup);
+
 class RunningScheduler {
  protected:
   // `has_quit` ends any waiting; it may be null.

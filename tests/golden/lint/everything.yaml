@@ -139,6 +139,7 @@ spec:
   - kubectl: get pods
   - kubectl: {command: [apply, -f, a.yaml], files: {a.yaml: ""}, stdin: a, within: 1m, exitCode: 1, stdout: {equals: ""}, stderr: {contains: "no objects"}}
   - sleep: 500ms
+  - scheduling-rules: {skip: [whole-gangs], knownBugs: true, patience: 5s}
   - jobs: {file: everything-jobs.csv, for: [kueue, volcano], quiet: 1s, requeueDelay: 2s}
   checks:
   - {name: gone, points: 2, object: deployment/default/web, absent: true, within: 1m, sustained: 10s}

@@ -8,7 +8,7 @@
 # expect: KL104 19:58 "within" must be a duration like 500ms, 10s or 1m30s, it is 5
 # meant: 5s
 # expect: KL108 20:5 unknown step "boil"
-# meant: the steps are always, apply, assert, barrier, component, create, delete, diagnose, drain, eventually, exec, exec-in, explain, fault, heal, jobs, kubectl, load, never, node, patch, program, scale, sleep, sustained, undo, wait
+# meant: the steps are always, apply, assert, barrier, component, create, delete, diagnose, drain, eventually, exec, exec-in, explain, fault, heal, jobs, kubectl, load, never, node, patch, program, scale, scheduling-rules, sleep, sustained, undo, wait
 apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata: {name: x}
