@@ -45,12 +45,17 @@ TEST_CASE_FIXTURE(RegressionHome, "all ways to compare name the pod that a weigh
   run(0, {"sched", "record", replay, "--out", b, "--scheduler-config", roomy});
   expect(0, {"sched", "diff", a, replay}, "the same decisions for 2 pods");
 
+  const auto moved_pods = [](const std::string& output) {
+    const std::size_t start = output.find("prod-replay:");
+    return output.substr(start, output.find("  outcome of one run") - start);
+  };
   std::string change = run(4, {"sched", "diff", a, b, "--report", "junit=" + file("junit.xml")});
   change.erase(0, change.find("prod-replay:"));
   CHECK(change.contains("shop/search: small -> large\n    NodeResourcesFit: "));
-  const std::string in_lockstep = run(4, {"sched", "diff", replay, "--scheduler-config", roomy, "--lockstep"});
+  const std::string in_lockstep = run(4, {"sched", "diff", replay, "--scheduler-config", roomy});
+  CHECK(in_lockstep.contains(", in lockstep\n"));
   const std::string manual = read_text(source_folder() + "/docs/tutorials/scheduling-check-in-ci.md");
-  CHECK(manual.contains(in_lockstep.substr(in_lockstep.find("prod-replay:"))));
+  CHECK(manual.contains(moved_pods(in_lockstep)));
   expect(4, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone", "east"}, "runs only ");
   expect(0, {"whatif", kRegressionExample + "shop.yaml", "--remove-zone=east", "--removal=delete"},
          "PASS: no workload");
@@ -92,7 +97,7 @@ TEST_CASE_FIXTURE(RegressionHome, "a pod that no longer preempts is a difference
             spec: {priorityClassName: system-cluster-critical, containers: *big}}
   - sleep: 15s)");
   expect(4, {"sched", "diff", full, "--scheduler-config", profile("plugins: {postFilter: {disabled: [{name: '*'}]}}")},
-         "default/high: node-1 -> Pending\n    DefaultPreemption: it preempts [default/low] in A, [] in B");
+         "default/high: nominated -> Pending\n    DefaultPreemption: it preempts [default/low] in A, [] in B");
 }
 
 TEST_CASE_FIXTURE(RegressionHome, "an imported cluster stays as it was and replaces pods, also when it is redacted") {

@@ -208,7 +208,7 @@ TEST_CASE("today's files have a format mark, and a file of a newer format is ref
   };
   released.succeed({"import", home.file("killed.json"), "--out", home.file("imported")});
   check_refusal("imported/state.json", {"run", home.file("imported/replay.yaml")}, 4);
-  check_refusal("recording.json", {"sched", "diff", home.file("recording.json"), home.file("recording.json")}, 3, 1);
+  check_refusal("recording.json", {"sched", "diff", home.file("recording.json"), home.file("recording.json")}, 4, 1);
   check_refusal("result.json", {"lab", "results", home.file("result.json")}, 5, 1);
 
   const std::string snapshot = home.file("state/lab-small/data/containers");

@@ -199,6 +199,9 @@ class Released(unittest.TestCase):
         # These are sentences for people, and there are more of them now. They still name each plugin that they did.
         for plugin in re.findall(r"(?:[A-Z][a-z]+){2,}", " ".join(released[0].pop("notTested", []))):
             self.assertIn(plugin, " ".join(today[0]["notTested"]))
+        # Nothing in this cluster could change these metrics, so they are no longer measured.
+        for metric in ("skew", "stranded-gpus", "wait"):
+            self.assertEqual(released[0]["outcome"].pop(metric), 0)
         self.assert_kept(released, today)
 
     def assert_same_grade(self, released_file, today):

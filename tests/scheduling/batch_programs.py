@@ -4,8 +4,9 @@ usage: gangs KUBECONFIG GROUP/VERSION [any] [count=FILE] [reserve] [late]
            Binds the pods of the oldest PodGroups that fit, to the first nodes, and then writes the status of new groups.
            any: also a part of a group. count: each start prefers another node. reserve: larger groups without a
            node hold their nodes. late: it is busy for 0.3 s before it binds.
-       queue GPUS [preempt] [restless]
+       queue GPUS [preempt] [reclaim] [restless]
            Resumes the oldest suspended Jobs within a quota. preempt: a Job with a priority suspends those without.
+           reclaim: a queue below a third of the quota goes first, and suspends the Jobs of queues above that.
            restless: while a Job waits, it works for 20 ms between short naps.
 """
 import http.client
@@ -96,7 +97,14 @@ def queue(quota, *options):
     def need(job):
         return job["spec"]["parallelism"] * gpus_of(job["spec"]["template"])
 
+    def use(job):
+        """The GPUs of its queue's running Jobs."""
+        label = "kueue.x-k8s.io/queue-name"
+        return sum(need(one) for one in running if one["metadata"]["labels"][label] == job["metadata"]["labels"][label])
+
     def is_urgent(job):
+        if "reclaim" in options:
+            return 3 * (use(job) + need(job) * (job not in running)) <= int(quota)
         return "preempt" in options and "kueue.x-k8s.io/priority-class" in job["metadata"]["labels"]
 
     def suspend(job, value):
@@ -109,8 +117,9 @@ def queue(quota, *options):
         if first and need(first) + sum(map(need, running)) <= int(quota):
             suspend(first, False)
             continue
-        for job in running if first and is_urgent(first) else []:
-            if not is_urgent(job) and not job["spec"]["suspend"]:
+        victims = [job for job in running if not is_urgent(job)] if first and is_urgent(first) else []
+        for job in victims[-1:] if "reclaim" in options else victims:
+            if not job["spec"]["suspend"]:
                 suspend(job, True)
         if first and "restless" in options:
             work(0.02)

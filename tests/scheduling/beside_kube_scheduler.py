@@ -124,8 +124,8 @@ def example(folder, options):
     command = f"{options.command} --config {clusters.CHECKOUT}/docs/examples/scheduler/spare-gpus.yaml"
     changed = lockstep(replay, "--scheduler", command)["changed"]
     assert {pod["plugin"] for pod in changed} == {"SpareGPUs"}, changed
-    kubeloop("sched", "record", replay, "--scheduler", command, "--out", golden)
-    assert kubeloop("sched", "record", replay, "--scheduler", command) == golden.read_text()
+    kubeloop("sched", "record", replay, "--scheduler", command, "--runs=2", "--out", golden)
+    assert kubeloop("sched", "record", replay, "--scheduler", command, "--runs=2") == golden.read_text()
     print(expect_same("the example follows its recording", lockstep(replay, golden, "--scheduler", command)))
     assert lockstep(replay, golden, "--scheduler", options.command)["changed"]
     print(f"its plugin turns {len(changed)} pods")

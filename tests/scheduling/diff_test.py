@@ -1,9 +1,10 @@
 """`kubeloop sched diff`: lockstep, outcomes and their limits, and tests of nothing."""
 import json
 import re
+import subprocess
 
 import clusters
-from clusters import GPU, kubeloop
+from clusters import CHECKOUT, GPU, KUBELOOP, kubeloop
 from small_cases import Case, main, node, owned, passing, pod
 
 PACKING = {"pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": {"type": "MostAllocated"}}}],
@@ -14,12 +15,15 @@ HEAVIER = {"plugins": {"score": {"enabled": [{"name": "NodeResourcesFit", "weigh
 class Lockstep(Case):
     def test_it_names_only_the_pods_that_the_change_turns(self):
         replay, heavier = self.replay(clusters.mixed_cluster(1, 30, 200)), self.config(HEAVIER)
-        free = self.diff(replay, "--scheduler-config", heavier, code=4)["changed"]
-        turned = self.diff(replay, "--scheduler-config", heavier, "--lockstep", code=4)["changed"]
+        free = self.diff(replay, "--scheduler-config", heavier, "--fail-if=pending>999", "--runs=1")["changed"]
+        plain = self.diff(replay, "--scheduler-config", heavier, code=4)
+        turned = plain["changed"]
+        self.assertEqual(plain["settings"], ["NodeResourcesFit (score)"])
+        self.assertNotEqual(plain["outcomes"]["a"], plain["outcomes"]["b"])
         self.assertEqual({one["plugin"] for one in turned}, {"NodeResourcesFit"})
         self.assertEqual(len(turned), 75)  # as kube-scheduler with that weight
         self.assertGreater(len(free), len(turned))
-        kubeloop("sched", "record", replay, "--out", self.folder / "golden.json")
+        kubeloop("sched", "record", replay, "--runs=1", "--out", self.folder / "golden.json")
         again = self.diff(self.folder / "golden.json", replay, "--scheduler-config", heavier, "--lockstep", code=4)["changed"]
         self.assertEqual([one["pod"] for one in again], [one["pod"] for one in turned])
 
@@ -32,8 +36,9 @@ class Lockstep(Case):
     def test_another_node_with_the_same_total_is_a_tie(self):
         replay = self.replay([node("a"), node("b"), pod("web")])
         golden = self.write("golden.json", kubeloop("sched", "record", replay).replace('"node":"a"', '"node":"b"'))
-        self.assertEqual(self.diff(golden, replay, "--lockstep")["ties"], 1)
-        self.assertEqual(len(self.diff(golden, replay, code=4)["changed"]), 1)
+        self.assertEqual(self.diff(golden, replay)["ties"], 1)
+        own = self.write("own.json", kubeloop("sched", "record", replay))
+        self.assertEqual(len(self.diff(golden, own, code=4)["changed"]), 1)
 
     def test_unused_plugins_are_listed_only_on_request(self):
         recording = self.write("golden.json", kubeloop("sched", "record", self.replay([node("a"), pod("web")])))
@@ -76,7 +81,7 @@ class Lockstep(Case):
         for seed in range(40):
             folder = self.folder / str(seed)
             kubeloop("sched", "generate", "--nodes=4", "--pods=60", "--seed", seed, "--out", folder)
-            golden = self.write("golden.json", kubeloop("sched", "record", folder / "replay.yaml"))
+            golden = self.write("golden.json", kubeloop("sched", "record", folder / "replay.yaml", "--runs=1"))
             self.assertEqual(self.diff(golden, folder / "replay.yaml", "--lockstep")["ties"], 0)
 
     def test_the_same_node_at_another_time_is_a_change_and_so_is_an_open_gate(self):
@@ -90,16 +95,110 @@ class Lockstep(Case):
 
     def test_a_difference_shrinks(self):
         kubeloop("sched", "generate", "--out", self.folder)
-        options, small = ["--lockstep", "--scheduler-config", self.config(HEAVIER)], self.folder / "small"
-        self.diff(self.folder / "replay.yaml", *options, "--shrink", small, code=4)
-        self.assertLessEqual(self.diff(small / "replay.yaml", *options, code=4)["pods"], 5)
-        self.assertLessEqual((small / "state.json").read_text().count('"kind":"Node"'), 3)
+        baseline = self.config({"plugins": {"score": {"enabled": [{"name": "NodeResourcesFit", "weight": 2}]}}})
+        recording = kubeloop("sched", "record", self.folder / "replay.yaml", "--runs=1", "--scheduler-config", baseline)
+        options, small = ["--scheduler-config", self.config(HEAVIER)], self.folder / "small"
+        self.diff(self.write("golden.json", recording), self.folder / "replay.yaml", *options, "--shrink", small, code=4)
+        run = self.diff(small / "replay.yaml", "--scheduler-config", small / "baseline.yaml", *options, code=4)
+        self.assertLessEqual(run["pods"], 5)
+        state = (small / "state.yaml").read_text()
+        self.assertLessEqual(state.count("kind: Node\n"), 3)
+        self.assertNotIn("ownerReferences", state)
+        other = self.write("other.json", recording.replace('"weight":2', '"weight":9'))
+        self.assertIn("does not decide as in", kubeloop("sched", "diff", other, self.folder / "replay.yaml", *options,
+                                                        "--shrink", self.folder / "none", codes=(1,)))
         self.assertIn("already exists", kubeloop("sched", "generate", "--out", small, codes=(1,)))
 
     def test_a_test_of_nothing_fails(self):
         replay = self.replay([node("a")])
         for options in ([], ["--lockstep"], ["--fail-if", "pending>0"]):
             self.assertIn("problem", self.diff(replay, "--scheduler-config", self.config({}), *options, code=4))
+        said = subprocess.run([KUBELOOP, "import", self.dump([node("a")]), "--out", self.folder / "empty"],
+                              capture_output=True, text=True, check=True)
+        self.assertIn("no pods", said.stderr)
+        self.assertNotIn("sched record", said.stdout)
+
+
+class Illegal(Case):
+    def test_it_fails_in_every_mode_and_is_never_recorded(self):
+        tainted = node("big", "64")
+        tainted["spec"] = {"taints": [{"key": "team", "effect": "NoSchedule"}]}
+        replay = self.replay([node("a"), tainted, pod("web")])
+        golden = self.write("golden.json", kubeloop("sched", "record", replay))
+        blind = ["--scheduler-config", self.config({"plugins": {"multiPoint": {"disabled": [{"name": "TaintToleration"}]}}})]
+        for side in ([], [golden]):
+            for mode in ([], ["--lockstep"], ["--fail-if=pending>+0"]):
+                self.assertIn("B illegally binds default/web to big: big has the taint team:NoSchedule",
+                              self.diff(*side, replay, *blind, *mode, code=4)["illegal"])
+        kubeloop("sched", "record", replay, *blind, "--out", self.folder / "new.json", codes=(4,))
+        self.assertFalse((self.folder / "new.json").exists())
+
+    def test_each_lost_filter_shows_on_a_generated_cluster(self):
+        kubeloop("sched", "generate", "--out", self.folder)
+        for name in ("NodeUnschedulable", "TaintToleration", "NodeAffinity", "NodePorts", "NodeResourcesFit",
+                     "NodeVolumeLimits", "VolumeZone", "PodTopologySpread", "InterPodAffinity"):
+            config = self.config({"plugins": {"filter": {"disabled": [{"name": name}]}}})
+            run = self.diff(self.folder / "replay.yaml", "--scheduler-config", config, "--fail-if=pending>999", code=4)
+            self.assertIn("illegal", run, name)
+
+
+class Noise(Case):
+    def test_a_harmless_change_passes_and_lost_packing_fails_also_against_a_recording(self):
+        kubeloop("sched", "generate", "--pods=48", "--out", self.folder)
+        replay, limits = self.folder / "replay.yaml", ["--fail-if=pending>+0", "--fail-if=nodes>+0"]
+        packing = {"pluginConfig": PACKING["pluginConfig"]}
+        old = self.config(packing).rename(self.folder / "old.yaml")
+        golden = self.write("golden.json", kubeloop("sched", "record", replay, "--scheduler-config", old))
+        images = {**packing, "plugins": {"score": {"enabled": [{"name": "ImageLocality", "weight": 2}]}}}
+        for profile, verdict in ((images, "passed"), ({}, "assertion failed")):
+            words = [replay, "--scheduler-config", self.config(profile), *limits]
+            live, recorded = (self.diff(*side, *words, code=0 if profile else 4)
+                              for side in (["--scheduler-config", old], [golden]))
+            self.assertEqual((live["verdict"], live["allRuns"]), (verdict, recorded["allRuns"]))
+            self.assertGreater(len(set(live["allRuns"]["nodes"]["a"])), 1)
+        text = kubeloop("sched", "diff", golden, *words, codes=(4,))
+        self.assertRegex(text, r"^FAIL: B breaks nodes>\+0 \(\d+\.\.\d+ -> ")
+        self.assertNotIn("(evictions)", text)
+
+    def test_one_run_cannot_tell_a_loss_from_chance(self):
+        replay = self.replay([node("a"), node("b"), pod("one"), pod("two", second=1)])
+        old = self.config(PACKING).rename(self.folder / "old.yaml")
+        words = ["--scheduler-config", old, "--scheduler-config", self.config({}), "--fail-if=nodes>+0"]
+        junit = self.folder / "junit.xml"
+        text = kubeloop("sched", "diff", replay, *words, "--runs=1", f"--report=junit={junit}", codes=(4,))
+        self.assertRegex(text, r"^CANNOT TELL: B may break nodes>\+0 \(1 -> 2\)")
+        self.assertIn('failures="1"', junit.read_text())
+        self.assertEqual(self.diff(replay, *words, code=4)["brokenLimits"], ["nodes>+0 (1 -> 2)"])
+
+    def test_a_recorded_order_of_arrival_stays(self):
+        for arrives, counts in ((lambda one: one, {0, 1}), (lambda one: passing(one, "11:00"), {1})):
+            replay = self.replay([node("a"), arrives(pod("batch", "3")), arrives(pod("urgent", "3", second=1, priority=9))])
+            run = self.diff(replay, "--scheduler=kubeloop", "--fail-if=evictions>+0")
+            self.assertEqual(set(run["allRuns"]["evictions"]["a"]), counts)
+
+    def test_a_limit_that_nothing_could_break_is_refused(self):
+        replay = self.replay([node("a"), node("b", zone="west"), owned(pod("one")), pod("two")])
+        for metric in ("skew", "same-node", "same-zone", "stranded-gpus", "wait"):
+            self.assertIn("has no figure for",
+                          kubeloop("sched", "diff", replay, "--scheduler=kubeloop", f"--fail-if={metric}>+0", codes=(1,)))
+        kubeloop("sched", "generate", "--pods=48", "--out", self.folder / "random")
+        run = self.diff(self.folder / "random/replay.yaml", "--scheduler-config", self.config(PACKING),
+                        "--fail-if=same-node>+0", code=4)
+        self.assertEqual(len(run["brokenLimits"]), 1)
+
+    def test_a_lost_profile_passes_no_limit(self):
+        replay = self.replay([node("a"), pod("web"), pod("crunch", nodeName="a", schedulerName="packer")])
+        old = self.config({"schedulerName": "default-scheduler"}, {"schedulerName": "packer"})
+        golden = self.write("golden.json", kubeloop("sched", "record", replay, "--scheduler-config", old))
+        for limit, verdict in (("pending>+0", "assertion failed"), ("nodes>+0", "cannot tell")):
+            self.assertEqual(self.diff(golden, replay, "--fail-if", limit, code=4)["verdict"], verdict)
+        self.assertEqual(self.diff(replay, "--scheduler-config", old, code=4)["changed"][0]["effect"], "only in B")
+
+    def test_a_released_recording_has_its_further_runs(self):
+        kubeloop("import", CHECKOUT / "docs/examples/regression/dump.yaml", "--out", self.folder / "prod")
+        run = self.diff(CHECKOUT / "tests/released/runs-recording-4.json", self.folder / "prod/replay.yaml",
+                        "--fail-if=nodes>+0")
+        self.assertEqual(run["allRuns"]["nodes"], {"a": [2, 2, 2], "b": [2, 2, 2]})
 
 
 class Outcomes(Case):
@@ -139,9 +238,9 @@ class Outcomes(Case):
         self.assertIn(">2h0m1s</text>", page.read_text())
 
     def test_limits_judge_instead_of_moves(self):
-        for limit, code in (("pending>+0", 0), ("pending>0", 4), ("nodes<-50%", 0), ("nodes<=-50%", 4), ("cpu>99.5", 4),
-                            ("wait>+1m", 0)):
-            broken = self.diff(*self.sides, "--fail-if", limit, code=code)["brokenLimits"]
+        sides = [self.replay([node("a"), node("b"), pod("one", "2"), pod("two", "2"), pod("wide", "5")]), *self.sides[1:]]
+        for limit, code in (("pending>+0", 0), ("pending>0", 4), ("nodes<-50%", 0), ("nodes<=-50%", 4), ("cpu>99.5", 4)):
+            broken = self.diff(*sides, "--fail-if", limit, code=code)["brokenLimits"]
             self.assertEqual([text.split()[0] for text in broken], [limit] if code else [])
         for limit, cause in (("speed>1", "use one of: pending"), ("pending", "not a limit"), ("nodes>", "not a limit")):
             self.assertIn(cause, kubeloop("sched", "diff", *self.sides, "--fail-if", limit, codes=(2,)))

@@ -25,11 +25,11 @@ class Jobs(Case):
         length = length or max(run[1] for one in jobs for run in one["runs"])
         batch = {"length": length, "nodes": [[one, 8, "big" * one.startswith("x")] for one in nodes], "jobs": jobs}
         return self.write(name, {"kind": "SchedulingRecording", "format": 3,
-                                 "runs": [{"scenario": "day", "seed": 1, "pods": [], "batch": batch}]})
+                                 "runs": [{"scenario": "day", "seed": 1, "pods": [], "batch": batch, "repeatable": True}]})
 
     def text(self, *words):
         text = kubeloop("sched", "diff", *words, codes=(4,))
-        self.assertLessEqual(max(len(line) for line in text.splitlines()[3:]), 100)
+        self.assertLessEqual(max(len(line) for line in text.splitlines()[4:]), 100)
         return text
 
     def test_the_figures_are_those_of_counting_second_by_second(self):
@@ -78,15 +78,16 @@ class Jobs(Case):
         self.assertEqual(self.diff(packed, side("b.json", "n2", "n2"))["ties"], 2)
         self.assertEqual(len(self.diff(packed, side("b.json", "x1", "x1"), code=4)["changedJobs"]), 2)
         text = self.text(packed, side("b.json", "n1", "n2"))
-        self.assertIn("worse:  GPUs are more fragmented: 4.2 -> 11.5 free on nodes in use; nodes in use: 1 -> 1.9", text)
+        self.assertRegex(text, r"\(fragmented-gpus\) +4.2 +11.5 ")
+        self.assertNotIn("(makespan)", text)
         self.assertIn("two: on n1 (4 of 8 GPUs in use) in A, on n2 (2 of 8 GPUs in use) in B", text)
 
     def test_a_side_that_gives_up_breaks_the_limits_on_times(self):
         whole = self.recording("a.json", job("one", done(0, HOUR, "n1", "n2"), size=2))
         stuck = self.recording("b.json", job("one", [0, 60, "open", ["n1"]], size=2))
         text = self.text(whole, stuck, "--fail-if", "makespan>+10%")
-        self.assertIn("fails makespan>+10% (B leaves 1 unfinished)\n  worse:  more gangs are placed in part", text)
-        self.assertNotIn("better:", text)
+        self.assertIn("FAIL: B breaks makespan>+10% (B leaves 1 unfinished)\n", text)
+        self.assertRegex(text, r"\(partial-groups\) +0 +1 ")
         self.assertRegex(text, r"\(makespan\) +1h +>1m")
         for limit in ("partial-groups>0", "gpu<-5", "unfinished-jobs>+0", "job-wait-max[a]>1h"):
             self.diff(whole, stuck, "--fail-if", limit, code=4)
@@ -99,9 +100,8 @@ class Jobs(Case):
         prompt, late = side("a.json", 0, 20 * HOUR), side("b.json", 5 * HOUR, 20 * HOUR)
         for limit in ("job-wait-max>+1h", "job-wait-max[a]>+1h", "large-job-wait>+1h"):
             text = self.text(prompt, late, "--fail-if", limit)
-            self.assertIn(f"fails {limit} (0s -> 5h)", text)
+            self.assertIn(f"B breaks {limit} (0s -> 5h)", text)
             self.diff(prompt, side("longer.json", 0, 30 * HOUR), "--fail-if", limit)
-        self.assertIn("large jobs (8 GPUs per pod) wait longer", text)
         self.assertIn("the waits of jobs that finish on neither side: wide\n", text)
 
     def test_another_unfinished_job_breaks_the_limits_on_times(self):
@@ -116,8 +116,8 @@ class Jobs(Case):
                                job("owner", done(HOUR, HOUR + 600, "n1"), queue="<b>", arrival=600))
         page = self.folder / "diff.html"
         text = self.text(reclaims, waits, "--fail-if", "job-wait-max>+30m", "--report", f"html={page}")
-        self.assertIn("\n  worse:  the queue <b> waits longer: 0s -> 50m on average", text)
-        self.assertIn("better: fewer jobs are preempted: 1 -> 0; GPU-hours lost: 1.3 -> 0", text)
+        self.assertRegex(text, r"\(preempted-gpu-hours\) +1.3 +0 ")
+        self.assertRegex(self.text(reclaims, waits), r"\n +<b> +0s -> 50m ")
         self.diff(reclaims, waits, "--fail-if", "job-wait-max[a]>+0")
         self.diff(waits, reclaims, "--fail-if", "job-wait-median[a]>5m", code=4)
         for limit, said in (("job-wait-max[c]>1h", "the jobs' queues are: <b>, a"), ("cpu<5", "this replay of jobs has: "),
@@ -127,6 +127,18 @@ class Jobs(Case):
         self.assertEqual(len(re.findall("<g><title>", html)), 4)
         self.assertEqual(html.count('<path class="preempted"'), 1)
         self.assertIn("queue &lt;b&gt;</text>", html)
+
+    def test_chance_explains_other_times_but_no_gang_that_is_placed_in_part(self):
+        def side(name, *first):
+            path = self.recording(name, job("one", *first, done(10, 70, "n1", "n2"), size=2))
+            recording = json.loads(path.read_text())
+            run = recording["runs"][0]
+            run.update(repeatable=False, furtherRuns=[run["batch"]] * 3)
+            return self.write(name, recording)
+        whole, later = side("a.json"), self.recording("later.json", job("one", done(20, 80, "n1", "n2"), size=2))
+        self.assertEqual(self.diff(whole, later, code=4)["verdict"], "cannot tell")
+        run = self.diff(whole, side("b.json", [0, 10, "changed", ["n1"]]), code=4)
+        self.assertEqual((run["verdict"], run["brokenLimits"]), ("assertion failed", ["partial-groups>+0 (0 -> 1)"]))
 
     def test_other_jobs_and_impossible_histories_are_errors(self):
         one = self.recording("a.json", job("one", done(0, 60, "n1")))
@@ -185,7 +197,8 @@ class Gangs(Case):
             recording = json.loads(kubeloop("sched", "record", replay))
             first, second = recording["runs"][0]["pods"]
             first["node"], second["node"] = second["node"], first["node"]
-            self.diff(self.write("swapped.json", recording), replay, code=code)
+            own = self.write("own.json", kubeloop("sched", "record", replay))
+            self.diff(self.write("swapped.json", recording), own, code=code)
 
     def test_a_program_may_bind_the_members_in_any_order(self):
         replay = self.replay([*self.NODES, member(0, "1"), member(1, "1")])
@@ -195,9 +208,11 @@ class Gangs(Case):
     def test_without_scores_a_change_is_described_by_its_effect(self):
         replay = self.replay([node("a"), node("b"), pod("one"), pod("two", second=1)])
         words = ("sched", "diff", replay, "--scheduler", f"{GANGS} 1", "--own-queue=0")
-        text = kubeloop(*words, codes=(4,))
+        sides = [self.write(f"{len(options)}.json", kubeloop("sched", "record", replay, "--runs=1", *options))
+                 for options in ((), words[3:])]
+        text = kubeloop("sched", "diff", *sides, codes=(4,))
         self.assertIn("1 of 2 pods changed (1 on another node)\n", text)
-        self.assertIn("better: the pods take fewer nodes: 2 -> 1\n", text)
+        self.assertRegex(text, r"\(nodes\) +2 +1 ")
         replay = self.replay([node("a", "16"), node("b"), pod("base", nodeName="b", schedulerName="other"), pod("one")])
         self.assertIn("B puts it on a fuller node, of which 25 % is requested instead of 0 %",
                       kubeloop(*words, "--lockstep", codes=(4,)))

@@ -146,6 +146,17 @@ class BuiltIn(JobCase):
                      "next (still waiting when no other job runs)"):
             self.assertIn(f"  unfinished: {line}\n", text)
 
+    def test_record_and_diff_give_the_same_longest_wait(self):
+        day, golden = self.day(THREE + "wide,0,10,1,16,a,\n"), self.folder / "golden.json"
+        said = subprocess.run([KUBELOOP, "sched", "record", day, "--out", golden], capture_output=True, text=True, check=True)
+        self.assertIn("worst 2m10s", said.stderr)
+        self.assertEqual(self.diff(golden, day)["outcomes"]["a"]["job-wait-max"], 130)
+
+    def test_an_overfull_node_fails(self):
+        config = self.config({"plugins": {"filter": {"disabled": [{"name": "NodeResourcesFit"}]}}})
+        run = self.diff(self.day(THREE), "--scheduler-config", config, "--fail-if=makespan>+0", code=4)
+        self.assertRegex(run["illegal"], "^B illegally binds default/pair-pod-. to gpu-.*nvidia.com/gpu")
+
     def test_two_single_replays_are_compared_whatever_their_names(self):
         for name in ("old", "new"):
             kubeloop("sched", "generate", "--jobs=5", "--nodes=2", "--out", self.folder / name)
@@ -177,8 +188,14 @@ class Programs(JobCase):
         a, b = self.day(jobs, queue=["16", "preempt", "restless"], name="a.yaml"), self.day(jobs, queue=["16"], name="b.yaml")
         self.assertEqual(self.runs(a), {"low": [(0, 40, "preempted", 2), (50, 150, "finished", 2)],
                                         "high": [(40, 50, "finished", 1)]})
-        self.assertEqual(self.diff(a, b, "--runs=1", "--fail-if", "job-wait-max[b]>+30s", code=4)["brokenLimits"],
+        self.assertEqual(self.diff(a, b, "--fail-if", "job-wait-max[b]>+30s", code=4)["brokenLimits"],
                          ["job-wait-max[b]>+30s (0s -> 1m)"])
+
+    def test_lost_reclaiming_breaks_the_recommended_limit(self):
+        jobs = HEADER + "borrower,0,100,2,8,a,\nowner,40,10,1,4,b,\n"
+        a, b = self.day(jobs, queue=["16", "reclaim"], name="a.yaml"), self.day(jobs, queue=["16"], name="b.yaml")
+        self.assertEqual(self.diff(a, b, "--fail-if", "preempted-jobs<-50%", code=4)["brokenLimits"],
+                         ["preempted-jobs<-50% (1 -> 0)"])
 
     def test_a_queueing_controller_beside_another_scheduler(self):
         day = self.day(THREE, "volcano", queue=["24"])
@@ -209,23 +226,26 @@ class Repeating(JobCase):
         replay = self.cluster(*small, self.gang("large", 2, 60)[0])
         self.assertEqual(self.nodes(replay, "--own-queue=0", "--scheduler", gangs("coscheduling", "reserve")), {"small-0": "a"})
 
-    def test_chance_is_no_regression(self):
+    def test_a_change_that_may_be_chance_is_no_pass(self):
         replay = self.cluster(*self.gang("job", 1, 0))
         words = [replay, "--own-queue=0", "--scheduler", gangs("coscheduling", f"count={self.folder}/count")]
-        golden = self.write("golden.json", kubeloop("sched", "record", *words))
-        self.assertEqual(self.diff(golden, *words)["notRepeatable"], "not repeatable: another run of B agrees with A")
-        self.assertNotIn("notRepeatable", self.diff(golden, *words, "--runs=1", code=4))
+        golden = self.write("golden.json", kubeloop("sched", "record", *words, "--runs=1"))
+        run = self.diff(golden, *words, code=4)
+        self.assertEqual((run["verdict"], run["doubt"]), ("cannot tell", "in another run, no pod changed"))
+        self.write("count", "x")
+        self.assertEqual(self.diff(golden, *words, "--runs=1", code=4)["verdict"], "assertion failed")
 
     def test_a_recording_of_jobs_says_that_its_program_is_not_repeatable(self):
         day = self.day(HEADER + "x,0,10,1,8\n", "volcano")
         scenario = json.loads(day.read_text())
         pools = scenario["spec"]["cluster"]["nodePools"]
         pools[:] = [{**pools[0], "name": name, "count": 1, "labels": {"type": name}} for name in ("new", "old")]
-        words = [self.write("day.yaml", scenario), "--scheduler", gangs("volcano", f"count={self.folder}/count")]
+        words = [self.write("day.yaml", scenario), "--scheduler", gangs("volcano", f"count={self.folder}/count"), "--runs=2"]
         golden = self.write("golden.json", kubeloop("sched", "record", *words))
         self.assertIs(json.loads(golden.read_text())["runs"][0]["repeatable"], False)
         self.write("count", "x")
-        self.assertIn("not repeatable", self.diff(golden, *words)["notRepeatable"])
+        self.assertEqual(self.diff(golden, *words, code=4)["verdict"], "cannot tell")
+        self.assertEqual(self.diff(golden, *words, "--fail-if=makespan>+0")["allRuns"]["makespan"]["a"], [10, 10])
         self.diff(golden, *words, "--fail-if", "makespan>5s", code=4)
 
 

@@ -54,7 +54,7 @@ class Mutants(Case):
     def golden(self, *command, scheduler=()):
         folder = self.folder / str(len(list(self.folder.iterdir())))
         kubeloop(*command, "--out", folder)
-        kubeloop("sched", "record", folder / "replay.yaml", "--out", folder / "golden.json", *scheduler)
+        kubeloop("sched", "record", folder / "replay.yaml", "--out", folder / "golden.json", "--runs=1", *scheduler)
         return [folder / "golden.json", folder / "replay.yaml", "--lockstep"]
 
     def report(self, *words):

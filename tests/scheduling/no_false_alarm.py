@@ -38,7 +38,7 @@ def main(folder):
     words = [folder / "replay.yaml", "--scheduler", options.command]
     for run in range(options.runs):
         if run % 10 == 0:
-            kubeloop("sched", "record", *words, "--out", folder / "golden.json")
+            kubeloop("sched", "record", *words, "--runs=1", "--out", folder / "golden.json")
             steps = json.loads((folder / "golden.json").read_text())["runs"][0]["ownQueue"]
             assert any(step[1] == "binds" for step in steps) or (steps and not options.pod_groups), steps
         report = json.loads(kubeloop("sched", "diff", folder / "golden.json", *words, "--lockstep", "-o", "json"))["runs"][0]

@@ -58,13 +58,13 @@ class Others(Case):
         for member in members:
             member["metadata"]["labels"]["scheduling.x-k8s.io/pod-group"] = "job"
         words = [self.replay([node("a"), *members]), "--own-queue=0", "--scheduler"]
-        golden = self.write("golden.json", kubeloop("sched", "record", *words, f"{GANGS} 2"))
+        golden = self.write("golden.json", kubeloop("sched", "record", *words, f"{GANGS} 2", "--runs=1"))
         self.assertIn("own queue", self.diff(golden, *words, f"{GANGS} 2", "--lockstep")["notTested"][-1])
         self.diff(golden, *words, f"{GANGS} 1", "--lockstep", code=4)
 
     def test_another_order_of_its_own_queue_is_a_change(self):
         replay = self.replay([node("a"), pod("one"), pod("two")])
-        golden = self.write("golden.json", kubeloop("sched", "record", replay, "--scheduler", f"{GANGS} 1"))
+        golden = self.write("golden.json", kubeloop("sched", "record", replay, "--runs=1", "--scheduler", f"{GANGS} 1"))
         self.diff(golden, replay, "--scheduler", f"{GANGS} 1")
         for side in ([golden], [golden, "--lockstep"], ["--scheduler", f"{GANGS} 1", "--lockstep"]):
             self.assertIn("A tries default/one at 0s, but B tries default/two",

@@ -67,7 +67,7 @@ class Case(unittest.TestCase):
 
     def recorded(self, *words):
         """The entries of a recording, by the pods' names."""
-        run = json.loads(kubeloop("sched", "record", *words))["runs"][0]
+        run = json.loads(kubeloop("sched", "record", *words, "--runs=1"))["runs"][0]
         return {entry["pod"].split("/")[1]: entry for entry in run["pods"]}
 
     def nodes(self, *words):

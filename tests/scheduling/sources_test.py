@@ -33,7 +33,8 @@ class Dumps(Case):
         packing = self.config({"plugins": {"score": {"disabled": [{"name": "*"}], "enabled": [{"name": "NodeResourcesFit"}]}},
                                "pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": {
                                    "type": "MostAllocated", "resources": [{"name": "cpu", "weight": 1}]}}}]})
-        outcomes = self.diff("--dump", self.dump(self.objects), "--scheduler-config", packing, "--fail-if=same-node>+0", code=4)["outcomes"]
+        dump = self.dump([*self.objects, {**node("closed", zone="west"), "spec": {"unschedulable": True}}])
+        outcomes = self.diff("--dump", dump, "--scheduler-config", packing, "--fail-if=same-node>+0", code=4)["outcomes"]
         names = ("same-node", "same-zone", "imbalance", "largest-cpu", "largest-memory")
         self.assertEqual([[outcomes[side][name] for name in names] for side in "ab"], [[2, 3, 12.5, 3, 16], [3, 3, 37.5, 4, 16]])
 

@@ -227,7 +227,7 @@ class Diffs(Case):
         replay = self.replay(unbalanced("v1.35.2"))
         old = self.write("old.json", kubeloop("sched", "record", replay))
         new = self.write("new.json", kubeloop("sched", "record", replay, NEW))
-        self.assertEqual([json.loads(one.read_text())["format"] for one in (old, new)], [3, 3])
+        self.assertEqual([json.loads(one.read_text())["format"] for one in (old, new)], [4, 4])
         self.expect_move(self.diff(old, new, code=4))
         for mode in ([], ["--lockstep"]):
             for sides in ([NEW], [OLD, NEW], [old, NEW]):

@@ -10,6 +10,7 @@
 #include "clusters/spec/object_reference.hpp"
 #include "features/scheduling/batch/built_in_placer.hpp"
 #include "features/scheduling/import/import.hpp"
+#include "features/scheduling/rules/legal_binding.hpp"
 #include "features/scheduling/schedulers/mirror.hpp"
 #include "kubelet-sim/kubelet/node/node_status.hpp"
 #include "libs/api/codec/json_member.hpp"
@@ -95,7 +96,20 @@ json BatchCluster::read(const std::string& key) const {
   return present == nullptr ? json() : present->object->copy_document();
 }
 
+// The replay only ever frees room, so a program that sees it late has no excuse.
+void BatchCluster::check_binding(const Change& change) {
+  const apiserver::Header& header = *change.header;
+  if (header.resource != api::kPods.plural || change.kind != Change::Kind::kPut) return;
+  const std::string node = apiserver::header_field(header, "spec.nodeName");
+  const HeldPodPtr pod = held_.find_pod(header.namespace_ + "/" + header.name);
+  if (node.empty() || !pod || !pod->node.empty()) return;
+  const auto breaches = breaches_of(held_, *pod, node, BindingStage::kWritten);
+  if (!breaches.empty()) illegal_.add(pod->key, node, breaches.front().text);
+}
+
 Result<void> BatchCluster::note(const Change& change) {
+  check_binding(change);
+  held_.note(change);
   const std::string& resource = change.header->resource;
   if (placer_ != nullptr && is_mirrored(*change.header) && resource != "jobs.batch")
     placer_->note(change, Instant() + now_);

@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "clusters/spec/definitions.hpp"
+#include "features/scheduling/regression/recording.hpp"
+#include "features/scheduling/rules/held_objects.hpp"
 #include "features/scheduling/schedulers/mirror_server.hpp"
 #include "scenario-runner/language/scenario.hpp"
 
@@ -41,12 +43,17 @@ class BatchCluster {
   Result<void> note(const apiserver::Change& change);
 
   const Definitions& definitions() const { return definitions_; }
+  const IllegalBindings& illegal_bindings() const { return illegal_; }
 
  private:
+  void check_binding(const apiserver::Change& change);
+
   MirrorServer& server_;
   BuiltInPlacer* placer_;
   Definitions definitions_;
   Duration now_{};
+  HeldObjects held_;
+  IllegalBindings illegal_;
 };
 
 // The nodes of spec.cluster.nodes and spec.cluster.nodePools. Each has 1 MiB more memory than the one before: some

@@ -248,6 +248,8 @@ class JobReplay {
           objects_.scheduler_name);
     }
     run_.outcome = outcome_of_jobs(std::move(history));
+    run_.illegal = cluster_->illegal_bindings();
+    if (placer_ && scenario_.programs.empty()) run_.is_repeatable = true;
     run_.decided_by = placer_ ? DecidedBy::kKubeloop : DecidedBy::kSilentProgram;
     if (scenario_.release || release_of(scenario_) != KubernetesRelease()) run_.release = release_of(scenario_);
     auto& untested = run_.untested;

@@ -29,5 +29,7 @@ std::map<std::string, std::string> generate_job_day(const JobDay& day);
 // can go; false if the trials were used up.
 inline constexpr int kMaxShrinkTrials = 1000;
 Result<bool> shrink_dump(Dump& dump, const std::function<Result<bool>(const Dump&)>& still_differs);
+// The same for the fields of its objects. The dump stays one that the API server accepts.
+Result<bool> shrink_fields(Dump& dump, const std::function<Result<bool>(const Dump&)>& still_differs);
 
 }  // namespace kubeloop::simulator

@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr int kGeneratedApps = 8, kGeneratedZones = 3;
+constexpr int kGeneratedApps = 8, kGeneratedZones = 3, kUsualReplicas = 2;
 constexpr int kWaves = 3;  // after the start, ten minutes apart
 constexpr WallTime kGeneratedStart = std::chrono::sys_days(std::chrono::year(2026) / 3 / 1);
 
@@ -33,8 +33,13 @@ class ClusterGenerator {
       // Four pods share a second, so that priority orders them.
       metadata["creationTimestamp"] =
           wave > 0 ? time_of(wave) : api::format_time(kGeneratedStart - std::chrono::seconds((pods - number) / 4));
+      if (metadata.contains("ownerReferences")) ++replicas_[words_.at("$set")];
       if (wave > 0) metadata["annotations"][kArrivesAnnotation] = time_of(wave);
       if (rng_.below(4) == 0) metadata["annotations"][kLeavesAnnotation] = time_of(kWaves + 1);
+    }
+    for (const auto& [set, count] : replicas_) {
+      words_ = {{"$set", set}, {"$replicas", std::to_string(count)}};
+      append(parts_["controller"]);
     }
     return std::move(objects_);
   }
@@ -48,6 +53,7 @@ class ClusterGenerator {
               {"$number", std::to_string(number + 1)},
               {"$zone", fmt::format("zone-{}", number % kGeneratedZones)}};
     for (const char* word : {"$app", "$other"}) words_[word] = fmt::format("app-{}", rng_.below(kGeneratedApps));
+    words_["$set"] = fmt::format("{}-{}", words_["$app"], number / (kGeneratedApps * kUsualReplicas));
     const json& traits = parts_[sort + "Traits"];
     json made = parts_[sort];
     for (int i = 0; i < trait_count; ++i) {
@@ -56,6 +62,11 @@ class ClusterGenerator {
       made[0].merge_patch(trait[0]);
       made.insert(made.end(), trait.begin() + 1, trait.end());
     }
+    return append(std::move(made));
+  }
+
+  // Fills in the words, and returns the first of these objects.
+  json& append(json made) {
     for (std::vector<json*> open = {&made}; !open.empty();) {
       json& value = *open.back();
       open.pop_back();
@@ -70,16 +81,16 @@ class ClusterGenerator {
   json filled(const std::string& pattern) {
     const auto choices = split(pattern, '|');
     std::string text(choices[rng_.below(choices.size())]);
-    if (text.starts_with('#')) return leading_number<std::int64_t>(text.substr(1));
     for (const auto& [word, value] : words_) {
       if (const auto at = text.find(word); at != std::string::npos) text.replace(at, word.size(), value);
     }
-    return text;
+    return text.starts_with('#') ? json(leading_number<std::int64_t>(text.substr(1))) : json(text);
   }
 
   Rng rng_;
   json parts_ = api::parse_yaml(kGeneratedParts, "generated_parts.hpp").value().front().value;
   std::map<std::string, std::string> words_;
+  std::map<std::string, int> replicas_;  // by ReplicaSet
   std::vector<json> objects_;
 };
 

@@ -1,5 +1,6 @@
 // The parts of a generated cluster, in YAML. In a string, "a|b" is one of the two at random, and a number may be a
-// string such as "#1|#2". $self is the name of the node or pod, $app and $other are applications, and $zone is a zone.
+// string such as "#1|#2". $self is the name of the node or pod, $app and $other are applications, $set is a ReplicaSet
+// of $app with a few pods, and $zone is a zone.
 #pragma once
 #include <string_view>
 
@@ -12,6 +13,7 @@ common:
 - {kind: DeviceClass, metadata: {name: any}, spec: {}}
 - {kind: DeviceClass, metadata: {name: fast}, spec: {selectors: [{cel: {
     expression: 'device.attributes["cards.example.com"].speed == 2'}}]}}
+- {kind: PriorityClass, metadata: {name: polite}, value: 1000, preemptionPolicy: Never}
 - {kind: Service, metadata: {name: app-0}, spec: {selector: {app: app-0}}}
 - {kind: Service, metadata: {name: app-1}, spec: {selector: {app: app-1}}}
 - {kind: PodDisruptionBudget, metadata: {name: app-2}, spec: {maxUnavailable: 0, selector: {matchLabels: {app: app-2}}}}
@@ -22,8 +24,8 @@ node:
   metadata: {name: $self, labels: {kubernetes.io/hostname: $self, topology.kubernetes.io/zone: $zone, disk: ssd|hdd}}
   status:
     allocatable: {cpu: 4|8|16, memory: 8Gi|16Gi|32Gi, pods: "110"}
-    images: [{names: ["example.com/$app:1"], sizeBytes: 2000000000},
-             {names: ["example.com/$other:1"], sizeBytes: 2000000000}]
+    images: [{names: ["example.com/$app:1"], sizeBytes: 200000000},
+             {names: ["example.com/$other:1"], sizeBytes: 200000000}]
 - {kind: CSINode, metadata: {name: $self}, spec: {drivers: [
     {name: disks.example.com, nodeID: $self, allocatable: {count: "#0|#1|#4"}}]}}
 nodeTraits:
@@ -39,10 +41,24 @@ nodeTraits:
 - [{spec: {unschedulable: true}}]
 - [{spec: {taints: [{key: spot, effect: PreferNoSchedule}, {key: old, effect: PreferNoSchedule}]}}]
 - [{}, *slice]
+- [{}]
+- [{spec: {taints: [{key: team, effect: NoExecute}]}}]
 
+controller:
+- kind: ReplicaSet
+  metadata: {name: $set}
+  spec:
+    replicas: "#$replicas"
+    selector: {matchLabels: {set: $set}}
+    template: {metadata: {labels: {set: $set}}, spec: {containers: [{name: main, image: nginx}]}}
+
+# A third of the pods get a second trait, from the first half of the list.
 pod:
 - kind: Pod
-  metadata: {name: $self, labels: {app: $app}}
+  metadata:
+    name: $self
+    labels: {app: $app, set: $set, version: v1|v2}
+    ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: $set, controller: true}]
   spec:
     priority: "#0|#0|#0|#100|#1000"
     containers:
@@ -63,8 +79,22 @@ podTraits:
 - - {spec: {affinity: {podAffinity: &rather {preferredDuringSchedulingIgnoredDuringExecution: [
       {weight: "#2|#10|#50", podAffinityTerm: *near}]}}}}
 - [{spec: {affinity: {podAntiAffinity: *rather}}}]
+- [{spec: {initContainers: [{name: setup, image: busybox, resources: {requests: {cpu: 100m|3}}}]}}]
+- [{spec: {initContainers: [{name: proxy, image: envoy, restartPolicy: Always, resources: {requests: {cpu: 100m|1}}}]}}]
+- [{spec: {runtimeClassName: sandbox, overhead: {cpu: 250m, memory: 512Mi}}}]
+- [{spec: {priorityClassName: polite, priority: 1000, preemptionPolicy: Never}}]
 - [{spec: {topologySpreadConstraints: [
     {maxSkew: 1, topologyKey: *key, whenUnsatisfiable: DoNotSchedule, labelSelector: *own}]}}]
+- [{spec: {topologySpreadConstraints: [{maxSkew: 3, topologyKey: topology.kubernetes.io/zone, minDomains: "#3|#4",
+    whenUnsatisfiable: DoNotSchedule, labelSelector: *own}]}}]
+- [{spec: {topologySpreadConstraints: [
+    {maxSkew: 1, topologyKey: *key, whenUnsatisfiable: DoNotSchedule, labelSelector: *own,
+     matchLabelKeys: [version]}]}}]
+- - {metadata: {namespace: team, ownerReferences: null}, spec: {affinity: {podAntiAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: *own,
+        namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}}]}}}}
+- [{spec: {resources: {requests: {cpu: 2|3, memory: 3Gi}}}}]
+- [{metadata: {labels: {set: null}, ownerReferences: null}}]
 - [{spec: {topologySpreadConstraints: [
     {maxSkew: 1, topologyKey: *key, whenUnsatisfiable: ScheduleAnyway, labelSelector: *own}]}}]
 - [{spec: {containers: [{name: main, image: nginx, ports: [{containerPort: 80, hostPort: 80}]}]}}]

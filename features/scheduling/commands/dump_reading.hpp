@@ -30,6 +30,7 @@ Status interrupted_after(std::size_t objects);
 // import.cpp. Writes state.json, and beside it the scenario and the cluster file unless they exist.
 Result<void> write_imported(const std::filesystem::path& folder, const std::string& state,
                             std::vector<DirectoryFile> others = {});
+std::string replay_scenario_text(const std::filesystem::path& folder, const std::string& state_file);
 // The last part of its path, also for "." and for a directory that does not exist yet.
 std::string own_name_of_directory(const std::filesystem::path& folder);
 Result<void> check_has_no_state(const std::filesystem::path& folder);

@@ -32,7 +32,7 @@ metadata:
 spec:
   times: [virtual]
   cluster:
-    state: state.json
+    state: {}
     reschedule: all  # the pods of every profile; without this line, only the Pending pods are scheduled
     components: {{controller-manager: off, kubelet-sim: off}}
   steps:
@@ -91,9 +91,12 @@ void print_import(const ImportCommand& command, const std::map<std::string, std:
     if (!gap.starts_with(kNotUnderstood)) terminal.line("cannot be tested: " + gap);
   }
   const std::filesystem::path folder = command.folder;
-  terminal.line("Next, start the cluster or record its scheduling:");
-  fmt::print("kubeloop up --cluster-config {}\nkubeloop sched record {} --out golden.json\n",
-             shell_word((folder / "cluster.yaml").string()), shell_word((folder / "replay.yaml").string()));
+  const bool has_pods = kinds.contains("Pod");
+  terminal.line(has_pods ? "Next, start the cluster or record its scheduling:"
+                         : "It has no pods to schedule again. Next, start the cluster, whose controllers create them:");
+  fmt::print("kubeloop up --cluster-config {}\n", shell_word((folder / "cluster.yaml").string()));
+  if (!has_pods) return;
+  fmt::print("kubeloop sched record {} --out golden.json\n", shell_word((folder / "replay.yaml").string()));
 }
 
 }  // namespace
@@ -146,12 +149,15 @@ int run_import(const ImportCommand& command) {
   return 0;
 }
 
+std::string replay_scenario_text(const std::filesystem::path& folder, const std::string& state_file) {
+  return fmt::format(kReplayScenario, nlohmann::json(own_name_of_directory(folder) + "-replay").dump(), state_file);
+}
+
 Result<void> write_imported(const std::filesystem::path& folder, const std::string& state,
                             std::vector<DirectoryFile> others) {
   using enum DirectoryFile::IfItExists;
-  const nlohmann::json name = own_name_of_directory(folder) + "-replay";
   others.push_back({"cluster.yaml", kImportedCluster, kKeep});  // the user may have edited these two
-  others.push_back({"replay.yaml", fmt::format(kReplayScenario, name.dump()), kKeep});
+  others.push_back({"replay.yaml", replay_scenario_text(folder, "state.json"), kKeep});
   others.push_back({"state.json", state, kReplace});
   return write_result_directory(folder, others);
 }
@@ -164,9 +170,12 @@ std::string own_name_of_directory(const std::filesystem::path& folder) {
 }
 
 Result<void> check_has_no_state(const std::filesystem::path& folder) {
-  if (std::error_code ignored; !std::filesystem::exists(folder / "state.json", ignored)) return {};
-  return failure(409, "AlreadyExists",
-                 (folder / "state.json").string() + " already exists; remove it, or choose another directory");
+  for (const char* name : {"state.json", "state.yaml"}) {
+    if (std::error_code ignored; !std::filesystem::exists(folder / name, ignored)) continue;
+    return failure(409, "AlreadyExists",
+                   (folder / name).string() + " already exists; remove it, or choose another directory");
+  }
+  return {};
 }
 
 }  // namespace kubeloop::cli

@@ -15,6 +15,7 @@
 #include "features/scheduling/batch/job_replay.hpp"
 #include "features/scheduling/import/import.hpp"
 #include "features/scheduling/regression/job_outcome.hpp"
+#include "features/scheduling/regression/repeatability.hpp"
 #include "kubeloop/long_work.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "libs/base/real_clock.hpp"
@@ -82,6 +83,8 @@ Result<simulator::RecordedRun> record_one(simulator::Scenario& scenario, const S
                                           const Counterpart& counterpart, const simulator::Spectator& spectator) {
   if (auto checked = check_state_format(scenario.state); !checked) return failure(checked.error());
   simulator::RecordOptions options{.spectator = &spectator, .own_queue = side.own_queue};
+  options.is_further_run = counterpart.further_run > 0;
+  scenario.seed += static_cast<std::uint64_t>(counterpart.further_run);
   if (counterpart.other != nullptr) options.other = simulator::find_run(*counterpart.other, scenario.name);
   if (counterpart.leader != nullptr) options.leader = simulator::find_run(*counterpart.leader, scenario.name);
   if (counterpart.follower != nullptr) {
@@ -181,6 +184,7 @@ Result<ComponentSetup> setup_of_side(const Side& side, const simulator::Scenario
   // Only in lockstep: otherwise another build records by itself.
   if (!side.build.empty())
     setup.program = {scheduler_daemon_of(program_of_build(side.build), release_of_side(side, scenario))};
+  if (!side.configuration.empty()) setup.config = side.configuration;
   if (side.config.empty()) return setup;
   if (setup.program.line.empty() || !side.build.empty()) {
     auto config = simulator::load_scheduler_config(side.config);
@@ -208,8 +212,9 @@ Result<SchedRecording> record_here(std::vector<SelectedRun> runs, const Side& si
   SchedRecording recording;
   for (auto& run : runs) {
     const std::string left = time_left_text(std::ssize(recording), std::ssize(runs), monotonic_time() - began);
-    const std::string title = fmt::format("[{}/{}{}] {}{}", recording.size() + 1, runs.size(), left, run.scenario.name,
-                                          counterpart.is_repetition ? ", once more" : "");
+    std::string title = fmt::format("[{}/{}{}] {}", recording.size() + 1, runs.size(), left, run.scenario.name);
+    if (counterpart.is_repetition)
+      title += counterpart.further_run > 0 ? fmt::format(", run {}", counterpart.further_run + 1) : ", once more";
     if (!counterpart.is_repetition) name_programs(run.scenario, terminal);
     auto recorded =
         record_one(run.scenario, side, counterpart, progress_spectator(terminal, title, run.scenario.steps.size()));
@@ -224,6 +229,16 @@ Result<SchedRecording> record_here(std::vector<SelectedRun> runs, const Side& si
   return recording;
 }
 
+Result<void> add_runs_here(simulator::RecordedRun& first, int runs, const SelectedRun& run, Side side,
+                           Terminal& terminal) {
+  side.own_queue = 0;
+  return simulator::add_further_runs(first, runs, [&](int number) -> Result<simulator::RecordedRun> {
+    auto next = record_here({run}, side, {.is_repetition = true, .further_run = number}, terminal);
+    if (!next) return failure(next.error());
+    return std::move(next->front());
+  });
+}
+
 Result<std::string> make_temporary_directory() {
   std::error_code error;
   std::string path = std::filesystem::temp_directory_path(error) / "kubeloop-diff-XXXXXX";
@@ -231,7 +246,11 @@ Result<std::string> make_temporary_directory() {
   return failure(500, "InternalError", path + ": " + std::generic_category().message(errno));
 }
 
-Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& side, const SchedRecording& other) {
+Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& side, SchedRecording other, int runs) {
+  for (auto& run : other) {  // an earlier build would refuse them
+    run.further.clear();
+    run.configuration.clear();
+  }
   const auto made = make_temporary_directory();
   if (!made) return failure(made.error());
   const std::string& folder = *made;
@@ -241,7 +260,8 @@ Result<SchedRecording> record_by_build(const RunCommand& selection, const Side& 
   if (!written) {
     end = failure(written.error());
   } else {
-    const auto call = recording_call(selection, side, folder);
+    auto call = recording_call(selection, side, folder);
+    if (runs > 0) call.command.push_back(fmt::format("--runs={}", runs));
     run_real([&](const Env& env, boost::asio::io_context&) { return run_to_end(&env, call, &end); });
   }
   auto recording = simulator::load_recording(folder + "/own.json");

@@ -16,6 +16,7 @@ struct Side {
   std::string recording;  // a file; "" = the scenarios are run
   std::string scenario;   // a file; if set, only that replay of jobs is run, and the other side runs another
   std::string config, build;
+  std::string configuration;  // as text, in the place of `config`
   std::optional<KubernetesRelease> release;  // absent: that of the scenario
   simulator::SchedulerCommand program;
   int own_queue = 0;     // see RecordOptions
@@ -47,13 +48,18 @@ struct Counterpart {
   const simulator::SchedRecording* leader = nullptr;  // in lockstep, A; the side is B
   const Side* follower = nullptr;                     // in lockstep, B; the side is A
   bool is_repetition = false;                         // the same has run before
+  int further_run = 0;                                // its number, if it is one of RecordedRun::further
 };
 
 // An incomplete recording would pass for a complete one, so after Ctrl-C it is only summed up.
 Result<simulator::SchedRecording> record_here(std::vector<SelectedRun> runs, const Side& side,
                                               const Counterpart& counterpart, Terminal& terminal);
+// `runs` is its --runs, or 0.
 Result<simulator::SchedRecording> record_by_build(const RunCommand& selection, const Side& side,
-                                                  const simulator::SchedRecording& other);
+                                                  simulator::SchedRecording other, int runs);
+// Runs the side again until `first`, its run of that scenario, stands for so many runs.
+Result<void> add_runs_here(simulator::RecordedRun& first, int runs, const SelectedRun& run, Side side,
+                           Terminal& terminal);
 
 // "web: 3 placed, 1 Pending"
 std::string placement_line(const simulator::RecordedRun& run);

@@ -33,7 +33,7 @@ struct SchedCommand {
   std::vector<std::string> schedulers, scheduler_names;
   Duration scheduler_timeout = std::chrono::seconds(30);
   int own_queue = 20;
-  int runs = 2;  // of a program, to see whether it repeats its decisions
+  int runs = 0;  // of each side, at most; 0 = as many as suit the input
   // record
   std::string file = "-", config, against;
   std::optional<KubernetesRelease> release;

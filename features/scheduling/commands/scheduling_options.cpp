@@ -83,7 +83,7 @@ void add_program_options(CommandLine& command, SchedCommand& sched, const std::s
            "test an external scheduler's queue on the first N batches of changes; 0 turns it off")
       .in_range(0, 100'000)
       .shows_default();
-  command.add("--runs", sched.runs, runs_help).in_range(1, 100).shows_default();
+  command.add("--runs", sched.runs, runs_help).in_range(1, 100);
 }
 
 void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
@@ -91,7 +91,7 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
       parent.add_command("diff", "compare two recordings or runs, A and B, and list the pods that move (exit code 4)");
   diff.set_examples(
       "kubeloop sched diff golden.json preemption\n"
-      "kubeloop sched diff prod/replay.yaml --lockstep --scheduler \"./my-scheduler --config c.yaml\"\n"
+      "kubeloop sched diff prod/replay.yaml --scheduler \"./my-scheduler --config c.yaml\"\n"
       "kubeloop sched diff golden.json day/replay.yaml --fail-if 'job-wait-max>+10%'");
   define_selection(diff, sched.selection);
   diff.begin_group("");
@@ -103,8 +103,8 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
       .named("COMMAND")
       .repeatable();
   const auto lockstep =
-      diff.add("--lockstep", sched.is_lockstep, "let B schedule each pod on A's cluster state; ties are no changes");
-  diff.add("--fail-if", sched.limits, "fail at this limit, not because pods move: 'pending>+0'")
+      diff.add("--lockstep", sched.is_lockstep, "only let B schedule each pod on A's state; never run it by itself");
+  diff.add("--fail-if", sched.limits, "fail only beyond this limit and the noise: 'pending>+0'")
       .checked([](const std::string& text) { return problem_in(simulator::parse_outcome_limit(text)); }, "LIMIT")
       .repeatable()
       .excludes(lockstep);
@@ -119,13 +119,13 @@ void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
            "recording, a single version applies to both")
       .checked(release_problem, "VERSION")
       .repeatable();
-  add_program_options(diff, sched, "if A and B differ, run each program this often, to tell a change from chance");
+  add_program_options(diff, sched, "run each side at most this often, to tell a change from chance (default: 24)");
   diff.begin_group("Details");
   diff.add("--shrink", sched.shrunk,
            "reduce a replay to a few nodes and pods that still differ, and write it to this directory")
       .named("DIR");
   diff.add("--all", sched.lists_all,
-           "list all pods that changed (default: 20 per scenario), and all that was not tested");
+           "list all pods that changed (default: 20 per scenario), all metrics, and all that was not tested");
 }
 
 void define_sched_generate(CommandLine& parent, GenerateCommand& generate) {
@@ -163,7 +163,7 @@ void define_sched(CommandLine& line, SchedCommand& sched, SchedCheckCommand& che
       .named("COMMAND")
       .repeatable();
   add_version_option(record, sched.release, "override the Kubernetes version of the scenario");
-  add_program_options(record, sched, "replay jobs this often, and record whether the programs repeat themselves");
+  add_program_options(record, sched, "keep the metrics of this many runs, for --fail-if (default: up to 24)");
   record.begin_group("Details");
   record.add("--against", sched.against, "also score the nodes chosen in FILE, so that a diff against it is exact")
       .named("FILE");

@@ -170,6 +170,8 @@ class DumpReader {
       if (!value.is_object() || value.contains("items") || (other.size() > 1 && value.front().is_array())) {
         throw broken("this line does not belong to the list; separate several dumps with ---");
       }
+      for (const auto& [name, member] : value.items()) read_header_member(name, member, dump_.header);
+      if (value.contains("keptAnnotations")) kept_ = kept_fields_with(dump_.header.kept_annotations);
     }
     for (items = items.subspan(1); !items.empty();) {
       at_ = items[0].text.data();

@@ -148,42 +148,6 @@ void remove_permutations(std::vector<PodDifference>& changed, bool compares_wait
   });
 }
 
-std::optional<double> figure_in(const RecordedRun* run, const std::string& key) {
-  if (run == nullptr) return std::nullopt;
-  if (run->outcome && run->outcome->figures.contains(key)) return run->outcome->figures.at(key);
-  // These two can be counted in any recording of pods.
-  if ((key != "pending" && key != "evictions") || (run->outcome && run->outcome->batch)) return std::nullopt;
-  return figures_of_decisions(run->pods).at(key);
-}
-
-std::string why_figure_is_missing(const RunDifference& run, const OutcomeLimit& limit) {
-  if (!run.jobs) {
-    const std::string_view name = limit.figure->name;
-    const bool counts_jobs = name.ends_with("-gpu-hours") || name.ends_with("-jobs") || name == "fragmented-gpus";
-    if (limit.figure->is_job_time || counts_jobs) return "only a replay of jobs has it";
-    if (name == "partial-groups") return "no pod belongs to a group; if one does, record again";
-    if (name == "stranded-gpus") return "only the other side has counted groups of pods; record again";
-    if (name == "gpu") return "no node has GPUs; if one has, record again";
-    return "no time passes in it; if some does, record again";
-  }
-  if (!limit.queue.empty()) return fmt::format("the jobs' queues are: {}", fmt::join(run.jobs->queues, ", "));
-  std::vector<std::string_view> names;
-  for (const auto& figure : outcome_figures()) {
-    if (figure_in(run.b, figure.name)) names.emplace_back(figure.name);
-  }
-  return fmt::format("this replay of jobs has: {}", fmt::join(names, ", "));
-}
-
-// The waits of unfinished jobs count only until the replay ends, so an upper limit on a time would pass for a side
-// that gives up early. Says how such jobs break the limit; "" if none does.
-std::string endless_jobs(const RunDifference& run, const OutcomeLimit& limit) {
-  if (!run.jobs || !limit.figure->is_job_time || !limit.is_above) return "";
-  const JobNames in_a = limit.is_change ? unfinished_jobs_of(*run.a->outcome->batch) : JobNames();
-  JobNames in_b = unfinished_jobs_of(*run.b->outcome->batch, limit.queue);
-  const auto shared = std::erase_if(in_b, [&in_a](std::string_view name) { return in_a.contains(name); });
-  return in_b.empty() ? "" : fmt::format("B leaves {} {}unfinished", in_b.size(), shared > 0 ? "more " : "");
-}
-
 // What only one side says is marked with it.
 std::vector<std::string> untested_in(const RecordedRun& a, const RecordedRun& b) {
   std::vector<std::string> lines;
@@ -199,25 +163,22 @@ void add_queue_and_settings(RunDifference& run, const QueueDifference& queue, co
                             const api::StringMap* b) {
   run.queue_change = queue.change;
   if (!queue.untested.empty()) run.untested.push_back(queue.untested);
-  if (b == nullptr || run.has_changes()) return;
+  if (b == nullptr) return;
   api::StringMap changed;
   std::ranges::set_symmetric_difference(a, *b, std::inserter(changed, changed.end()));
-  if (changed.empty()) return;
+  for (const auto& name : std::views::keys(changed)) run.settings.push_back(name);
+  if (changed.empty() || run.has_changes()) return;
   run.untested.insert(run.untested.begin(), fmt::format("changed settings that changed no decision here: {}",
-                                                        fmt::join(std::views::keys(changed), ", ")));
+                                                        fmt::join(run.settings, ", ")));
 }
 
 RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {
   RunDifference difference{.scenario = a.scenario, .a = &a, .b = &b, .untested = untested_in(a, b)};
   difference.releases = {a.release.value_or(KubernetesRelease()), b.release.value_or(KubernetesRelease())};
-  if (!a.failure.empty()) difference.problem = "the scenario fails in A: " + a.failure;
-  if (!b.failure.empty()) {
-    difference.problem = fmt::format("the scenario fails in {}: {}", a.failure.empty() ? "B" : "both", b.failure);
-  }
-  const auto has_jobs = [](const RecordedRun& run) { return run.outcome && run.outcome->batch; };
-  if (has_jobs(a) != has_jobs(b) && difference.problem.empty())
-    difference.problem = fmt::format("only {} is a replay of jobs", has_jobs(a) ? "A" : "B");
-  if (has_jobs(a) && has_jobs(b)) {
+  note_faults_of_sides(difference);
+  if (a.has_jobs() != b.has_jobs() && difference.problem.empty())
+    difference.problem = fmt::format("only {} is a replay of jobs", a.has_jobs() ? "A" : "B");
+  if (a.has_jobs() && b.has_jobs()) {
     difference.jobs = compare_jobs(*a.outcome->batch, *b.outcome->batch);
     if (difference.problem.empty()) difference.problem = difference.jobs->mismatch;
     if (const auto names = unfinished_in_both(*a.outcome->batch, *b.outcome->batch); !names.empty()) {
@@ -241,6 +202,7 @@ RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {
       continue;
     }
     difference.changed.push_back(explain_difference(&before, after));
+    if (!after && difference.without_profile > 0) difference.changed.back().why = "B has no profile for this pod";
   }
   for (const auto& [pod, after] : unmatched) difference.changed.push_back(explain_difference(nullptr, after));
   difference.pods = a.pods.size() + unmatched.size();
@@ -254,6 +216,36 @@ RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {
 }
 
 }  // namespace
+
+void IllegalBindings::add(const std::string& pod, const std::string& node, const std::string& breach) {
+  if (!breach.empty() && count++ == 0) first = fmt::format("{} to {}: {}", pod, node, breach);
+}
+
+std::string IllegalBindings::text() const {
+  if (count == 0) return "";
+  return "illegally binds " + first + (count > 1 ? fmt::format(" (and {} more)", count - 1) : "");
+}
+
+void note_faults_of_sides(RunDifference& difference) {
+  const RecordedRun &a = *difference.a, &b = *difference.b;
+  if (!a.failure.empty()) difference.problem = "the scenario fails in A: " + a.failure;
+  if (!b.failure.empty()) {
+    difference.problem = fmt::format("the scenario fails in {}: {}", a.failure.empty() ? "B" : "both", b.failure);
+  }
+  if (difference.illegal.empty() && b.illegal.count > 0) difference.illegal = "B " + b.illegal.text();
+  if (difference.illegal.empty() && a.illegal.count > 0) difference.illegal = "A " + a.illegal.text();
+  if (std::ranges::includes(unserved_names(a), unserved_names(b))) return;
+  std::set<std::string_view> missing;
+  for (const auto& decision : a.pods) missing.insert(decision.pod);
+  for (const auto& decision : b.pods) missing.erase(decision.pod);
+  difference.without_profile = missing.size();
+}
+
+std::string nothing_tested(const RecordedRun& run) {
+  const std::string start = "the scheduler tried no pod, so nothing is tested; ";
+  if (run.is_imported) return start + "the imported cluster has no pod that a profile of this scheduler must place";
+  return start + "to test a dump, run `kubeloop import` and use its replay.yaml";
+}
 
 const NodeRating* rating_of(const PodDecision& decision, const std::string& node) {
   const auto found = decision.nodes.find(node);
@@ -273,7 +265,9 @@ std::vector<RunDifference> compare_in_lockstep(const SchedRecording& runs) {
     RunDifference difference{.scenario = run.scenario, .pods = run.pods.size(), .a = &run, .ties = 0};
     difference.untested = run.untested;
     difference.releases = run.lockstep_releases;
-    if (tests_nothing(run, runs)) difference.problem = kNothingTested;
+    if (tests_nothing(run, runs)) difference.problem = nothing_tested(run);
+    if (run.illegal.count > 0) difference.illegal = "A " + run.illegal.text();
+    if (run.illegal_in_lockstep.count > 0) difference.illegal = "B " + run.illegal_in_lockstep.text();
     if (!run.failure.empty()) difference.problem = "the scenario fails: " + run.failure;
     for (const auto& [a, b, is_tie, fullness] : run.divergences) {
       if (is_tie) ++*difference.ties;
@@ -286,48 +280,6 @@ std::vector<RunDifference> compare_in_lockstep(const SchedRecording& runs) {
     differences.push_back(std::move(difference));
   }
   return differences;
-}
-
-Result<void> apply_limits(std::vector<RunDifference>& runs, const std::vector<OutcomeLimit>& limits) {
-  for (auto& run : runs) {
-    if (limits.empty() || !run.a || !run.b) continue;
-    run.broken_limits.emplace();
-    for (const auto& limit : limits) {
-      const auto [a, b] = figures_in(run, *limit.figure, limit.queue);
-      if (!b || (!a && limit.is_change)) {
-        if (!run.problem.empty()) continue;
-        return failure(400, "BadRequest",
-                       fmt::format("{}: {} has no figure for {}: {}", run.scenario, b ? "A" : "B", limit.text,
-                                   why_figure_is_missing(run, limit)));
-      }
-      if (limit.is_broken(a.value_or(0), *b)) {
-        run.broken_limits->push_back(fmt::format("{} ({} -> {})", limit.text, a ? figure_text(*limit.figure, *a) : "?",
-                                                 figure_text(*limit.figure, *b)));
-      } else if (const std::string endless = endless_jobs(run, limit); !endless.empty()) {
-        run.broken_limits->push_back(fmt::format("{} ({})", limit.text, endless));
-      }
-    }
-  }
-  return {};
-}
-
-std::array<std::optional<double>, 2> figures_in(const RunDifference& run, const OutcomeFigure& figure,
-                                                const std::string& queue) {
-  if (run.jobs && figure.is_job_time) {
-    const BatchHistory &a = *run.a->outcome->batch, &b = *run.b->outcome->batch;
-    if (const JobNames left_out = unfinished_in_both(a, b); !left_out.empty()) {
-      const auto in_a = wait_figures(a, queue, left_out), in_b = wait_figures(b, queue, left_out);
-      if (in_a.contains(figure.name) && in_b.contains(figure.name)) return {in_a.at(figure.name), in_b.at(figure.name)};
-    }
-  }
-  const std::string key = figure_key(figure.name, queue);
-  std::array figures{figure_in(run.a, key), figure_in(run.b, key)};
-  if (key == "stranded-gpus" && !run.jobs) {  // it includes the GPUs of groups, so both sides must have counted those
-    const bool a_has_groups = figure_in(run.a, "partial-groups").has_value();
-    const bool b_has_groups = figure_in(run.b, "partial-groups").has_value();
-    if (a_has_groups != b_has_groups) figures.at(a_has_groups ? 1 : 0).reset();
-  }
-  return figures;
 }
 
 QueueTrace with_interchangeable_members(QueueTrace trace, const RecordedRun& run) {
@@ -371,7 +323,7 @@ std::vector<RunDifference> compare_recordings(const SchedRecording& a, const Sch
                                     : compare_runs(run, *other));
     const bool is_empty = other != b.end() && run.pods.empty() && other->pods.empty();
     if (is_empty && runs.back().problem.empty() && (tests_nothing(run, a) || tests_nothing(*other, b)))
-      runs.back().problem = kNothingTested;
+      runs.back().problem = nothing_tested(other->is_imported ? *other : run);
   }
   for (const auto& run : b) {
     if (std::ranges::count(a, run.scenario, &RecordedRun::scenario) == 0)

@@ -26,6 +26,7 @@ constexpr std::string_view kNoGates = "SchedulingGates (preEnqueue): no pod was 
                            kNoDevices = "DynamicResources (reserve, preBind): no pod with a ResourceClaim was placed",
                            kNoRetries = "queueing hints and back-off: no pod was placed at a later attempt",
                            kFewNodes = "percentageOfNodesToScore: it needs more than 100 nodes";
+constexpr std::string_view kOfScheduler = " of the scheduler \"", kNoProfile = "\", which has no profile here,";
 constexpr std::array kUnexercised = {kNoGates, kNoOvertaking, kNoVictims, kNoClaims, kNoDevices, kNoRetries, kFewNodes};
 
 // Whether a node that is not among the best would be, without this plugin.
@@ -71,6 +72,16 @@ std::vector<std::string> summarize_untested(std::vector<std::string> lines) {
   if (std::erase_if(lines, is_routine) > 0)
     lines.emplace_back("plugins and features that these pods do not use; `sched diff --all` lists them");
   return lines;
+}
+
+// These lines are all that a recording says about them.
+std::set<std::string> unserved_names(const RecordedRun& run) {
+  std::set<std::string> names;
+  for (const std::string& line : run.untested) {
+    const std::size_t start = line.find(kOfScheduler), end = line.find(kNoProfile);
+    if (start < end && end != std::string::npos) names.insert(line.substr(0, end).substr(start + kOfScheduler.size()));
+  }
+  return names;
 }
 
 void Coverage::note_pod(const std::string& scheduler_name, bool has_node, bool is_pinned) {
@@ -139,7 +150,7 @@ std::vector<std::string> Coverage::untested(const std::set<std::string>& served)
   std::vector<std::string> lines;
   for (const auto& [name, pods] : by_scheduler_) {
     const bool is_served = served.contains(name);
-    const std::string of = is_served ? "" : fmt::format(" of the scheduler \"{}\", which has no profile here,", name);
+    const std::string of = is_served ? "" : concatenated({kOfScheduler, name, kNoProfile});
     if (pods.placed > 0) {
       const std::string whose = is_served ? fmt::format(" of \"{}\"", name) : of;
       lines.push_back(fmt::format("{}{} had a node from the start", pods_text(pods.placed), whose));

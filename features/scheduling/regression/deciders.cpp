@@ -38,7 +38,8 @@ Choice Decider::choose(const scheduler::Attempt& attempt, bool leads) {
   return choice;
 }
 
-// If it takes any of N nodes by chance, it misses one of them in 12 N answers about once in 160,000 pods.
+// If it takes any of N nodes by chance, it misses one of them in 12 N answers about once in 160,000 pods. Once
+// two pods have surely changed, the verdict stands, and a pod more in the list does less harm than the time would.
 bool Decider::takes_by_chance(const scheduler::Attempt& attempt, const scheduler::Verdict& other) {
   const auto essence = [](const scheduler::Verdict& verdict) {
     std::set<std::string> taken;
@@ -48,14 +49,16 @@ bool Decider::takes_by_chance(const scheduler::Attempt& attempt, const scheduler
     }
     return taken;
   };
-  constexpr std::size_t kAnswersPerNode = 12, kMostAnswers = 2000;
+  constexpr std::size_t kMostAnswers = 2000;
+  const std::size_t answers_per_node = sure_changes_ < 2 ? 12 : 3;
   std::set<std::set<std::string>> seen = {essence(last_)};
-  for (std::size_t asked = 0; asked < std::min(kAnswersPerNode * (seen.size() + 1), kMostAnswers); ++asked) {
+  for (std::size_t asked = 0; asked < std::min(answers_per_node * (seen.size() + 1), kMostAnswers); ++asked) {
     const auto answer = essence(program_->decide(attempt, false));
     if (answer == essence(other)) return true;
     if (answer.empty()) break;
     seen.insert(answer);
   }
+  ++sure_changes_;
   return false;
 }
 

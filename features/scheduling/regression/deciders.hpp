@@ -29,6 +29,7 @@ class Decider {
   std::vector<scheduler::Profile> profiles_;
   std::unique_ptr<SchedulerProgram> program_;
   scheduler::Verdict last_;
+  int sure_changes_ = 0;
 };
 
 }  // namespace kubeloop::simulator

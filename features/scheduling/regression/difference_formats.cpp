@@ -39,29 +39,71 @@ std::string pod_difference_text(const PodDifference& change) {
   return text;
 }
 
-// A table of the figures that both sides have, or "" if they are all equal.
-std::string outcomes_text(const RunDifference& run) {
-  if (!run.a || !run.b) return "";
-  constexpr std::size_t kPodTitleWidth = 40, kJobTitleWidth = 52;
-  const std::size_t width = run.jobs ? kJobTitleWidth : kPodTitleWidth;
-  const bool is_period = run.b->outcome && run.b->outcome->is_period;
-  std::string text =
-      fmt::format("  {:<{}}{:>9}{:>9}\n", is_period ? "outcome over the period" : "outcome", width + 2, "A", "B");
-  bool differs = run.broken_limits.has_value();
+std::vector<std::string> figure_row(const RunDifference& run, const OutcomeFigure& figure, const std::string& queue) {
+  const auto [a, b] = figure_runs(run, figure, queue);
+  const bool is_single = a.size() == 1 && b.size() == 1;
+  const auto cell = [&](const std::vector<double>& values, std::size_t side) -> std::string {
+    if (is_single && queue.empty()) return figure_cell(run, figure, side);
+    return values.empty() ? "?" : range_text(figure, values);
+  };
+  double change = a.empty() ? 0 : mean_of_runs(b) - mean_of_runs(a);
+  if (!is_single) change = to_tenths(change);
+  return {fmt::format("  {} ({})", figure.title, figure_key(figure.name, queue)), cell(a, 0), cell(b, 1),
+          change == 0 ? "" : figure_text(figure, change, true)};
+}
+
+// "outcome of 8 runs"
+std::string outcomes_title(const RunDifference& run) {
+  const auto [a, b] = figure_runs(run, outcome_figure(run.jobs ? "unfinished-jobs" : "pending"));
+  if (a.size() != b.size()) return fmt::format("outcome of {} and {} runs", a.size(), b.size());
+  return a.size() == 1 ? "outcome of one run" : fmt::format("outcome of {} runs", a.size());
+}
+
+// A table of the figures that a limit names or that have changed; "" if there is none.
+std::string outcomes_text(const RunDifference& run, bool lists_all) {
+  if (!run.a || !run.b || (run.limits.empty() && !run.has_changes())) return "";
+  std::vector<std::vector<std::string>> rows = {{outcomes_title(run), "A", "B", "B - A"}};
   for (const auto& figure : outcome_figures()) {
+    std::set<std::string> queues;
+    for (const auto& result : run.limits) {
+      if (result.limit.figure == &figure) queues.insert(result.limit.queue);
+    }
     const auto [a, b] = figures_in(run, figure);
-    if (!a || !b) continue;
-    differs = differs || *a != *b;
-    text += fmt::format("    {:<{}}{:>9}{:>9}{}\n", fmt::format("{} ({})", figure.title, figure.name), width,
-                        figure_cell(run, figure, 0), figure_cell(run, figure, 1),
-                        *a == *b ? "" : "  " + figure_text(figure, *b - *a, true));
+    if (a && b && (lists_all || has_figure_changed(run, figure))) queues.emplace();
+    for (const auto& queue : queues) rows.push_back(figure_row(run, figure, queue));
   }
-  if (!differs && run.changed.empty() && !(run.jobs && run.has_changes())) return "";
-  const std::string queues = aligned_rows(queue_table(run));
-  for (const auto line : split(queues, '\n')) {
-    if (!line.empty()) text += fmt::format("  {}\n", line);
+  std::string tables = rows.size() > 1 ? aligned_rows(rows) : "";
+  if (lists_all || run.limits.empty()) tables += aligned_rows(queue_table(run));
+  std::string text;
+  for (const auto line : split(tables, '\n')) {
+    if (!line.empty()) text += fmt::format("  {}\n", line.substr(0, line.find_last_not_of(' ') + 1));
   }
   return text;
+}
+
+std::vector<std::string> limit_texts(const RunDifference& run, LimitAnswer answer) {
+  std::vector<std::string> texts;
+  for (const auto& result : run.limits) {
+    if (result.answer == answer) texts.push_back(result.text);
+  }
+  return texts;
+}
+
+// Why the run does not pass, unless that is only its changes.
+std::string objection_to_run(const RunDifference& run) {
+  if (!run.problem.empty()) return run.problem;
+  if (!run.illegal.empty()) return run.illegal;
+  if (run.worst_limit() == LimitAnswer::kBroken)
+    return fmt::format("B breaks {}", fmt::join(limit_texts(run, LimitAnswer::kBroken), " and "));
+  if (run.worst_limit() == LimitAnswer::kUnclear)
+    return fmt::format("B may break {}", fmt::join(limit_texts(run, LimitAnswer::kUnclear), " and "));
+  return run.doubt.empty() ? "" : "the changes may be chance, because " + run.doubt;
+}
+
+std::string remedy_of_doubt(const RunDifference& run) {
+  if (!run.doubt.empty()) return "to judge a scheduler that decides at random, give limits with --fail-if";
+  if (run.without_profile > 0) return "give B a profile for each schedulerName that A serves";
+  return "more --runs can tell; a recording needs them too: `sched record --runs`";
 }
 
 std::string changed_jobs_text(const JobChanges& jobs, std::size_t limit) {
@@ -94,10 +136,17 @@ ordered_json outcome_json(const RunDifference& run, std::size_t side) {
   return figures;
 }
 
-void add_jobs_and_effects(const RunDifference& run, ordered_json& entry) {
-  for (const auto& effect : outcome_effects(run))
-    entry["effects"].push_back({{"worse", effect.is_worse}, {"text", effect.text}});
-  if (!run.unrepeatable.empty()) entry["notRepeatable"] = run.unrepeatable;
+void add_limits_json(const RunDifference& run, ordered_json& entry) {
+  if (run.limits.empty()) return;
+  entry["brokenLimits"] = limit_texts(run, LimitAnswer::kBroken);
+  entry["unclearLimits"] = limit_texts(run, LimitAnswer::kUnclear);
+  for (const auto& result : run.limits) {
+    const auto [a, b] = figure_runs(run, *result.limit.figure, result.limit.queue);
+    entry["allRuns"][figure_key(result.limit.figure->name, result.limit.queue)] = {{"a", a}, {"b", b}};
+  }
+}
+
+void add_jobs_json(const RunDifference& run, ordered_json& entry) {
   if (!run.jobs) return;
   entry["jobs"] = run.jobs->count;
   entry["ties"] = run.jobs->ties;
@@ -116,21 +165,50 @@ std::string changes_headline(const RunDifference& run) {
   const std::size_t all = run.jobs ? run.jobs->count : run.pods;
   const char* noun = run.jobs ? "job" : "pod";
   if (counts.empty()) return fmt::format("the same decisions for {} {}{}", all, noun, all == 1 ? "" : "s");
+  const std::size_t changed = run.jobs ? run.jobs->changed.size() : run.changed.size();
+  // Most of these changes follow from earlier ones, so their causes would mislead.
+  if (!run.limits.empty()) return fmt::format("{} of {} {}s changed in the first run", changed, all, noun);
   std::string causes;
   for (const auto& [cause, count] : counts) causes += fmt::format("{}{} {}", before_any(", ", causes), count, cause);
-  return fmt::format("{} of {} {}s changed ({})", run.jobs ? run.jobs->changed.size() : run.changed.size(), all, noun,
-                     causes);
+  return fmt::format("{} of {} {}s changed ({})", changed, all, noun, causes);
 }
 
-std::string run_difference_text(const RunDifference& run, std::size_t limit) {
-  std::string text = run.scenario + ": " + run_headline(run) + "\n";
-  for (const auto& effect : outcome_effects(run))
-    text += fmt::format("  {} {}\n", effect.is_worse ? "worse: " : "better:", effect.text);
-  for (std::size_t i = 0; i < std::min(limit, run.changed.size()); ++i) text += pod_difference_text(run.changed[i]);
-  if (run.changed.size() > limit) text += fmt::format("  and {} more; --all lists them\n", run.changed.size() - limit);
-  text += outcomes_text(run);
-  if (run.jobs) text += changed_jobs_text(*run.jobs, limit);
-  return text + untested_text(run, limit == SIZE_MAX);
+// What the decisions of the first runs have in common.
+std::string decisions_line(const RunDifference& run) {
+  std::string text = changes_headline(run);
+  if (!run.queue_change.empty()) text = run.changed.empty() ? run.queue_change : text + "; " + run.queue_change;
+  // Once jobs have changed, their ties say nothing.
+  const std::size_t ties = run.jobs && run.jobs->changed.empty() ? run.jobs->ties : run.ties.value_or(0);
+  if (ties > 0) text += fmt::format("; {} {}", ties, ties == 1 ? "is a tie" : "are ties");
+  if (const auto [a, b] = run.releases; a != b)
+    text += fmt::format("; Kubernetes {} in A, {} in B", a.text(), b.text());
+  return text;
+}
+
+// The reason for the verdict. Among several runs, the first line of the diff has no room for it.
+std::string reason_of_run(const RunDifference& run) {
+  if (std::string objection = objection_to_run(run); !objection.empty()) return objection;
+  if (!run.limits.empty()) return "B is within the limits";
+  return run.has_changes() ? "B decides otherwise than A" : "B decides as A does";
+}
+
+std::string run_difference_text(const RunDifference& run, std::size_t limit, bool is_alone) {
+  const bool lists_all = limit == SIZE_MAX;
+  const bool is_brief = is_alone && run.a != nullptr && (run.problem.empty() || !run.changed.empty());
+  std::string text = run.scenario + ": " + (is_brief ? decisions_line(run) : run_headline(run)) + "\n";
+  if (!run.settings.empty() && run.has_changes())
+    text += fmt::format("  settings that differ: {}\n", fmt::join(run.settings, ", "));
+  // With limits, pods may move.
+  if (run.limits.empty() || !run.doubt.empty() || lists_all) {
+    for (const auto& change : std::span(run.changed).first(std::min(limit, run.changed.size())))
+      text += pod_difference_text(change);
+    if (run.changed.size() > limit)
+      text += fmt::format("  and {} more; --all lists them\n", run.changed.size() - limit);
+  }
+  text += outcomes_text(run, lists_all);
+  if (run.jobs && (run.limits.empty() || lists_all)) text += changed_jobs_text(*run.jobs, limit);
+  if (run.verdict() == Verdict::kCannotTell) text += "  remedy: " + remedy_of_doubt(run) + "\n";
+  return text + untested_text(run, lists_all);
 }
 
 ordered_json side_json(const PodDecision* side, const PodDifference& change) {
@@ -144,7 +222,9 @@ ordered_json side_json(const PodDecision* side, const PodDifference& change) {
 }  // namespace
 
 std::string place_of(const PodDecision* decision) {
-  return !decision ? "absent" : decision->node.empty() ? "Pending" : decision->node;
+  if (!decision) return "absent";
+  if (!decision->node.empty()) return decision->node;
+  return decision->victims.empty() ? "Pending" : "nominated";
 }
 
 std::string figure_cell(const RunDifference& run, const OutcomeFigure& figure, std::size_t side) {
@@ -170,32 +250,37 @@ std::vector<std::vector<std::string>> queue_table(const RunDifference& run) {
 
 std::string run_headline(const RunDifference& run) {
   if (run.changed.empty() && !run.problem.empty()) return run.problem;
-  std::string text = changes_headline(run);
-  if (!run.queue_change.empty()) text = run.changed.empty() ? run.queue_change : text + "; " + run.queue_change;
-  if (!run.unrepeatable.empty()) text = run.unrepeatable + "; " + text;
-  // Once jobs have changed, their ties say nothing.
-  const std::size_t ties = run.jobs && run.jobs->changed.empty() ? run.jobs->ties : run.ties.value_or(0);
-  if (ties > 0) text += fmt::format("; {} {}", ties, ties == 1 ? "is a tie" : "are ties");
-  if (const auto [a, b] = run.releases; a != b)
-    text += fmt::format("; Kubernetes {} in A, {} in B", a.text(), b.text());
-  if (!run.problem.empty()) text += "; " + run.problem;
-  if (!run.broken_limits) return text;
-  if (run.broken_limits->empty()) return text + "; within the limits";
-  return fmt::format("{}; fails {}", text, fmt::join(*run.broken_limits, " and "));
+  const bool is_only_about_changes = run.limits.empty() && objection_to_run(run).empty();
+  return decisions_line(run) + (is_only_about_changes ? "" : "; " + reason_of_run(run));
+}
+
+Judgement judgement_of_diff(const std::vector<RunDifference>& runs) {
+  Judgement judgement{.name = "kubeloop sched diff"};
+  for (const auto& run : runs) judgement.found = worse(judgement.found, run.verdict());
+  const auto passed = std::ranges::count(runs, Verdict::kPassed, &RunDifference::verdict);
+  judgement.summary =
+      runs.size() == 1 ? reason_of_run(runs.front()) : fmt::format("{} of {} scenarios pass", passed, runs.size());
+  return judgement;
 }
 
 std::string differences_text(const std::vector<RunDifference>& runs, std::size_t limit) {
   std::string text;
-  for (const auto& run : runs) text += run_difference_text(run, limit);
+  for (const auto& run : runs) text += run_difference_text(run, limit, runs.size() == 1);
   return text;
 }
 
 std::string differences_json(const std::vector<RunDifference>& runs) {
-  ordered_json all = {
-      {"format", 1}, {"differs", std::ranges::any_of(runs, &RunDifference::differs)}, {"runs", ordered_json::array()}};
+  ordered_json all = {{"format", 1},
+                      {"verdict", verdict_name(judgement_of_diff(runs).verdict())},
+                      {"differs", std::ranges::any_of(runs, &RunDifference::differs)},
+                      {"runs", ordered_json::array()}};
   for (const auto& run : runs) {
     ordered_json entry = {{"scenario", run.scenario}, {"pods", run.pods}, {"changed", ordered_json::array()}};
+    entry["verdict"] = verdict_name(run.verdict());
     if (!run.problem.empty()) entry["problem"] = run.problem;
+    if (!run.illegal.empty()) entry["illegal"] = run.illegal;
+    if (!run.doubt.empty()) entry["doubt"] = run.doubt;
+    if (!run.settings.empty()) entry["settings"] = run.settings;
     for (const auto& change : run.changed) {
       entry["changed"].push_back({{"pod", change.pod()},
                                   {"plugin", change.plugin},
@@ -205,12 +290,12 @@ std::string differences_json(const std::vector<RunDifference>& runs) {
                                   {"b", side_json(change.b, change)}});
       if (change.plugin.empty()) entry["changed"].back()["effect"] = change.effect;
     }
-    add_jobs_and_effects(run, entry);
+    add_jobs_json(run, entry);
     if (!run.queue_change.empty()) entry["ownQueue"] = run.queue_change;
     if (run.a) entry["kubernetesVersions"] = {{"a", run.releases[0].text()}, {"b", run.releases[1].text()}};
     if (run.ties) entry["ties"] = *run.ties;
     if (run.b) entry["outcomes"] = {{"a", outcome_json(run, 0)}, {"b", outcome_json(run, 1)}};
-    if (run.broken_limits) entry["brokenLimits"] = *run.broken_limits;
+    add_limits_json(run, entry);
     entry["notTested"] = run.untested;
     all["runs"].push_back(std::move(entry));
   }
@@ -225,8 +310,10 @@ std::string differences_junit(const std::vector<RunDifference>& runs) {
   for (const auto& run : runs) {
     text += fmt::format(R"(    <testcase name="{}" classname="scheduling">)", escape_markup(run.scenario));
     if (run.differs()) {
-      text += fmt::format(R"(<failure type="changed" message="{}">{}</failure>)", escape_markup(run_headline(run)),
-                          escape_markup(run_difference_text(run, kMaxJunitPods)));
+      text += fmt::format(R"(<failure type="{}" message="{}">{}</failure>)",
+                          run.verdict() == Verdict::kCannotTell ? verdict_name(run.verdict()) : "changed",
+                          escape_markup(run_headline(run)),
+                          escape_markup(run_difference_text(run, kMaxJunitPods, false)));
     } else {
       text += "<system-out>" + escape_markup(untested_text(run)) + "</system-out>";
     }

@@ -73,7 +73,7 @@ std::string figures_html(const RunDifference& run) {
                         bar_row("A", *a * scale, escape_markup(figure_cell(run, figure, 0)), "a"),
                         bar_row("B", *b * scale, escape_markup(figure_cell(run, figure, 1)), "b"));
   }
-  return R"(<h3>Outcomes</h3><div class="figures">)" + html + "</div>";
+  return R"(<h3>Outcomes of the first run</h3><div class="figures">)" + html + "</div>";
 }
 
 std::string time_chart(const char* title, std::size_t column, const RunOutcome& a, const RunOutcome& b) {
@@ -164,13 +164,13 @@ std::string changes_html(const RunDifference& run) {
          fmt::format(R"(<p class="hint">and {} more; the JSON report has all.</p>)", run.changed.size() - kMaxPagePods);
 }
 
-std::string effects_html(const RunDifference& run) {
+std::string limits_html(const RunDifference& run) {
   std::string html;
-  for (const auto& effect : outcome_effects(run)) {
-    html += fmt::format(R"(<li><b class="{}">{}:</b> {})", effect.is_worse ? "fails" : "passes",
-                        effect.is_worse ? "Worse" : "Better", escape_markup(effect.text));
+  for (const auto& result : run.limits) {
+    html += fmt::format(R"(<li class="{}">{})", result.answer == LimitAnswer::kKept ? "passes" : "fails",
+                        escape_markup(result.text));
   }
-  return html.empty() ? "" : "<ul>" + html + "</ul>";
+  return html.empty() ? "" : "<h3>Limits, over all runs</h3><ul>" + html + "</ul>";
 }
 
 std::string jobs_html(const RunDifference& run) {
@@ -204,10 +204,10 @@ std::string pods_html(const RunDifference& run) {
 
 std::string run_html(const RunDifference& run) {
   std::string html = fmt::format(R"(<h2>{}</h2><p class="{}"><b>{}:</b> {}</p>)", escape_markup(run.scenario),
-                                 run.differs() ? "fails" : "passes", run.differs() ? "Fails" : "Passes",
+                                 run.differs() ? "fails" : "passes", verdict_label(run.verdict()),
                                  escape_markup(run_headline(run)));
   if (run.a == nullptr) return html;
-  html += effects_html(run) + (run.jobs ? jobs_html(run) : pods_html(run)) + "<h3>Not tested</h3><ul>";
+  html += limits_html(run) + (run.jobs ? jobs_html(run) : pods_html(run)) + "<h3>Not tested</h3><ul>";
   for (const auto& line : run.untested) html += "<li>" + escape_markup(line);
   return html + (run.untested.empty() ? "<li>no known gaps</ul>" : "</ul>");
 }

@@ -24,10 +24,14 @@ double in_hours(double seconds) {
   return seconds < kHour ? to_thousandths(seconds / kHour) : to_tenths(seconds / kHour);
 }
 
-// Sorted.
+// Sorted. The wait of an unfinished job is only the length of the replay, and would hide those of the others. Without
+// any finished job, there is one wait of zero.
 std::vector<double> waits_of(const JobList& jobs, const BatchHistory& history) {
   std::vector<double> waits;
-  for (const auto* job : jobs) waits.push_back(job_wait(*job, history));
+  for (const auto* job : jobs) {
+    if (job->is_finished()) waits.push_back(job_wait(*job, history));
+  }
+  if (waits.empty()) waits.push_back(0);
   std::ranges::sort(waits);
   return waits;
 }
@@ -48,6 +52,7 @@ void add_wait_figures(const std::string& queue, const JobList& jobs, const Batch
 
 void add_large_job_wait(JobList jobs, const BatchHistory& history, std::map<std::string, double>& figures) {
   std::int64_t largest = 0;
+  std::erase_if(jobs, [&history](const JobHistory* job) { return is_too_large(*job, history); });
   for (const auto* job : jobs) largest = std::max(largest, job->gpus_per_pod);
   std::erase_if(jobs, [largest](const JobHistory* job) { return job->gpus_per_pod != largest; });
   if (largest > 0) figures["large-job-wait"] = average_wait(waits_of(jobs, history));
@@ -137,26 +142,6 @@ std::string job_names_text(const JobNames& names) {
   const std::ptrdiff_t named = std::min(kNamedJobs, std::ssize(names));
   return fmt::format("{}{}", fmt::join(names.begin(), std::next(names.begin(), named), ", "),
                      named < std::ssize(names) ? fmt::format(" and {} more", std::ssize(names) - named) : "");
-}
-
-std::int64_t largest_pod_of(const BatchHistory& history, const JobNames& left_out) {
-  std::int64_t most = 0;
-  for (const auto& job : history.jobs) {
-    if (!left_out.contains(job.name)) most = std::max(most, job.gpus_per_pod);
-  }
-  return most;
-}
-
-std::map<std::string, double> wait_figures(const BatchHistory& history, std::string_view queue,
-                                           const JobNames& left_out) {
-  JobList jobs;
-  for (const auto& job : history.jobs) {
-    if ((queue.empty() || job.queue == queue) && !left_out.contains(job.name)) jobs.push_back(&job);
-  }
-  std::map<std::string, double> figures;
-  if (!jobs.empty()) add_wait_figures("", jobs, history, figures);
-  if (queue.empty()) add_large_job_wait(jobs, history, figures);
-  return figures;
 }
 
 std::int64_t gpus_of(const BatchHistory& history) {

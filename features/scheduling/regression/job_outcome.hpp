@@ -24,15 +24,9 @@ bool is_too_large(const JobHistory& job, const BatchHistory& history);
 using JobNames = std::set<std::string_view>;  // they point into a history
 // `queue` is empty for all jobs.
 JobNames unfinished_jobs_of(const BatchHistory& history, std::string_view queue = "");
-// Their waits are only the length of the replay, and would hide those of the other jobs. So a diff leaves them out.
 JobNames unfinished_in_both(const BatchHistory& a, const BatchHistory& b);
 // "a, b, c and 4 more"
 std::string job_names_text(const JobNames& names);
-// The most GPUs that a pod of any other job requests.
-std::int64_t largest_pod_of(const BatchHistory& history, const JobNames& left_out = {});
-// The job-wait-* figures of the other jobs of `queue`, and large-job-wait, by their names without a queue.
-std::map<std::string, double> wait_figures(const BatchHistory& history, std::string_view queue,
-                                           const JobNames& left_out);
 
 // The state of the cluster from one instant to the next.
 struct GpuUse {

@@ -116,11 +116,19 @@ std::string figure_text(const OutcomeFigure& figure, double value, bool has_sign
   return fmt::format("{}{}{}{}", plus, to_thousandths(value), before_any(" ", figure.unit), figure.unit);
 }
 
-bool OutcomeLimit::is_broken(double a, double b) const {
+std::string range_text(const OutcomeFigure& figure, std::span<const double> values) {
+  const auto [least, most] = std::ranges::minmax(values);
+  std::string from = figure_text(figure, least);
+  const std::string to = figure_text(figure, most);
+  return from == to ? from : from.substr(0, from.find(' ')) + ".." + to;
+}
+
+double OutcomeLimit::excess(double a, double b) const {
+  constexpr double kBelowPrecision = 1e-6;
   const double value = is_change ? to_thousandths(b - a) : b;
   const double allowed = is_share ? a * bound / kWholeInPercent : bound;
-  if (value == allowed) return includes_equal;
-  return is_above == (value > allowed);
+  if (value == allowed) return includes_equal ? kBelowPrecision : 0;
+  return is_above ? value - allowed : allowed - value;
 }
 
 Result<OutcomeLimit> parse_outcome_limit(std::string_view text, std::span<const OutcomeFigure> figures,

@@ -56,6 +56,9 @@ std::map<std::string, double> figures_of_decisions(const std::vector<PodDecision
 // "3", "61.5 %", "12 s", "1h20m"; with `has_sign`, "+3".
 std::string figure_text(const OutcomeFigure& figure, double value, bool has_sign = false);
 
+// "3", or with different values "2..5", "10s..1m". There is at least one.
+std::string range_text(const OutcomeFigure& figure, std::span<const double> values);
+
 // "pending>+0" compares B minus A; "nodes>+10%" that as a share of A; "cpu<60" B alone.
 // "job-wait-max[research]>1h" is about one queue.
 struct OutcomeLimit {
@@ -65,7 +68,9 @@ struct OutcomeLimit {
   double bound = 0;
   std::string queue;
 
-  bool is_broken(double a, double b) const;
+  // How far these values are beyond the limit. Above zero, they break it.
+  double excess(double a, double b) const;
+  bool is_broken(double a, double b) const { return excess(a, b) > 0; }
 };
 // 400 with what is wrong, and the examples.
 Result<OutcomeLimit> parse_outcome_limit(std::string_view text,

@@ -148,6 +148,8 @@ void OutcomeMeter::note_attempt(const scheduler::PodInfo& pod, bool is_placed, I
   is_placed ? end_wait(pod.uid(), now) : void(waiting_.emplace(pod.uid(), now));
   const auto& annotations = pod.pod->metadata.annotations;
   is_period = is_period || annotations.contains(kArrivesAnnotation) || annotations.contains(kLeavesAnnotation);
+  if (const auto* owner = api::controller_of(pod.pod->metadata); owner != nullptr && !has_tried_replicas_)
+    has_tried_replicas_ = first_tried_.emplace(owner->uid, pod.uid()).first->second != pod.uid();
   const auto& requests = pod.requests.real;
   if (!wants_gpus(requests) || gpu_pods_.size() == kMaxGpuPodSizes || std::ranges::count(gpu_pods_, requests) > 0)
     return;
@@ -257,6 +259,24 @@ void OutcomeMeter::add_gpu_and_group_figures(double length, RunOutcome& outcome)
   figures["partial-groups"] = static_cast<double>(length > 0 ? ever_partial_.size() : partial_.groups.size());
 }
 
+// A figure that no scheduler could change on this input must not pass a limit.
+void OutcomeMeter::drop_idle_figures(const scheduler::Cache& cache, RunOutcome& outcome) const {
+  const auto has_tried_sibling = [this](const scheduler::PodInfoPtr& pod) {
+    const auto* owner = api::controller_of(pod->pod->metadata);
+    const auto tried = owner == nullptr ? first_tried_.end() : first_tried_.find(owner->uid);
+    return tried != first_tried_.end() && tried->second != pod->uid();
+  };
+  const bool has_replicas = has_tried_replicas_ || std::ranges::any_of(cache.nodes(), [&](const auto& node) {
+                              return std::ranges::any_of(node.second->pods, has_tried_sibling);
+                            });
+  if (!has_replicas) outcome.figures.erase("same-node");
+  if (!has_replicas || zones_.size() < 2) {
+    for (const char* name : {"skew", "same-zone"}) outcome.figures.erase(name);
+  }
+  if (gpu_pods_.empty() && groups_.is_empty()) outcome.figures.erase("stranded-gpus");
+  if (outcome.series.empty()) outcome.figures.erase("wait");
+}
+
 RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, const std::vector<PodDecision>& pods) {
   sample(cache, now);
   while (!waiting_.empty()) end_wait(std::string(waiting_.begin()->first), now);
@@ -278,6 +298,7 @@ RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, cons
   add_gpu_and_group_figures(outcome.is_period ? length : 0, outcome);
   if (length == 0) {
     figures.merge(figures_of_placement(cache));
+    drop_idle_figures(cache, outcome);
     return outcome;
   }
   outcome.series = thinned_series(series_);
@@ -295,6 +316,7 @@ RunOutcome OutcomeMeter::finish(const scheduler::Cache& cache, Instant now, cons
   figures.merge(figures_of_placement(cache));
   figures["nodes-average"] = to_thousandths(sums_["nodes"] / length);
   figures["node-hours"] = to_thousandths(std::chrono::duration<double>(sums_["nodes"]) / 1h);
+  drop_idle_figures(cache, outcome);
   return outcome;
 }
 

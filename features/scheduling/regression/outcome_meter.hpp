@@ -44,6 +44,7 @@ class OutcomeMeter {
   [[nodiscard]] double skew_of(const ByZone& pods) const;
   // `length` is that of the period, or 0 to measure the present state.
   void add_gpu_and_group_figures(double length, RunOutcome& outcome);
+  void drop_idle_figures(const scheduler::Cache& cache, RunOutcome& outcome) const;
   void raise(const char* peak, double value) { peaks_[peak] = std::max(peaks_[peak], value); }
 
   std::map<std::string, SeenNode> nodes_;
@@ -52,6 +53,8 @@ class OutcomeMeter {
   std::set<const ByZone*> changed_owners_;
   std::vector<scheduler::ResourceAmounts> gpu_pods_;  // the different requests
   bool has_new_gpu_pod_ = false;
+  std::unordered_map<std::string, std::string> first_tried_;  // the uid of a pod, by that of its controller
+  bool has_tried_replicas_ = false;
   Use use_;
   PodGroups groups_;
   PodGroups::Partial partial_;  // at the last sample

@@ -43,6 +43,15 @@ bool heeds_gates(const nlohmann::json& document) {
   });
 }
 
+// The part of a configuration with which the built-in scheduler can stand in for the run's; "" if it cannot. That
+// scheduler knows no argument that could be a credential.
+std::string repeatable_configuration(nlohmann::json configuration, KubernetesRelease release) {
+  if (configuration.contains("extenders")) return "";
+  for (const char* part : {"clientConnection", "leaderElection"}) configuration.erase(part);
+  std::string text = configuration.dump();
+  return scheduler::check_configuration(text, release) ? text : "";
+}
+
 class ScenarioRecording {
  public:
   ScenarioRecording(const Scenario& scenario, const RecordOptions& options) : scenario_(scenario), options_(options) {
@@ -84,6 +93,8 @@ class ScenarioRecording {
     run.lockstep_releases = {release_, follower_ ? options_.follower_release : release_};
     if (options_.leader) run.lockstep_releases[0] = options_.leader->release.value_or(KubernetesRelease());
     run.settings = settings_of(configurations_.front());
+    if (run.decided_by != DecidedBy::kSilentProgram)
+      run.configuration = repeatable_configuration(configurations_.front(), release_);
     if (follower_) run.rival_settings = settings_of(configurations_.back());
     if (options_.leader) run.rival_settings = options_.leader->settings;
     if (!std::ranges::all_of(programs_, &SchedulerProgram::tells_scores))
@@ -203,6 +214,7 @@ class ScenarioRecording {
     run.is_imported = !scenario_.state.path.empty();
     run.untested = header_.gaps;
     recorder_.emplace(std::move(run), options_, program_ ? &*program_ : nullptr, follower_ ? &*follower_ : nullptr);
+    for (const auto& configuration : configurations_) recorder_->guard().note_configuration(configuration);
     Observers observers;
     for (auto* program : programs_) observers.add(*program);
     return observers;
@@ -222,6 +234,7 @@ class ScenarioRecording {
     hooks.before_jump = std::bind_front(&OutcomeMeter::sample, &recorder_->meter());
     hooks.at_end = [this](const auto& cache, Instant now) { recorder_->measure(cache, now, configurations_); };
     hooks.is_one_by_one = is_one_by_one_;
+    hooks.shuffles_arrivals = options_.is_further_run;
     if (!programs_.empty()) hooks.observer = &observers;
     hooks.spectator = spectator_;
     return replay_directly(scenario_, hooks);

@@ -30,16 +30,28 @@ void Recorder::review(const scheduler::Attempt& attempt, scheduler::Verdict& ver
   Choice choice = program_ != nullptr ? program_->choose(attempt, true) : choice_of(verdict);
   coverage_.note_filters(attempt, verdict);
   coverage_.note_attempt(attempt.pod, *choice.verdict, number == run_.pods.size());
+  check_binding(attempt, choice, program_, !follows);
   choice = follows ? follow_recording(attempt, verdict, choice) : take(verdict, std::move(choice));
   if (follower_ != nullptr) {
     const Choice second = follower_->choose(attempt, program_ != nullptr);
     coverage_.note_attempt(attempt.pod, *second.verdict, false);
+    check_binding(attempt, second, follower_, false);
     compare(attempt, choice, second, follower_, nullptr);
   }
   note(attempt, choice, number);
   for (const Decider* decider : {program_, follower_}) {
     if (decider != nullptr && decider->program() != nullptr) decider->program()->note_outcome(attempt.pod, verdict);
   }
+}
+
+void Recorder::check_binding(const scheduler::Attempt& attempt, const Choice& choice, const Decider* decider,
+                             bool leads) {
+  const std::string& node = choice.verdict->node;
+  // A program answers for a gang at once, so it counts on its own nodes for the other members, not on A's.
+  const bool is_by_program = decider != nullptr && decider->program() != nullptr;
+  if (node.empty() || (!leads && is_by_program && !peers_of(attempt.pod).empty())) return;
+  IllegalBindings& illegal = leads ? run_.illegal : run_.illegal_in_lockstep;
+  illegal.add(names_.name(attempt.pod), node, guard_.breach_of(attempt, node));
 }
 
 // Makes the choice that of the run.
@@ -121,8 +133,8 @@ void Recorder::note(const scheduler::Attempt& attempt, const Choice& choice, std
   const std::string& name = names_.name(pod);
   const PodDecision* rival = find_decision(rivals_, name);
   // In lockstep, only the divergences are explained.
-  const bool is_lockstep = follower_ != nullptr || options_.leader != nullptr;
-  PodDecision decision = is_lockstep && choice.verdict->preemption.chosen() == nullptr
+  const bool is_brief = follower_ != nullptr || options_.leader != nullptr || options_.is_further_run;
+  PodDecision decision = is_brief && choice.verdict->preemption.chosen() == nullptr
                              ? PodDecision{name, choice.verdict->node, choice.verdict->message}
                              : describe_choice(choice, pod, names_, rival != nullptr ? rival->node : "");
   decision.peers = peers_of(pod);

@@ -8,6 +8,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "features/scheduling/regression/binding_guard.hpp"
 #include "features/scheduling/regression/coverage.hpp"
 #include "features/scheduling/regression/deciders.hpp"
 #include "features/scheduling/regression/outcome_meter.hpp"
@@ -26,6 +27,7 @@ class Recorder {
 
   OutcomeMeter& meter() { return meter_; }
   Coverage& coverage() { return coverage_; }
+  BindingGuard& guard() { return guard_; }
 
  private:
   using Decisions = std::unordered_map<std::string_view, const PodDecision*>;  // by pod
@@ -39,6 +41,8 @@ class Recorder {
                const PodDecision* recorded);
   void note(const scheduler::Attempt& attempt, const Choice& choice, std::size_t number);
   void add_missed_pods();
+  // `decider` is null for our own scheduler.
+  void check_binding(const scheduler::Attempt& attempt, const Choice& choice, const Decider* decider, bool leads);
 
   RecordedRun run_;
   const RecordOptions& options_;
@@ -50,6 +54,7 @@ class Recorder {
   std::set<std::size_t> homeless_;                 // positions in run_.pods
   std::map<std::size_t, Divergence> divergences_;  // by such a position
   OutcomeMeter meter_;
+  BindingGuard guard_;
   std::set<std::string> plugin_names_;
 };
 

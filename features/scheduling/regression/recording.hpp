@@ -11,9 +11,11 @@
 
 #include "clusters/spec/cluster_spec.hpp"
 #include "features/scheduling/regression/job_changes.hpp"
+#include "features/scheduling/regression/noise.hpp"
 #include "features/scheduling/regression/outcome.hpp"
 #include "features/scheduling/schedulers/own_queue.hpp"
 #include "libs/base/result.hpp"
+#include "scenario-runner/verdict/verdict.hpp"
 
 namespace kubeloop::simulator {
 
@@ -66,6 +68,16 @@ struct QueueDifference {
 // Who has decided. A program is silent if it does not log its scores.
 enum class DecidedBy : std::uint8_t { kKubeloop, kFramework, kSilentProgram };
 
+// The bindings of one side that break the rule in rules/legal_binding.hpp.
+struct IllegalBindings {
+  std::size_t count = 0;
+  std::string first;  // "shop/web to big: big has the taint ..."
+
+  void add(const std::string& pod, const std::string& node, const std::string& breach);
+  // "illegally binds shop/web to big: ... (and 2 more)"; "" if there is none.
+  std::string text() const;
+};
+
 struct RecordedRun {
   std::string scenario;
   std::uint64_t seed = 0;
@@ -80,13 +92,21 @@ struct RecordedRun {
   std::optional<QueueTrace> queue;
   std::optional<KubernetesRelease> release;  // absent: the default, which nobody has asked for
   std::optional<bool> is_repeatable;         // whether several runs of its programs agreed; absent: not tried
+  // Run N of these has the seed plus N, and pods that arrive together in another order. Only its figures and jobs.
+  std::vector<RunOutcome> further;
+  std::string configuration;  // with which the built-in scheduler may repeat the run; "" = there is none
   // These are not in the file.
+  IllegalBindings illegal, illegal_in_lockstep;        // the latter are B's, on A's state
   std::array<KubernetesRelease, 2> lockstep_releases;  // of A and B
   std::optional<api::StringMap> rival_settings;  // in lockstep
   QueueDifference queue_difference;              // in lockstep
   bool is_imported = false;
   std::vector<std::string> homeless;  // the pods that have a node in the dump, but have found none
   std::vector<Divergence> divergences;
+
+  bool has_jobs() const { return outcome && outcome->batch; }
+  // Whether further runs would add nothing: jobs have a recorded order, and these programs repeat themselves.
+  bool is_exact() const { return has_jobs() && is_repeatable == true; }
 };
 using SchedRecording = std::vector<RecordedRun>;
 
@@ -101,6 +121,8 @@ struct RecordOptions {
   KubernetesRelease follower_release;
   const Spectator* spectator = nullptr;
   int own_queue = 0;  // for so many moments of a replay, a program also runs its own queue
+  // For one of RecordedRun::further: pods that arrive together get an order from the seed, and no scores are kept.
+  bool is_further_run = false;
 };
 
 // Runs the scenario in virtual time. Fails when the cluster does not start, or a scheduler's program fails; a step that
@@ -138,28 +160,38 @@ struct PodDifference {
   const std::string& pod() const { return (a ? a : b)->pod; }
 };
 
+struct LimitResult {
+  OutcomeLimit limit;
+  LimitAnswer answer = LimitAnswer::kKept;
+  std::string text;  // "pending>+0 (0..1 -> 7..9)"
+};
+
 struct RunDifference {
   std::string scenario;
   std::string problem;  // with the run as a whole; "" = none
   std::size_t pods = 0;
   std::vector<PodDifference> changed;
 
-  const RecordedRun *a = nullptr, *b = nullptr;  // null: that side has no such scenario. In lockstep there is no B
-  std::optional<std::size_t> ties;               // in lockstep
+  // Null: that side has no such scenario. In lockstep there is no B, unless it has also run by itself.
+  const RecordedRun *a = nullptr, *b = nullptr;
+  std::optional<std::size_t> ties;  // in lockstep
   std::vector<std::string> untested;
-  std::optional<std::vector<std::string>> broken_limits;  // if there are limits, they alone decide, not `changed`
+  std::vector<LimitResult> limits;  // if there are any, they decide, not `changed`
 
   std::optional<JobChanges> jobs;  // if both sides have replayed jobs; then `changed` is empty
-  std::string unrepeatable;        // why changes may be due to chance, so that they do not fail the diff; "" = they do
+  std::string doubt;               // why the changes may be due to chance; "" = they are not
+  std::string illegal;             // "B illegally binds ..."; "" = no side does
 
   std::string queue_change;
   std::array<KubernetesRelease, 2> releases;  // of A and B
+  std::vector<std::string> settings;          // those of the configurations that differ
+  std::size_t without_profile = 0;            // pods that A schedules, and for which B has no profile
 
   bool has_changes() const { return !changed.empty() || !queue_change.empty() || (jobs && !jobs->changed.empty()); }
-  bool differs() const {
-    if (!problem.empty()) return true;
-    return broken_limits ? !broken_limits->empty() : has_changes() && unrepeatable.empty();
-  }
+  LimitAnswer worst_limit() const;
+  // Passed, cannot tell, or a failed assertion.
+  Verdict verdict() const;
+  bool differs() const { return verdict() != Verdict::kPassed; }
 };
 
 // Fails if two runs of one scenario have taken their pods in different orders, or were measured in different ways.
@@ -168,36 +200,38 @@ Result<void> check_comparable(const SchedRecording& a, const SchedRecording& b);
 std::vector<RunDifference> compare_recordings(const SchedRecording& a, const SchedRecording& b);
 // The same from the divergences of runs in lockstep.
 std::vector<RunDifference> compare_in_lockstep(const SchedRecording& runs);
-// The figure of A and of B, each if that side has it. `queue` is empty for the whole run.
-std::array<std::optional<double>, 2> figures_in(const RunDifference& run, const OutcomeFigure& figure,
-                                                const std::string& queue = "");
+// Takes what has gone wrong in `a` and `b`, also in their further runs, and which pods B leaves out.
+void note_faults_of_sides(RunDifference& difference);
 // The trace with the members of each gang of `run` under one name, so that their order makes no difference.
 QueueTrace with_interchangeable_members(QueueTrace trace, const RecordedRun& run);
-// Fails if a limit needs a figure that a recording lacks.
-Result<void> apply_limits(std::vector<RunDifference>& runs, const std::vector<OutcomeLimit>& limits);
 // Whether this run, among these, must fail because it has scheduled no pod. A suite may have such scenarios, but an
 // imported cluster is there to be scheduled.
 bool tests_nothing(const RecordedRun& run, const SchedRecording& all);
-inline constexpr const char* kNothingTested =
-    "the scheduler tried no pod, so nothing is tested; to test a dump, run `kubeloop import` and use its replay.yaml";
+std::string nothing_tested(const RecordedRun& run);
+// The scheduler names that pods of the run have, but none of its profiles.
+std::set<std::string> unserved_names(const RecordedRun& run);
 // The lines of "not tested", with one line in place of all those about unused plugins and features.
 std::vector<std::string> summarize_untested(std::vector<std::string> lines);
 // Null when the decision has no rating of that node.
 const NodeRating* rating_of(const PodDecision& decision, const std::string& node);
 
-// --- difference_effects.cpp
+// --- limit_results.cpp
 
-// A way in which B's outcome differs clearly from A's, as a sentence.
-struct OutcomeEffect {
-  bool is_worse = false;
-  std::string text;
-};
-// What is worse comes first, and the largest relative change first in each part. Empty if plugins explain all changes
-// and no group is placed in part.
-std::vector<OutcomeEffect> outcome_effects(const RunDifference& run);
+// The figure in each run of A and of B that counts; empty for a side that lacks it. Without limits, only the first
+// runs count. `queue` is empty for the whole run.
+using FigureRuns = std::array<std::vector<double>, 2>;
+FigureRuns figure_runs(const RunDifference& run, const OutcomeFigure& figure, const std::string& queue = "");
+// The same for the first runs.
+std::array<std::optional<double>, 2> figures_in(const RunDifference& run, const OutcomeFigure& figure,
+                                                const std::string& queue = "");
+// With several runs: beyond their noise.
+bool has_figure_changed(const RunDifference& run, const OutcomeFigure& figure);
+// Sets `run.limits`. Fails if a limit needs a figure that a side lacks.
+Result<void> apply_limits(RunDifference& run, const std::vector<OutcomeLimit>& limits);
 
 // --- difference_formats.cpp
 
+Judgement judgement_of_diff(const std::vector<RunDifference>& runs);
 // Lists at most `limit` pods of each scenario.
 std::string differences_text(const std::vector<RunDifference>& runs, std::size_t limit);
 std::string differences_json(const std::vector<RunDifference>& runs);
@@ -207,7 +241,7 @@ std::string run_headline(const RunDifference& run);
 std::string figure_cell(const RunDifference& run, const OutcomeFigure& figure, std::size_t side);
 // A heading and a row for each queue, or nothing if there is only one.
 std::vector<std::vector<std::string>> queue_table(const RunDifference& run);
-// The node, "Pending" or "absent".
+// The node, "Pending", "nominated" if it has preempted others, or "absent".
 std::string place_of(const PodDecision* decision);
 
 // --- difference_page.cpp, job_charts.cpp

@@ -17,8 +17,9 @@ namespace {
 
 using nlohmann::json;
 
-// Format 2 adds the release of Kubernetes, and format 3 replays of jobs.
-constexpr int kRecordingFormat = 3;
+// Format 2 adds the release of Kubernetes, format 3 replays of jobs, and format 4 further runs and the configuration.
+// A recording with neither keeps format 3, so that the earlier program of `--build` can read it.
+constexpr int kRecordingFormat = 4, kFormatOfOneRun = 3;
 constexpr std::array kDeciderNames = {"kubeloop", "framework", "program"};
 constexpr std::size_t kMaxRecordingBytes = 1U << 30U;
 
@@ -88,6 +89,30 @@ void append_outcome(std::string& out, const RunOutcome& outcome) {
   if (outcome.batch) out += ",\"batch\":" + batch_history_text(*outcome.batch);
 }
 
+void append_further_runs(std::string& out, const RecordedRun& run) {
+  if (run.further.empty()) return;
+  out += ",\n\"furtherRuns\":[";
+  for (const auto& outcome : run.further) {
+    out += &outcome == run.further.data() ? "\n" : ",\n";
+    out += outcome.batch ? batch_history_text(*outcome.batch) : json(outcome.figures).dump();
+  }
+  out += "\n]";
+}
+
+// False if a history is impossible.
+bool read_further_runs(const json& entry, RecordedRun& run) {
+  for (const json& one : api::member_of(entry, "furtherRuns")) {
+    if (!entry.contains("batch")) {
+      one.get_to(run.further.emplace_back().figures);
+    } else if (auto history = read_batch_history(one)) {
+      run.further.push_back(outcome_of_jobs(std::move(*history)));
+    } else {
+      return false;
+    }
+  }
+  return true;
+}
+
 void append_method(std::string& out, const RecordedRun& run) {
   append_recorded_member(out, "scheduler", kDeciderNames.at(std::to_underlying(run.decided_by)));
   if (run.release) append_recorded_member(out, "kubernetesVersion", run.release->text());
@@ -95,6 +120,7 @@ void append_method(std::string& out, const RecordedRun& run) {
   append_recorded_member(out, "oneByOne", run.is_one_by_one);
   if (run.is_repeatable) append_recorded_member(out, "repeatable", *run.is_repeatable);
   append_recorded_member(out, "settings", run.settings);
+  if (!run.configuration.empty()) append_recorded_member(out, "configuration", json::parse(run.configuration));
   if (!run.queue) return;
   out += ",\"ownQueue\":[";
   for (const auto& step : run.queue->steps) {
@@ -113,6 +139,7 @@ void read_method(const json& entry, RecordedRun& run) {
   run.is_one_by_one = entry.value("oneByOne", false);
   if (entry.contains("repeatable")) run.is_repeatable = entry["repeatable"].get<bool>();
   run.settings = entry.value("settings", run.settings);
+  if (entry.contains("configuration")) run.configuration = entry["configuration"].dump();
   if (!entry.contains("ownQueue")) return;
   QueueTrace& trace = run.queue.emplace();
   trace.cut = entry.at("ownQueueCut");
@@ -163,7 +190,10 @@ RecordedRun read_run(const json& entry) {
 }  // namespace
 
 std::string recording_text(const SchedRecording& recording) {
-  std::string text = fmt::format(R"({{"kind":"SchedulingRecording","format":{},"runs":[)", kRecordingFormat);
+  const bool is_plain = std::ranges::all_of(
+      recording, [](const RecordedRun& run) { return run.further.empty() && run.configuration.empty(); });
+  std::string text = fmt::format(R"({{"kind":"SchedulingRecording","format":{},"runs":[)",
+                                 is_plain ? kFormatOfOneRun : kRecordingFormat);
   for (const auto& run : recording) {
     text += &run == recording.data() ? "\n{" : ",\n{";
     append_recorded_member(text, "scenario", run.scenario);
@@ -178,6 +208,7 @@ std::string recording_text(const SchedRecording& recording) {
     if (run.outcome) append_outcome(text, *run.outcome);
     if (!run.untested.empty()) append_recorded_member(text, "notTested", run.untested);
     append_method(text, run);
+    append_further_runs(text, run);
     text += '}';
   }
   text += "\n]}\n";
@@ -195,6 +226,7 @@ Result<SchedRecording> parse_recording(std::string_view text) {
     if (!known) return failure(known.error());
     for (const json& run : file.at("runs")) {
       recording.push_back(read_run(run));
+      if (!read_further_runs(run, recording.back())) return failure(400, "BadRequest", refusal);
       if (run.contains("batch")) {
         auto history = read_batch_history(run["batch"]);
         if (!history) return failure(400, "BadRequest", refusal);

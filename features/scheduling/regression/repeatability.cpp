@@ -1,10 +1,10 @@
 // Runs the sides of a diff again, and compares each with itself.
 #include "features/scheduling/regression/repeatability.hpp"
 
-#include <algorithm>
+#include <fmt/format.h>
+
 #include <array>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -36,12 +36,12 @@ bool have_same_decisions(const RecordedRun& first, const RecordedRun& second) {
 }
 
 Result<void> check_repeatability(RunDifference& difference, int runs, const RunAgain& a, const RunAgain& b) {
-  if (!difference.differs() || !difference.problem.empty() || have_same_decisions(*difference.a, *difference.b))
+  if (!difference.problem.empty() || !difference.illegal.empty() || have_same_decisions(*difference.a, *difference.b))
     return {};
   const auto a_repeats = is_baseline_repeatable(*difference.a, runs, a);
   if (!a_repeats) return failure(a_repeats.error());
   if (*a_repeats == false || difference.b->is_repeatable == false) {
-    if (*a_repeats != true) difference.unrepeatable = "not repeatable: two runs of the same program differ";
+    if (*a_repeats != true) difference.doubt = "two runs of the same program differ";
     return {};
   }
   bool b_repeats = true;
@@ -49,7 +49,7 @@ Result<void> check_repeatability(RunDifference& difference, int runs, const RunA
     const auto next = b();
     if (!next) return failure(next.error());
     if (have_same_decisions(*difference.a, *next)) {
-      difference.unrepeatable = "not repeatable: another run of B agrees with A";
+      difference.doubt = "another run of B agrees with A";
       return {};
     }
     b_repeats = b_repeats && have_same_decisions(*difference.b, *next);
@@ -58,25 +58,36 @@ Result<void> check_repeatability(RunDifference& difference, int runs, const RunA
   if (*a_repeats == true) {
     difference.untested.emplace_back("B's exact figures: its runs differ from each other, and all differ from A");
   } else {
-    difference.unrepeatable = "not repeatable: two runs of B differ";
+    difference.doubt = "two runs of B differ";
   }
   return {};
 }
 
 Result<void> check_lockstep_repeatability(RunDifference& difference, int runs, const RunAgain& both) {
-  if (difference.changed.empty() || !difference.problem.empty() || !difference.queue_change.empty()) return {};
-  std::set<std::string> always;
-  for (const auto& change : difference.changed) always.insert(change.pod());
-  for (int run = 1; both && run < runs && !always.empty(); ++run) {
+  if (difference.changed.empty() || !difference.queue_change.empty()) return {};
+  if (!difference.problem.empty() || !difference.illegal.empty()) return {};
+  for (int run = 1; both && run < runs && difference.doubt.empty(); ++run) {
     auto next = both();
     if (!next) return failure(next.error());
     const SchedRecording recording = {std::move(*next)};
-    const auto again = compare_in_lockstep(recording);
-    std::erase_if(always, [&again](const std::string& pod) {
-      return std::ranges::count(again.front().changed, pod, &PodDifference::pod) == 0;
-    });
+    if (!compare_in_lockstep(recording).front().differs()) difference.doubt = "in another run, no pod changed";
   }
-  if (always.empty()) difference.unrepeatable = "not repeatable: in another run, none of these pods changed";
+  return {};
+}
+
+Result<void> add_further_runs(RecordedRun& first, int runs, const RunFurther& further) {
+  while (std::ssize(first.further) + 1 < runs && first.outcome && !first.is_exact()) {
+    if (!first.failure.empty() || first.illegal.count > 0) break;
+    const int number = static_cast<int>(first.further.size()) + 1;
+    auto next = further(number);
+    if (!next) return failure(next.error());
+    const std::string which = fmt::format(", in run {} with seed {}", number + 1, next->seed);
+    if (!next->failure.empty()) first.failure = next->failure + which;
+    if (next->illegal.count > 0) first.illegal = {next->illegal.count, next->illegal.first + which};
+    if (first.has_jobs() && !first.is_repeatable) first.is_repeatable = have_same_decisions(first, *next);
+    if (!next->outcome || first.is_exact()) break;
+    first.further.push_back({.figures = std::move(next->outcome->figures), .batch = std::move(next->outcome->batch)});
+  }
   return {};
 }
 

@@ -5,9 +5,12 @@
 #include <memory>
 #include <utility>
 
+#include "apiserver/storage/object_header.hpp"
+#include "clusters/spec/object_reference.hpp"
 #include "clusters/spec/program_launch.hpp"
 #include "features/scheduling/import/import.hpp"
 #include "features/scheduling/replay/replayed_cluster.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
 
@@ -16,6 +19,34 @@ namespace {
 
 scheduler::SchedulerOptions scheduler_options_in(const Scenario& scenario) {
   return scheduler::options_of(scheduler_setup(scenario.components).config, release_of(scenario));
+}
+
+struct ArrivingPod {
+  std::string key;  // of the store
+  nlohmann::json object;
+};
+
+// The queue orders pods by their creation, and then by their arrival in it. So both change.
+void shuffle_arrivals(std::vector<ArrivingPod>& pods, Rng& rng) {
+  std::vector<nlohmann::json> times;
+  times.reserve(pods.size());
+  for (auto& pod : pods) times.push_back(pod.object["metadata"]["creationTimestamp"]);
+  for (std::size_t rest = pods.size(); rest > 1; --rest) std::swap(pods[rest - 1], pods[rng.below(rest)]);
+  for (std::size_t i = 0; i < pods.size(); ++i) pods[i].object["metadata"]["creationTimestamp"] = std::move(times[i]);
+}
+
+void shuffle_timeline(std::vector<TimedChange>& timeline, Rng& rng) {
+  const auto is_arrival = [](const TimedChange& one) {
+    return one.change.kind == apiserver::Change::Kind::kPut && one.change.header->resource == "pods" &&
+           apiserver::header_field(*one.change.header, "spec.nodeName").empty();
+  };
+  for (auto next = timeline.begin(); (next = std::find_if(next, timeline.end(), is_arrival)) != timeline.end();) {
+    std::vector<ArrivingPod> pods;
+    for (auto one = next; one != timeline.end() && one->after == next->after && is_arrival(*one); ++one)
+      pods.push_back({one->change.key, one->change.object->copy_document()});
+    shuffle_arrivals(pods, rng);
+    for (auto& [key, object] : pods) (next++)->change = make_change(*find_served_kind("Pod"), key, std::move(object));
+  }
 }
 
 class DirectReplay {
@@ -49,19 +80,32 @@ class DirectReplay {
   Result<std::vector<TimedChange>> load() {
     auto rescheduled = rescheduled_names(scenario_.state, scheduler_setup(scenario_.components));
     if (!rescheduled) return failure(rescheduled.error());
-    const StateOptions options{std::move(*rescheduled),
-                               [this](const auto& kind, std::string key, nlohmann::json object) {
-                                 cluster_->put(kind, std::move(key), std::move(object));
-                               }};
+    std::vector<ArrivingPod> waiting;
+    const auto take = [&](const api::KindInfo& kind, std::string key, nlohmann::json object) {
+      const bool is_pod = kind.full_name == "pods";
+      if (hooks_.shuffles_arrivals && is_pod && !api::member_of(object, "spec").contains("nodeName")) {
+        waiting.push_back({std::move(key), std::move(object)});
+      } else {
+        cluster_->put(kind, std::move(key), std::move(object));
+      }
+    };
+    const StateOptions options{std::move(*rescheduled), take};
     cluster_ = std::make_unique<ReplayedCluster>(options_.profiles, options_.queue, hooks_);
     auto start = load_written_state(scenario_.state, options);
     if (!start) {
+      waiting.clear();
       cluster_ = std::make_unique<ReplayedCluster>(options_.profiles, options_.queue, hooks_);
       auto checked = load_start_state(scenario_.state, options);
       if (!checked) return failure(checked.error());
       start = std::move(*checked);
     }
     if (options.rescheduled.empty()) start->timeline.clear();
+    if (hooks_.shuffles_arrivals) {
+      Rng rng = rng_.fork("arrivals");
+      shuffle_arrivals(waiting, rng);
+      shuffle_timeline(start->timeline, rng);
+    }
+    for (auto& [key, object] : waiting) cluster_->put(*find_served_kind("Pod"), std::move(key), std::move(object));
     return std::move(start->timeline);
   }
 

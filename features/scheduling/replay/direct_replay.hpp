@@ -17,6 +17,8 @@ struct ReplayHooks {
   std::function<void(const std::string& uid, Instant)> on_gone_pod;
   std::function<void(const scheduler::Cache&, Instant)> before_jump, at_end;  // of the clock
   bool is_one_by_one = false;                                                 // see StartState
+  // The pods that wait at the start, and those that arrive at one moment, come in an order that the seed chooses.
+  bool shuffles_arrivals = false;
   Observer* observer = nullptr;  // gets what a hub would commit; may be null
   Spectator spectator;
 };

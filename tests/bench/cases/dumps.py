@@ -64,7 +64,7 @@ def generated(name: str, size: int, unit: str, for_each_node: int) -> Case:
         if not (trial.folder / "generated").exists():
             trial.kubeloop("sched", "generate", f"--{unit}={trial.size}", f"--seed={trial.seed}", "--out=generated",
                            f"--nodes={max(4, trial.size // for_each_node)}")
-        return trial.kubeloop("sched", "record", "generated/replay.yaml", "--out=recording.json")
+        return trial.kubeloop("sched", "record", "generated/replay.yaml", "--runs=1", "--out=recording.json")
 
     return Case(name, size, unit, measure, lambda trial: measure(trial.resized(1)))
 
@@ -81,7 +81,7 @@ CASES = [
     of_import("dumps/import", "import dump.json --out=again"),
     of_import("dumps/redact", "import dump.json --redact --out=redacted"),
     of_import("dumps/capacity", "capacity release.json --dump=imported"),
-    of_import("sched/record", "sched record imported/replay.yaml --out=recording.json"),
+    of_import("sched/record", "sched record imported/replay.yaml --runs=1 --out=recording.json"),
     of_import("sched/diff", "sched diff imported/replay.yaml --lockstep --scheduler-config=weighted.yaml", YES_OR_NO),
     generated("sched/all-plugins", 1000, "pods", 10),
     generated("sched/batch-jobs", 200, "jobs", 15),
