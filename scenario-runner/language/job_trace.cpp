@@ -8,6 +8,7 @@
 #include <cmath>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -69,18 +70,25 @@ class JobsFile {
  public:
   explicit JobsFile(const std::string& path) : path_(path) {}
 
-  Result<JobTrace> read(const JobsSheet& sheet) {
+  Result<JobTrace> read(JobsSheet sheet) {
     const std::span rows(sheet.rows);
     if (rows.size() >= kMaxSheetRows)
       return failure(400, "BadRequest", fmt::format("{}: more than {} jobs", path_, kMaxTraceJobs));
     read_header(rows[sheet.header]);
     for (const SheetRow& row : rows.first(sheet.header)) check_title(row);
+    for (const auto& [name, column] : columns_) {
+      if (name != "name" && name != "queue") settle_decimal_marks(rows.subspan(sheet.header + 1), column);
+    }
     for (const SheetRow& row : rows.subspan(sheet.header + 1)) {
       if (error_) break;
       read_job(row, rows[sheet.header].cells.size());
     }
     if (error_) return failure(400, "BadRequest", *error_);
     if (trace_.jobs.empty()) return failure(400, "BadRequest", path_ + ": there is no job below the header");
+    if (passes_midnight()) {
+      return failure(400, "BadRequest",
+                     path_ + ": the arrivals seem to pass midnight; add the dates, or write 24:15 for 00:15");
+    }
     std::ranges::stable_sort(trace_.jobs, {}, &BatchJob::arrival);
     if (are_day_numbers()) {
       return failure(400, "BadRequest",
@@ -101,6 +109,26 @@ class JobsFile {
     const auto has_fraction = [](const BatchJob& job) { return job.arrival % 1s != Duration::zero(); };
     return are_plain_numbers_ && jobs.front().arrival >= kDayOf2000 && jobs.back().arrival < 2 * kDayOf2000 &&
            std::ranges::any_of(jobs, has_fraction);
+  }
+
+  // Whether the times of day are in order, except that they begin anew.
+  bool passes_midnight() const {
+    const auto& jobs = trace_.jobs;
+    const auto is_unordered = [](const BatchJob& a, const BatchJob& b) {
+      return b.arrival < a.arrival && a.arrival - b.arrival < 12h;
+    };
+    return are_times_of_day_ && !std::ranges::is_sorted(jobs, {}, &BatchJob::arrival) &&
+           std::ranges::adjacent_find(jobs, is_unordered) == jobs.end();
+  }
+
+  // A spreadsheet writes all times of a column alike. Slurm's squeue leaves out the hours, and then means minutes.
+  Duration duration() {
+    const auto length = read_sheet_duration(cell("duration"));
+    if (!length) fail_cell("duration", length.error().message());
+    if (const auto colons = std::ranges::count(cell("duration"), ':'); colons > 0) duration_colons_.insert(colons);
+    if (duration_colons_.size() > 1)
+      fail_cell("duration", "mixes times with two and three parts; write 45:10 as 45:10:00 (hours) or 0:45:10");
+    return std::max<Duration>(length.value_or(Duration::zero()), 1ms);  // a trace rounds the shortest jobs to 0
   }
 
   void fail(std::size_t index, const std::string& problem) {
@@ -165,6 +193,7 @@ class JobsFile {
     const auto date = read_sheet_date(cell("arrival"));
     const auto offset = read_sheet_duration(cell("arrival"));
     are_plain_numbers_ = are_plain_numbers_ && read_sheet_number(cell("arrival"));
+    are_times_of_day_ = are_times_of_day_ && !date && offset && *offset < 24h && cell("arrival").contains(':');
     if (!date && !offset) {
       fail_cell("arrival", offset.error().message() + " (a date is written 2026-03-01 09:30:00)");
     } else if (std::exchange(has_dates_, date.has_value()) == !date.has_value()) {
@@ -180,10 +209,7 @@ class JobsFile {
       if (!row.cells[i].empty()) fail(i, fmt::format("the header has only {} columns", width));
     }
     if (trace_.jobs.size() == kMaxTraceJobs) fail(0, fmt::format("more than {} jobs", kMaxTraceJobs));
-    BatchJob job{.name = cell("name"), .arrival = arrival(), .queue = cell("queue")};
-    const auto duration = read_sheet_duration(cell("duration"));
-    job.duration = duration.value_or(Duration::zero());
-    if (job.duration == Duration::zero()) fail_cell("duration", duration ? "is zero" : duration.error().message());
+    BatchJob job{.name = name_in("name"), .arrival = arrival(), .duration = duration(), .queue = name_in("queue")};
     job.size = integer("size", 1, kMaxJobSize);
     pods_ += job.size;
     if (pods_ > kMaxTracePods && !error_)
@@ -198,8 +224,14 @@ class JobsFile {
     trace_.jobs.push_back(std::move(job));
   }
 
+  std::string name_in(const std::string& column) const {
+    std::string name = cell(column);
+    std::ranges::replace(name, '_', '-');
+    return name;
+  }
+
   void check_name(const std::string& column) {
-    const std::string name = cell(column);
+    const std::string name = name_in(column);
     if (name.empty() || (name.size() <= kMaxJobNameLength && api::check_dns1123_subdomain(name).empty())) return;
     fail_cell(column, fmt::format("is not a Kubernetes name; use at most {} lower-case letters, digits, '-' and '.'",
                                   kMaxJobNameLength));
@@ -213,13 +245,15 @@ class JobsFile {
   std::int64_t pods_ = 0;
   std::optional<bool> has_dates_;
   bool are_plain_numbers_ = true;  // the arrivals
+  bool are_times_of_day_ = true;   // likewise
+  std::set<std::ptrdiff_t> duration_colons_;
   std::optional<std::string> error_;
 };
 
 }  // namespace
 
 Result<JobTrace> parse_jobs_csv(std::string_view text, const std::string& path) {
-  if (const auto sheet = find_header(text)) return JobsFile(path).read(*sheet);
+  if (auto sheet = find_header(text)) return JobsFile(path).read(std::move(*sheet));
   return failure(400, "BadRequest",
                  path + ": no line is a header such as name,arrival,duration,size,gpus,queue,priority");
 }

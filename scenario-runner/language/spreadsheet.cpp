@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cmath>
 #include <cstdlib>
+#include <set>
 #include <utility>
 
 #include "libs/api/time.hpp"
@@ -70,6 +71,20 @@ std::optional<double> read_clock(std::string text) {
     return std::nullopt;
   const double hour = has_half ? (hours % kNoon) + (is_afternoon ? kNoon : 0) : hours;
   return (((hour * kSixty) + minutes) * kSixty) + std::chrono::duration<double>(*seconds).count();
+}
+
+// Slurm's "1-02:03:04" and "1-02:03", and pandas' "0 days 01:30:00", in seconds.
+std::optional<double> read_days_and_clock(std::string_view text) {
+  constexpr double kDay = std::chrono::seconds(24h).count();
+  const std::string_view digits = text.substr(0, text.find_first_not_of("0123456789"));
+  const auto days = parse_number<int>(digits);
+  text.remove_prefix(digits.size());
+  for (const std::string_view word : {"-", " days, ", " day, ", " days ", " day "}) {
+    if (!days || !text.starts_with(word)) continue;
+    const auto clock = read_clock(std::string(text.substr(word.size())));
+    return clock && *clock < kDay ? std::optional((*days * kDay) + *clock) : std::nullopt;
+  }
+  return std::nullopt;
 }
 
 Duration in_milliseconds(double seconds) {
@@ -143,11 +158,35 @@ Result<double> read_sheet_number(std::string_view cell) {
   return value;
 }
 
+void settle_decimal_marks(std::span<SheetRow> rows, std::size_t column) {
+  std::set<char> decimal_marks;
+  std::vector<std::string*> ambiguous;
+  for (SheetRow& row : rows) {
+    if (column >= row.cells.size()) continue;
+    std::string& cell = row.cells[column];
+    const auto number = read_sheet_number(cell);
+    const auto mark = cell.find_last_of(".,");
+    if (!number && number.error().reason() == kAmbiguousNumber) ambiguous.push_back(&cell);
+    if (number && mark != std::string::npos && std::ranges::count(cell, cell[mark]) == 1)
+      decimal_marks.insert(cell[mark]);
+  }
+  if (decimal_marks.size() != 1) return;
+  for (std::string* cell : ambiguous) {
+    const auto mark = cell->find_last_of(".,");
+    if (decimal_marks.contains(cell->at(mark))) {
+      *cell += '0';
+    } else {
+      cell->erase(mark, 1);
+    }
+  }
+}
+
 Result<Duration> read_sheet_duration(std::string_view cell) {
   const auto number = read_sheet_number(cell);
   if (!number && number.error().reason() == kAmbiguousNumber) return failure(number.error());
   std::string text = to_lower(cell);
   auto seconds = number ? std::optional(*number) : read_clock(text);
+  if (!seconds) seconds = read_days_and_clock(text);
   std::erase(text, ' ');
   if (const auto with_units = parse_go_duration(text); with_units && !seconds)
     seconds = std::chrono::duration<double>(*with_units).count();
@@ -160,7 +199,9 @@ Result<Duration> read_sheet_duration(std::string_view cell) {
 std::optional<WallTime> read_sheet_date(std::string_view cell) {
   constexpr std::size_t kDateLength = 10;
   if (cell.size() < kDateLength) return std::nullopt;
-  const double unix_time = read_sheet_number(cell).value_or(0);
+  constexpr double kMilliseconds = 1000;
+  double unix_time = read_sheet_number(cell).value_or(0);
+  if (unix_time > kMilliseconds * kMaxSheetSeconds) unix_time /= kMilliseconds;
   if (unix_time > kMaxSheetSeconds && unix_time < 4 * kMaxSheetSeconds) return WallTime(in_milliseconds(unix_time));
   std::string text(cell);
   std::replace(text.begin(), text.begin() + kDateLength, '/', '-');

@@ -62,16 +62,23 @@ class File(JobCase):
                 'b;90,5;3\u00a0600;2,0;4;;1 000;"two\r\nlines; ""quoted"""\r\n;;;\r\na;0;5400;1;8;x;\u22125\r\n',
                 "gpus\tsize\tduration\tarrival\tname\tpriority\tqueue\n8\t1\t1:30\t0:00:00\ta\t-5\tx\n"
                 "4\t2\t1h\t0:01:30.5\tb\t1E+03\n",
+                HEADER + "a,1772357400000,0-01:30:00,1,8,x,-5\nb,1772357490500,0 days 01:00:00,2,4,,1000\n",
+                HEADER + "a,0.0,5400,1,8,x,-5\nb,90.500,3600,2,4,,1000\n",
                 HEADER + "a,1772357400,5400,1,8,x,-5\nb,1772357490.5,3600,2,4,,1000\n",
                 HEADER + 'a,2026-03-01 23:59,1h 30m,1,8,"x",-5\n b , 2026-03-02T00:00:30.5Z,"3,600.0",2,4,,1000,,'):
             self.assertEqual(self.jobs(self.day(text)), expected, text)
+
+    def test_a_trace_of_slurm_has_underscores_days_and_jobs_without_a_duration(self):
+        runs = self.runs(self.day(HEADER + "train_1,0,1-02:03:04,1,1\nquick,0,00:00:00,1,1\n"))
+        self.assertEqual({name: (round(run[1]), run[2]) for name, (run,) in runs.items()},
+                         {"train-1": (93784, "finished"), "quick": (0, "finished")})
 
     def test_a_wrong_cell_gets_its_line_and_column(self):
         for row, message in (
                 ("b,soon,1,1,1", 'line 4, column 2: arrival "soon" is not a time'),
                 ("b,2026-03-01 10:00,1,1,1", "line 4, column 2: arrival \"2026-03-01 10:00\" has a date"),
                 ('b,0,"3,600",1,1', 'line 4, column 3: duration "3,600" may have a decimal mark or a thousands'),
-                ("b,0,0,1,1", 'line 4, column 3: duration "0" is zero'),
+                ("b,0,1:00:00,1,1\nc,0,45:10,1,1", 'line 5, column 3: duration "45:10" mixes times with two and three parts'),
                 ("b,0,1,1.5,1", 'line 4, column 4: size "1.5" is not a whole number from 1 to'),
                 ("b,0,1,1", "line 4, column 5: gpus is empty"),
                 ("b,0,1,1,1,Team A", 'line 4, column 6: queue "Team A" is not a Kubernetes name'),
@@ -82,6 +89,7 @@ class File(JobCase):
                           kubeloop("sched", "record", self.day(f"{HEADER}a,0,1,1,1\n\n{row}\n"), codes=(1,)))
         for text, message in (("arrival,duration,size,gpus,priorty\n", 'column 5: unknown column "priorty"; did you mean'),
                               ("arrival,duration,size\n", 'the header has no column "gpus"'),
+                              (HEADER + "a,23:30,1,1,1\nb,00:15,1,1,1\n", "seem to pass midnight"),
                               (HEADER + "a,46082.396,1,1,1\n", "look like a spreadsheet's day numbers"),
                               (f"a,0,1,1,1\n{HEADER}z,0,1,1,1\n", "line 1, column 1: a job stands above the header"),
                               (HEADER + ",0,1,1,1\n" * 20_001, "more than 20000 jobs"),
