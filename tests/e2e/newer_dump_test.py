@@ -121,7 +121,7 @@ class NewerDump(unittest.TestCase):
     def test_verdicts_repeat_it(self):
         self.imported(DUMP)
         for words in ("sched", "record", "out/replay.yaml"), ("whatif", "out", "--add-nodes", "1", "--runs", "1"):
-            done = self.kubeloop(*words)
+            done = self.kubeloop(*words, code=4 if words[0] == "whatif" else 0)
             self.assertIn(NOT_UNDERSTOOD[4], done.stdout + done.stderr)
 
     def test_refused_objects_are_named_and_left_out(self):

@@ -57,7 +57,7 @@ class Context(Case):
         self.assertEqual(self.imported()["notTested"], [])
         self.server.refusal = lambda plural, offset: 403 if plural in ("priorityclasses", "devicetaintrules") else 0
         self.assertEqual(self.imported()["notTested"], ["what the context may not list: priorityclasses"])
-        self.assertIn("priorityclasses", kubeloop("whatif", "--context=paged", "--add-nodes=1", "--runs=1"))
+        self.assertIn("priorityclasses", kubeloop("whatif", "--context=paged", "--add-nodes=1", "--runs=1", codes=(4,)))
 
     def test_other_errors_name_the_kind(self):
         for kind, code in (("nodes", 403), ("pods", 500), ("pods", 410)):

@@ -82,8 +82,28 @@ class Upgrades(Managed):
 
     def test_a_surge_saves_the_wait_for_the_new_node(self):
         self.objects[3:] = [*running(deployment("web", 1, "3"), "a"), *running(deployment("api", 1, "3"), "b")]
-        self.assertGreater(self.downtime("--upgrade-nodes=general"), 120)
-        self.assertLess(self.downtime("--upgrade-nodes=general", "--surge=1"), 10)
+        self.assertGreater(self.downtime("--upgrade-nodes=general", "--surge=0"), 120)
+        self.assertLess(self.downtime("--upgrade-nodes=general"), 10)
+
+    def test_each_provider_has_its_limit_for_a_drain(self):
+        for label, replicas, limit in ((EKS, 3, ""), (EKS, 6, "15m"), (AKS, 6, ""), (AKS, 10, "30m"), (KARPENTER, 10, "")):
+            self.objects = [pool_node("a", label), budget("web", "web", maxUnavailable=1),
+                            *running(deployment("web", replicas, "1m"), *"a" * replicas)]
+            self.add_to_pods(containers=[{**pod("web", "1m")["spec"]["containers"][0], "readinessProbe": {"initialDelaySeconds": 240}}])
+            answer, _ = self.ask("--upgrade-nodes=general", code=4 if limit else 0)
+            self.assertEqual(f"the drain of a takes more than {limit}" in str(answer["problems"]), bool(limit))
+            self.assertEqual(self.verdict("--add-nodes=1", "--remove-node=a"), "pass")
+
+    def test_only_karpenter_keeps_the_node_of_a_pod_that_must_not_be_disrupted(self):
+        keep = {"karpenter.sh/do-not-disrupt": "true"}
+        release = deployment("new", 1, "1m")
+        release["spec"]["template"]["metadata"]["annotations"] = keep
+        for label, verdict in ((KARPENTER, "fail"), (EKS, "pass")):
+            self.objects = [pool_node("a", label), *running(deployment("web", 1, "1m"), "a")]
+            self.assertEqual(self.verdict("--upgrade-nodes=general"), "pass")
+            self.assertEqual(self.verdict("--upgrade-nodes=general", self.release(release)), verdict)
+            self.objects[-1]["metadata"]["annotations"] = keep
+            self.assertEqual(self.verdict("--upgrade-nodes=general"), verdict)
 
     def test_only_a_budget_waits_for_slow_pods(self):
         self.add_to_pods(containers=[{**pod("web", "3")["spec"]["containers"][0], "readinessProbe": {"initialDelaySeconds": 300}}])
@@ -108,6 +128,31 @@ class Upgrades(Managed):
         for words, cause in ((["--upgrade-nodes=genral"], "batch, general"), (["--upgrade-nodes=a in b"], "--upgrade-nodes"),
                              (["--each-node", "--surge=1"], "--upgrade-nodes")):
             self.assertIn(cause, kubeloop("whatif", self.dump(self.objects), *words, codes=(1, 2)))
+
+
+class LeftOut(Managed):
+    def setUp(self):
+        super().setUp()
+        self.objects = [node("a"), node("b"), *running(deployment("web", 2, "1m"), "a", "b")]
+
+    def test_a_rejected_object_is_no_pass_until_it_is_accepted(self):
+        self.objects.append(budget("web", "web", minAvailable=2, maxUnavailable=1))
+        question = ("--remove-node=a", "--fail-if=missing>0")
+        answer, _ = self.ask(*question, code=4)
+        self.assertEqual((answer["result"], [one["cause"] for one in answer["leftOut"]]), ("CANNOT TELL", ["rejected"]))
+        self.replay(self.objects)
+        self.assertIn("PodDisruptionBudget objects", kubeloop("whatif", self.folder, *question, "--runs=1", codes=(4,)))
+        accepted = ("--accepted", self.write("accepted.yaml", {"format": 1}))
+        self.ask(*question, *accepted, code=4)
+        self.ask(*question, *accepted, "--update-accepted")
+        self.assertIn("accepted", self.ask(*question, *accepted)[0]["leftOut"][0])
+        self.apply(thing("example.com/v1", "Rollout", "new", "default", spec={"replicas": 1}), *question, *accepted, code=4)
+
+    def test_a_new_budget_must_select_pods_or_their_template(self):
+        self.objects += running(deployment("idle", 0, "1m"))
+        self.assertIn("PDB default/guard selects no pod", self.apply(budget("guard", "wbe", minAvailable=1), code=4)[0]["problems"])
+        for app in ("web", "idle"):
+            self.apply(budget("guard", app, minAvailable=1))
 
 
 class NewNodes(Managed):
@@ -194,6 +239,16 @@ class Karpenter(Managed):
         self.require("kubernetes.io/arch", "amd64")
         self.require("node.kubernetes.io/instance-type", "small")
         self.assertEqual([self.verdict_of(1, "6"), self.verdict_of(1, "1", **arm)], ["fail", "fail"])
+
+    def test_its_own_operators_and_a_static_pool(self):
+        self.spec["template"]["spec"]["requirements"] = [{"key": "cores", "operator": "Gte", "values": ["8"]},
+                                                         {"key": "cores", "operator": "Lte", "values": ["16"]}]
+        self.assertEqual([self.verdict_of(1, "6", nodeSelector={"cores": cores}) for cores in ("7", "8", "16", "17")],
+                         ["fail", "cannot tell", "cannot tell", "fail"])
+        self.spec["template"]["spec"]["requirements"] = []
+        self.assertEqual(self.verdict_of(1, "3"), "pass")
+        self.spec["replicas"] = 1
+        self.assertEqual(self.verdict_of(1, "3"), "fail")
 
     def test_another_zone(self):
         self.assertEqual(self.verdict("--remove-zone=east", "--autoscale"), "cannot tell")

@@ -21,6 +21,7 @@ def running(manifest, *nodes):
     if manifest["kind"] == "Deployment":
         objects.append(owned(thing("apps/v1", "ReplicaSet", f"{name}-1", "default", {"app": name},
                                    spec=copy.deepcopy(manifest["spec"])), "Deployment", "apps/v1", name))
+        objects[-1]["spec"].pop("strategy", None)
     owner = objects[-1]
     for number, place in enumerate(nodes):
         spec = copy.deepcopy(manifest["spec"]["template"]["spec"])
@@ -151,7 +152,8 @@ class Volumes(Asking):
         manifest = deployment("db", 1, "3")
         pod_spec(manifest)["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
         self.objects += [*running(manifest, "a"), thing("v1", "PersistentVolumeClaim", "data", "default", spec={**self.SPEC, "volumeName": "data"}),
-                         thing("v1", "PersistentVolume", "data", spec={**self.SPEC, **volume, "capacity": {"storage": "6Gi"},
+                         thing("v1", "PersistentVolume", "data", spec={"accessModes": self.SPEC["accessModes"], "storageClassName": "fast",
+                                                                       **volume, "capacity": {"storage": "6Gi"},
                                                                        "csi": {"driver": "disks.example.com", "volumeHandle": "1"}})]
         return manifest
 

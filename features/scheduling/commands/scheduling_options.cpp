@@ -183,7 +183,7 @@ void add_rare_what_if_options(CommandLine& command, WhatIfCommand& what_if, std:
   command.add("--upgrade-nodes", what_if.upgraded_nodes, "replace the nodes of this pool or label selector, one by one")
       .named("SELECTOR")
       .excludes(fewest);
-  command.add("--surge", what_if.surge, "with --upgrade-nodes: boot this many new nodes before each drain")
+  command.add("--surge", what_if.surge, "with --upgrade-nodes: the nodes to boot before each drain, if not 1")
       .in_range(0, simulator::kMaxAddedNodes);
   command.add("-n,--namespace", what_if.namespace_, "the namespace of the manifests of --apply").named("NAME");
   command.begin_group("The simulated cluster");

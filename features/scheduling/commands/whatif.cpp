@@ -163,6 +163,11 @@ const ReportTable<WhatIfResult>& what_if_report_table() {
   return table;
 }
 
+bool names_surge(const WhatIfCommand& command) {
+  const auto is_option = [](const std::string& word) { return word == "--surge" || word.starts_with("--surge="); };
+  return std::ranges::any_of(command.words, is_option);
+}
+
 Result<simulator::WhatIfQuestion> read_question(const WhatIfCommand& command) {
   simulator::WhatIfQuestion question;
   question.removed_nodes.insert(command.removed_nodes.begin(), command.removed_nodes.end());
@@ -176,7 +181,7 @@ Result<simulator::WhatIfQuestion> read_question(const WhatIfCommand& command) {
   question.workers = command.workers;
   question.shard = simulator::parse_shard(command.shard).value_or(simulator::Shard());
   question.upgraded_nodes = command.upgraded_nodes;
-  question.surge = command.surge;
+  if (names_surge(command)) question.surge = command.surge;
   question.autoscales = command.autoscales;
   for (const auto& text : command.limits) question.limits.push_back(simulator::parse_what_if_limit(text).value());
   question.command = "kubeloop";
@@ -233,7 +238,7 @@ int simulate_change(WhatIfCommand& command, const Reports& reports) {
         "--each-node or --each-zone");
     return static_cast<int>(simulator::Verdict::kUsage);
   }
-  if (command.surge > 0 && command.upgraded_nodes.empty()) {
+  if (names_surge(command) && command.upgraded_nodes.empty()) {
     terminal.error("--surge belongs to --upgrade-nodes");
     return static_cast<int>(simulator::Verdict::kUsage);
   }
@@ -268,7 +273,7 @@ int simulate_change(WhatIfCommand& command, const Reports& reports) {
     terminal.line(command.accepted_file + " is unchanged, because the command has failed");
   }
   if (const int code = command.shows_page ? serve_recording(answer->page, command.page) : 0; code != 0) return code;
-  return answer->passes() ? 0 : static_cast<int>(simulator::Verdict::kAssertion);
+  return answer->judgement().exit_code();
 }
 
 }  // namespace

@@ -37,7 +37,7 @@ AcceptedKey key_of_accepted(const AcceptedWeakness& entry) {
 }
 
 bool has_worst_value(const std::string& metric) {
-  return metric != kDrainMetric && metric != kSpreadMetric && metric != kReferenceMetric;
+  return metric != kDrainMetric && metric != kSpreadMetric && metric != kReferenceMetric && metric != kLeftOutMetric;
 }
 
 double read_worst_value(Source& source, Fields& fields, const std::string& metric) {
@@ -64,11 +64,12 @@ AcceptedWeakness read_accepted_entry(Source& source, const nlohmann::json& value
     for (const char* removal : kRemovalNames) whens.push_back(fmt::format("{} {}", kind, removal));
   }
   auto metrics = what_if_metrics();
-  metrics.insert(metrics.end(), {kDrainMetric, kSpreadMetric, kReferenceMetric});
+  metrics.insert(metrics.end(), {kDrainMetric, kSpreadMetric, kReferenceMetric, kLeftOutMetric});
   Fields fields(source, value, pointer, "an accepted weakness");
   AcceptedWeakness entry;
   entry.object = fields.required_text("object");
-  const bool is_whole_name = entry.object.contains(' ') && entry.object.contains('/');
+  const bool is_whole_name =
+      (entry.object.contains(' ') && entry.object.contains('/')) || fields.text("metric") == kLeftOutMetric;
   if (!entry.object.empty() && entry.object != kWholeCluster && !is_whole_name)
     source.fail(fields.pointer("object"), R"(write the object like "Deployment shop/web")");
   if (entry.object.contains('*')) source.fail(fields.pointer("object"), "an entry names one object, without *");

@@ -10,6 +10,7 @@
 
 #include "features/scheduling/whatif/weakness.hpp"
 #include "libs/base/result.hpp"
+#include "scenario-runner/verdict/verdict.hpp"
 
 namespace kubeloop::simulator {
 
@@ -103,6 +104,7 @@ struct WhatIfAnswer {
   // From the Judge. The weaknesses of single failures are in their own answers.
   std::vector<Weakness> weaknesses;
   std::vector<AcceptedWeakness> needed_entries, obsolete_entries;  // of the file of accepted weaknesses
+  std::vector<LeftOut> left_out;  // of the whole answer; `unknowns` has the texts of those that are not accepted
   std::string command, cluster;                                    // for the page
 
   [[nodiscard]] std::size_t nodes_after() const {
@@ -111,6 +113,9 @@ struct WhatIfAnswer {
   [[nodiscard]] bool is_fine() const { return problems.empty(); }
   [[nodiscard]] bool passes() const { return problems.empty() && unknowns.empty(); }
   [[nodiscard]] bool depends_on_chance() const { return good_plays > 0 && good_plays < plays; }
+  [[nodiscard]] Judgement judgement() const {
+    return {.name = "whatif", .found = is_fine() ? Verdict::kPassed : Verdict::kAssertion, .left_out = left_out};
+  }
   // Of the scaled nodes for an hour; negative if one has no price.
   [[nodiscard]] double cost() const;
 };

@@ -102,17 +102,17 @@ std::string what_if_junit(const WhatIfAnswer& answer) {
   cases.push_back(
       junit_case_of(answer.played.empty() ? "the change" : fmt::format("{}", fmt::join(answer.played, "; then ")),
                     answer.failures.empty() ? problems_with_causes(answer) : std::vector<std::string>()));
-  if (!answer.unknowns.empty()) cases.push_back(junit_case_of("all workloads can be simulated", answer.unknowns));
   for (const auto& one : answer.failures) {
     const std::string name = fmt::format("without the {} {}", one.failed_kind, one.failed_name);
     cases.push_back(junit_case_of(name, problems_with_causes(one)));
   }
   for (const auto& note : answer.notes) cases.push_back({.name = note, .message = "not tested", .is_skipped = true});
-  return suites_to_junit({{"whatif", cases}});
+  return to_junit(answer.judgement(), {{"whatif", cases}});
 }
 
 ordered_json what_if_json(const WhatIfAnswer& answer) {
   ordered_json all = {{"format", 1}, {"works", answer.passes()}, {"verdict", to_lower(what_if_verdict(answer).first)}};
+  if (answer.failed_kind.empty()) add_judgement(all, answer.judgement());
   if (!answer.failed_kind.empty()) all[answer.failed_kind] = answer.failed_name;
   all["dependsOnChance"] = answer.depends_on_chance();
   all["plays"] = {{"all", answer.plays}, {"good", answer.good_plays}};

@@ -167,7 +167,7 @@ std::string answer_facts_html(const WhatIfAnswer& answer) {
                     ? std::to_string(answer.nodes_before)
                     : fmt::format("{} before, {} after", answer.nodes_before, answer.nodes_after())},
       {"Runs", std::to_string(answer.plays)},
-      {"Exit code", answer.passes() ? "0" : "4"}};
+      {"Exit code", std::to_string(answer.judgement().exit_code())}};
   std::string html = R"(<dl class="facts">)";
   for (const auto& [name, value] : facts)
     html += fmt::format("<div><dt>{}</dt><dd>{}</dd></div>", name, escape_markup(value));

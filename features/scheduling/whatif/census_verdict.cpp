@@ -6,6 +6,8 @@
 #include "controller-manager/framework/effects.hpp"
 #include "features/scheduling/whatif/census.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
+#include "scenario-runner/diagnosis/evidence.hpp"
+#include "scheduler/framework/pod_index.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -181,8 +183,20 @@ void Census::describe(WhatIfAnswer& answer, Instant now) const {
 // No simulated failure needs to show this mistake, because a drain only gets faster.
 void Census::describe_emptied_budgets(WhatIfAnswer& answer) const {
   for (const auto& [name, selection] : selected_.all()) {
-    if (!selection.is_budget || !selection.has_new_selector || selection.before == 0) continue;
-    if (selected_.workloads_in(selection).empty()) answer.problem_subjects[name + " no longer selects any pod"] = name;
+    if (!selection.is_budget || !selected_.workloads_in(selection).empty()) continue;
+    if (selection.has_new_selector && selection.before > 0) {
+      answer.problem_subjects[name + " no longer selects any pod"] = name;
+      continue;
+    }
+    const auto would_select = [&its = selection](const auto& workload) {
+      if (!workload.second.object) return false;
+      const diagnosis::Part owner(workload.second.object->document());
+      const auto labels = owner["spec"]["template"]["metadata"]["labels"];
+      return owner.space() == its.namespace_ && labels &&
+             scheduler::selects(its.selector, (*labels).template get<api::StringMap>());
+    };
+    if (selection.is_new && !excuses_new_services && std::ranges::none_of(workloads_, would_select))
+      answer.problem_subjects[name + " selects no pod"] = name;
   }
 }
 

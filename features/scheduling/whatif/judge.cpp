@@ -22,7 +22,7 @@ WhatIfQuestion without_any_change(WhatIfQuestion question) {
   question.removed_nodes.clear();
   question.removed_zones.clear();
   question.upgraded_nodes.clear();
-  question.surge = 0;
+  question.surge.reset();
   return question;
 }
 
@@ -100,7 +100,7 @@ Weakness weakness_from(const WhatIfAnswer& part, const Measurement& measured, st
   return weakness;
 }
 
-// The PDBs that the release gives a selector which matches no pod.
+// The PDBs that the release adds or changes, and whose selector matches no pod.
 std::vector<Weakness> emptied_budgets(const WhatIfAnswer& part) {
   std::vector<Weakness> found;
   for (const auto& [sentence, subject] : part.problem_subjects) {
@@ -109,7 +109,7 @@ std::vector<Weakness> emptied_budgets(const WhatIfAnswer& part) {
     weakness.text = weakness.problem = sentence;
     weakness.cause = {"a PDB without pods", "a drain may now evict all replicas at once", "spec.selector of the PDB",
                       "make the selector match the labels of the pods, or delete the PDB"};
-    weakness.changes = "the release changes its selector";
+    weakness.changes = sentence.contains("no longer") ? "the release changes its selector" : "the release adds it";
   }
   return found;
 }

@@ -8,6 +8,7 @@
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/node_rules.hpp"
 #include "libs/api/quantity.hpp"
+#include "libs/base/text.hpp"
 #include "scenario-runner/diagnosis/evidence.hpp"
 #include "scheduler/autoscaling/node_registration.hpp"
 
@@ -22,6 +23,11 @@ std::vector<api::NodeSelectorRequirement> requirements_of(const json& node_pool)
   for (const Part& one : Part(node_pool)["spec"]["template"]["spec"]["requirements"].items()) {
     auto& requirement = requirements.emplace_back(one["key"].text(), one["operator"].text());
     for (const Part& value : one["values"].items()) requirement.values.push_back(value.shown());
+    // Karpenter's own operators, which a node selector lacks.
+    const bool is_lower = requirement.operator_ == "Gte";
+    if ((!is_lower && requirement.operator_ != "Lte") || requirement.values.size() != 1) continue;
+    const std::optional<std::int64_t> bound = parse_number<std::int32_t>(requirement.values.front());
+    if (bound) requirement = {requirement.key, is_lower ? "Gt" : "Lt", {std::to_string(*bound + (is_lower ? -1 : 1))}};
   }
   return requirements;
 }
@@ -92,6 +98,10 @@ void describe_karpenter_pool(scheduler::ScalingPool& pool, const json& node_pool
     if (api::parse_quantity(limit.shown())) karpenter.limits[limit.key()] = limit.shown();
   }
   for (json& node : pool.templates) drop_startup_taints(node, node_pool);
+  if (const Part replicas = Part(node_pool)["spec"]["replicas"]) {  // a static pool never grows for a pod
+    pool.min = pool.max = static_cast<int>(std::clamp<std::int64_t>(replicas.number(), 0, kMaxAddedNodes));
+    return;
+  }
   std::vector<json> models = pool.templates;
   if (!has_only_known_types(pool, node_pool)) {
     models = {pool.templates.empty() ? node_from_node_pool(node_pool) : pool.templates.front()};

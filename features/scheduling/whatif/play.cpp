@@ -9,6 +9,7 @@
 
 #include "clusters/cluster/virtual_cluster.hpp"
 #include "features/scheduling/whatif/provider.hpp"
+#include "features/scheduling/whatif/upgrade_rules.hpp"
 #include "features/scheduling/whatif/webhooks.hpp"
 #include "scenario-runner/run/pausable_run.hpp"
 #include "scenario-runner/steps/step_actions.hpp"
@@ -34,7 +35,7 @@ std::string removal_text(Removal removal, const Nodes& nodes) {
   return fmt::format("{} of {}", kWords.at(std::to_underlying(removal)), which);
 }
 
-std::string upgrade_text(std::size_t nodes, int surge) {
+std::string upgrade_text(std::size_t nodes, std::size_t surge) {
   return fmt::format("upgrade of {} node{}, {}", nodes, nodes == 1 ? "" : "s",
                      surge == 0 ? "one by one without a surge" : fmt::format("with a surge of {}", surge));
 }
@@ -132,8 +133,7 @@ class Play {
     add_stage("the imported cluster settles", nullptr);
     if (!cluster_.question.manifests.empty())
       add_stage("kubectl apply, and its rollouts", std::bind_front(&Play::apply, this));
-    if (const auto& nodes = cluster_.managed.upgraded; !nodes.empty())
-      add_stage(upgrade_text(nodes.size(), cluster_.question.surge), std::bind_front(&Play::upgrade, this));
+    if (!cluster_.managed.upgraded.empty()) add_stage("upgrade of the nodes", std::bind_front(&Play::upgrade, this));
     std::map<Removal, Nodes> removed;
     for (const auto& [name, removal] : answer_.removed) removed[removal].insert(name);
     const auto add_removal = [this](Removal removal, const Nodes& nodes, const Nodes& zones) {
@@ -339,7 +339,9 @@ class Play {
   // As providers do it: the next nodes follow as soon as these are empty, and only PDBs wait for the evicted pods.
   awaitable<Result<void>> upgrade() {
     const std::span<const std::string> all = cluster_.managed.upgraded;
-    const auto surge = static_cast<std::size_t>(cluster_.question.surge);
+    const auto surge =
+        static_cast<std::size_t>(cluster_.question.surge.value_or(upgrade_rules_of(census_, all.front()).surge));
+    answer_.played.back() = upgrade_text(all.size(), surge);
     const std::size_t batch = std::max<std::size_t>(surge, 1);
     provider_.set_upgrading(true);
     for (std::size_t done = 0; done < all.size() && answer_.is_fine(); done += batch) {
@@ -348,9 +350,12 @@ class Play {
       for (const auto& name : all.subspan(done, std::min(batch, all.size() - done))) {
         nodes.insert(name);
         successors.push_back(provider_.successor_of(name, "upgraded"));
+        const std::string blocker = upgrade_blocker_of(census_, name, cluster_.manifests.releases);
+        if (!blocker.empty()) answer_.problems.push_back(blocker);
       }
+      if (!answer_.is_fine()) break;
       if (surge > 0) co_await boot(successors);
-      const auto removed = co_await take_away(Removal::kDrain, nodes);
+      const auto removed = co_await take_away(Removal::kDrain, nodes, true);
       if (!removed) co_return removed;
       if (!answer_.is_fine()) break;
       for (const auto& name : nodes) answer_.removed[name] = Removal::kDrain;
@@ -379,9 +384,9 @@ class Play {
     return take_away(removal, std::move(nodes));
   }
 
-  awaitable<Result<void>> take_away(Removal removal, Nodes nodes) {
+  awaitable<Result<void>> take_away(Removal removal, Nodes nodes, bool is_upgrade = false) {
     is_removing_ = true;
-    if (removal == Removal::kDrain) co_await drain(nodes);
+    if (removal == Removal::kDrain) co_await drain(nodes, is_upgrade);
     if (!answer_.is_fine()) co_return Result<void>();
     for (const auto& name : nodes) {
       if (census_.is_dead(name)) continue;
@@ -401,7 +406,7 @@ class Play {
 
   // As `kubectl drain --force --ignore-daemonsets --delete-emptydir-data` does: cordons all, and then empties one after
   // the other. The question is what happens once the nodes are empty, so a pod without a controller goes too.
-  awaitable<void> drain(const Nodes& nodes) {
+  awaitable<void> drain(const Nodes& nodes, bool is_upgrade) {
     census_.note_removal(nodes, now(), false);
     std::vector<DrainedBudget> budgets = budgets_on(census_, nodes);
     for (const auto& name : nodes) {
@@ -409,12 +414,23 @@ class Play {
                                           R"({"spec":{"unschedulable":true}})", client::Cause());
     }
     std::string blocked;
-    for (auto name = nodes.begin(); name != nodes.end() && blocked.empty(); ++name) {
+    // A provider drains its nodes side by side, so the time for which a PDB holds them up counts for each.
+    const auto slows = [](const DrainedBudget& one) { return one.objection.leaving > one.objection.allowed; };
+    const Instant first = now();
+    for (auto name = nodes.begin(); name != nodes.end() && answer_.is_fine(); ++name) {
       if (census_.is_dead(*name) && !cluster_.managed.upgraded.empty()) continue;  // a provider does not wait for it
       const DrainStep step{.node = *name, .within = kLongestPlay, .forces = true};
-      const std::function<awaitable<bool>()> goes_on = std::bind_front(&Play::keeps_draining, this, now());
+      const UpgradeRules rules = is_upgrade ? upgrade_rules_of(census_, *name) : UpgradeRules();
+      const Duration limit = rules.drain_limit.value_or(kLongestPlay);
+      const Instant end = (std::ranges::any_of(budgets, slows) ? first : now()) + limit;
+      const std::function<awaitable<bool>()> goes_on = std::bind_front(&Play::keeps_draining, this, now(), end);
       const auto drained = co_await drain_node(context_->env, *client_, step, &goes_on);
       if (drained) continue;
+      if (rules.drain_limit && now() >= end) {
+        answer_.problems.push_back(fmt::format("the drain of {} takes more than {}, after which {} {}", *name,
+                                               format_duration(limit), rules.provider, rules.at_limit));
+        break;
+      }
       blocked = *name;
       answer_.blocked_drain = fmt::format("the drain of {} does not finish: {}", blocked, drained.error().message());
       answer_.problems.push_back(answer_.blocked_drain);
@@ -433,9 +449,9 @@ class Play {
     }
   }
 
-  awaitable<bool> keeps_draining(Instant began) {
+  awaitable<bool> keeps_draining(Instant began, Instant end) {
     co_await serve();
-    co_return !is_stuck(began);
+    co_return now() < end && !is_stuck(began);
   }
 
   const PlayedCluster& cluster_;

@@ -75,6 +75,7 @@ enum class Standing : std::uint8_t {
 inline constexpr const char* kDrainMetric = "drain";
 inline constexpr const char* kSpreadMetric = "spread";
 inline constexpr const char* kReferenceMetric = "reference";
+inline constexpr const char* kLeftOutMetric = "left-out";
 
 struct Weakness {
   Standing standing = Standing::kFails;

@@ -159,6 +159,7 @@ class Inquiry {
     if (!answer) return answer;
     judge_->conclude(*answer);
     add_notes_that_apply(note_scopes_, *answer);
+    settle_left_out(question_, *answer);
     answer->command = question_.command;
     answer->cluster = question_.cluster;
     const auto is_lost = [&](const std::string& node) {
@@ -172,7 +173,7 @@ class Inquiry {
     if (!question_.wants_page) return answer;
     RunReport report;
     if (auto shown = play(change_, {.number = answer->shown_play, .report = &report}); !shown) return shown;
-    report.verdict = answer->passes() ? Verdict::kPassed : Verdict::kAssertion;
+    report.verdict = answer->judgement().verdict();
     for (auto& step : report.steps) {
       if (step.verdict != Verdict::kPassed) step.verdict = Verdict::kAssertion;
     }

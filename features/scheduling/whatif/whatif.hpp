@@ -39,7 +39,7 @@ struct WhatIfQuestion {
   std::vector<nlohmann::json> manifests;
   std::string namespace_;  // of the manifests; may be empty
   std::string upgraded_nodes;  // a label selector, or the name of a pool; "" = no upgrade
-  int surge = 0;               // the new nodes that an upgrade boots before it drains old ones
+  std::optional<int> surge;    // the new nodes that an upgrade boots before it drains old ones; else the provider's
   bool wants_fewest_nodes = false, tries_each_node = false, tries_each_zone = false;
   Shard shard;                       // of those single failures
   bool autoscales = false;           // all pools that the labels of the nodes show
@@ -57,6 +57,10 @@ struct WhatIfQuestion {
 // whatif.cpp. `dump` must be settled, and the process must have one thread. 400 for a node or zone that the dump lacks,
 // and for a manifest that is refused.
 Result<WhatIfAnswer> answer_what_if(Dump dump, const WhatIfQuestion& question, const Spectator& spectator);
+
+// left_out_inputs.cpp. Call last: fills `left_out` from the unknowns, and from the notes that tell of lost input. Those
+// that the question does not accept are the unknowns afterwards.
+void settle_left_out(const WhatIfQuestion& question, WhatIfAnswer& answer);
 
 // node_changes.cpp.
 Result<NodeAddition> parse_node_addition(std::string_view text);
