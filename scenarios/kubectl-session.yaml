@@ -12,6 +12,7 @@ spec:
   answer: >-
     On worker-2, the only node with that label. kubectl only sends the pod to the API server; the scheduler chooses the
     node.
+  times: [real]
   cluster:
     nodePools:
     - {name: worker, count: 2, zones: [a, b], labels: {disk: ssd}}

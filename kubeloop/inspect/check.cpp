@@ -42,9 +42,9 @@ struct Session {
       std::string line = command.output == "json" ? to_json(outcomes[i]).dump() : to_line(outcomes[i]);
       print_text(line + "\n");
     }
-    bool has_failed = false;
-    for (const auto& outcome : outcomes) has_failed = has_failed || !outcome.is_passed();
-    code = has_failed ? kFailed : 0;
+    Verdict verdict = Verdict::kPassed;
+    for (const auto& outcome : outcomes) verdict = worse(verdict, outcome.verdict());
+    code = exit_code_for(verdict);
     last = std::move(outcomes);
     std::fflush(stdout);
   }

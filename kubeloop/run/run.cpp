@@ -1,7 +1,9 @@
 // `kubeloop run`: runs scenario files one after the other, each on a cluster of its own, and reports the results.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <cstdio>
 #include <cstring>
 
@@ -140,18 +142,18 @@ std::string measurements(const RunReport& report) {
 
 // "12 passed, 1 failed: NAME"
 std::string summary(const std::vector<RunReport>& reports, std::size_t skipped_scenarios) {
-  std::size_t passed = 0, skipped = 0;
-  std::string failed;
+  std::size_t skipped = 0;
+  std::map<std::string, std::vector<std::string>> names;  // by the label of their verdict
   for (const auto& report : reports) {
     skipped += report.skipped().size();
-    if (report.verdict == Verdict::kPassed) {
-      ++passed;
-    } else {
-      failed += (failed.empty() ? "" : ", ") + report.scenario;
-    }
+    names[verdict_label(report.verdict)].push_back(report.scenario);
   }
-  std::string text = fmt::format("{} passed", passed);
-  if (!failed.empty()) text += fmt::format(", {} failed: {}", reports.size() - passed, failed);
+  std::string text = fmt::format("{} passed", names[verdict_label(Verdict::kPassed)].size());
+  for (const auto& [verdict, words] :
+       {std::pair(Verdict::kAssertion, "failed"), std::pair(Verdict::kCannotTell, "cannot tell")}) {
+    const auto& some = names[verdict_label(verdict)];
+    if (!some.empty()) text += fmt::format(", {} {}: {}", some.size(), words, fmt::join(some, ", "));
+  }
   if (skipped_scenarios > 0) text += fmt::format(", {} skipped", skipped_scenarios);
   if (skipped > 0) text += fmt::format("; steps and checks skipped under faults: {}", skipped);
   return text;
@@ -259,8 +261,7 @@ int select_and_run(const RunCommand& command, ReportFiles& wanted, std::vector<F
   if (command.seeds > 0) return run_sweep(command, runs, wanted, terminal);
   std::vector<RunReport> reports;
   const bool is_complete = run_each(command, runs, wanted, reports, terminal);
-  Verdict verdict = Verdict::kPassed;
-  for (const auto& report : reports) verdict = worse(verdict, report.verdict);
+  const Verdict verdict = judgement_of(reports).verdict();
   if (runs.size() > 1 || !wanted.skipped().empty()) {
     const std::size_t unrun = runs.size() - reports.size();
     terminal.line(summary(reports, wanted.skipped().size()) + (unrun > 0 ? fmt::format("; {} not run", unrun) : ""));
@@ -269,7 +270,7 @@ int select_and_run(const RunCommand& command, ReportFiles& wanted, std::vector<F
     manifests->point_to_declare(command, runs.front(), terminal);
   auto written = wanted.write(reports, is_complete ? "" : kInterruptedMessage);
   if (!written) terminal.error(written.error().message());
-  auto failed = std::ranges::find_if(reports, [](const auto& r) { return r.verdict != Verdict::kPassed; });
+  auto failed = std::ranges::find_if(reports, [](const auto& r) { return verdict_label(r.verdict) == "FAIL"; });
   if (is_complete && !command.shrink_to.empty() && failed != reports.end()) {
     const SelectedRun& run = runs[static_cast<std::size_t>(failed - reports.begin())];
     auto shrunk = shrink_failure(command, run, virtual_options(command, run.scenario), *failed, terminal);

@@ -23,6 +23,7 @@
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
+#include "scenario-runner/language/time_needs.hpp"
 #include "scenario-runner/steps/engine.hpp"
 
 namespace kubeloop::cli {
@@ -118,16 +119,35 @@ bool was_found(const std::vector<InputFile>& files, const std::string& path) {
   return !path.empty() && std::ranges::none_of(files, is_named);
 }
 
-// Gives each run its kind of time. One that has none is an error, or is skipped if it was found in a directory.
+// Has no steps, and so only reports that the scenario was left out.
+SelectedRun run_that_is_left_out(const SelectedRun& run, const std::string& why) {
+  SelectedRun empty{.file = run.file, .is_virtual = true};
+  empty.scenario.name = run.scenario.name;
+  empty.scenario.left_out.push_back({.stage = LeftOut::Stage::kNotRun,
+                                     .subject = "scenario " + run.scenario.name,
+                                     .cause = other_time_entry().cause,
+                                     .text = why,
+                                     .remedy = "name its kind of time in spec.times, so that it is skipped",
+                                     .file = run.file});
+  return empty;
+}
+
+// Gives each run its kind of time. One that has none is an error, unless it was found in a directory. Then it is
+// skipped if its spec.times says so, and else left out.
 std::expected<RunSelection, int> with_times(const RunCommand& command, std::vector<SelectedRun> runs,
                                             const std::vector<InputFile>& files, Terminal& terminal) {
   RunSelection selection;
+  std::size_t left_out = 0;
   for (auto& run : runs) {
     const auto choice = choose_time(command, run.scenario);
     if (choice) {
       if (!choice->note.empty()) terminal.line("note: " + choice->note);
       run.is_virtual = choice->is_virtual;
       selection.runs.push_back(std::move(run));
+    } else if (was_found(files, run.file) && std::ranges::count(run.scenario.accepted, other_time_entry()) == 0) {
+      selection.runs.push_back(run_that_is_left_out(run, choice.error()));
+      terminal.line("note: left out " + choice.error());
+      ++left_out;
     } else if (was_found(files, run.file)) {
       terminal.line("note: skipped " + choice.error());
       selection.skipped.push_back({run.scenario.name, choice.error()});
@@ -136,7 +156,7 @@ std::expected<RunSelection, int> with_times(const RunCommand& command, std::vect
       return std::unexpected(kUsage);
     }
   }
-  if (!selection.runs.empty()) return selection;
+  if (selection.runs.size() > left_out) return selection;
   terminal.error("nothing is left to run");
   return std::unexpected(kUsage);
 }

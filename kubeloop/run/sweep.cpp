@@ -85,8 +85,8 @@ std::string command_repeating_failure(const RunCommand& command, const SelectedR
 void print_group(const RunCommand& command, const std::vector<SelectedRun>& runs, const Group& group) {
   const SweepFailure& failure = *group.first;
   const SelectedRun& run = runs[failure.scenario];
-  print_text(fmt::format("FAIL {}, seed {}: {}: {}\n", run.scenario.name, failure.seed, verdict_name(failure.verdict),
-                         failure.message));
+  print_text(fmt::format("{} {}, seed {}: {}: {}\n", verdict_label(failure.verdict), run.scenario.name, failure.seed,
+                         verdict_name(failure.verdict), failure.message));
   std::size_t shown = std::min(failure.causes.size(), kShownCauses);
   for (std::size_t i = 0; i < shown; ++i) {
     print_text(fmt::format("     {}{}\n", i == 0 ? "          " : "because of ", failure.causes[i]));

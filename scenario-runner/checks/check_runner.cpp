@@ -251,6 +251,7 @@ awaitable<Result<void>> CheckRunner::wait_until_true(const Check& check, Duratio
     std::string message = found ? found->problem : found.error().message();
     Instant now = env_.clock.now();
     if (now >= deadline) {
+      if (!found && is_cannot_tell(found.error())) co_return failure(found.error());
       if (found) message = with_decisions(check, std::move(message), found->misplaced);
       co_return failure(504, "Timeout", "not within " + format_duration(within) + ": " + message);
     }

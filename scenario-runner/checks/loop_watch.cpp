@@ -1,5 +1,5 @@
-// Joins the flow log with the states of the objects, which arrive on other connections. Waits until the clients rest,
-// or until what they repeat has lasted long enough to be judged.
+// Joins the flow log with the states of the objects, which arrive on other connections. Waits until the clients and the
+// cluster rest, or until what they repeat has lasted long enough to be judged.
 #include "scenario-runner/checks/loop_watch.hpp"
 
 #include <fmt/format.h>
@@ -11,6 +11,7 @@
 
 #include "clusters/faults/fault_client.hpp"
 #include "libs/client/api_client.hpp"
+#include "scenario-runner/checks/due_work.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -25,6 +26,8 @@ constexpr int kBackedOffFailures = 10;  // a client that waits longer after so m
 constexpr int kLoopTrials = 3;  // on a busy machine, a timer can pass one by chance
 constexpr Duration kUnsettledPoll = 250ms;
 constexpr Duration kLoopRestTimeout = 15s;
+constexpr Duration kUsualLoopPatience = 2min;  // for one thing that is due
+constexpr int kMostLoopWaits = 5;              // of that length, for all things together
 constexpr std::size_t kMaxShownLoopFindings = 10;
 
 bool is_forbidden(const ControlLoopsCheck& check, const LoopFinding& finding) {
@@ -126,6 +129,37 @@ bool stores_all_writes(const WriteLog& log, const std::vector<LoopTrial>& trials
 Fault fault_that_holds_events(const std::string& actor, Duration longest) {
   const Duration lasts = longest + kLongestStall;
   return {.kind = FaultKind::kWatchStale, .target = actor, .duration = lasts, .amount = lasts, .count = kMaxFaultWrite};
+}
+
+std::vector<std::string> slow_loop_sentences(const ControlLoopsCheck& check, const DueWork& work) {
+  std::vector<std::string> sentences;
+  for (const auto& [key, turns] : work.slow_loops()) {
+    const LoopFinding finding = finding_of_series(key, {});
+    if (!is_forbidden(check, finding)) continue;
+    const std::string deed = key.verb == "update" ? "changed the pod template of" : key.verb + "d";
+    sentences.push_back(fmt::format("{} wakes itself in a slow loop: it has {} {} {} times in a row, each time as soon "
+                                    "as the cluster had done what was due [{}]",
+                                    loop_subject(finding), deed, key.target, turns,
+                                    loop_problem_name(finding.problem)));
+  }
+  return sentences;
+}
+
+// Why it is not worth waiting for what is due; "" if it is. `due` is not empty.
+std::string why_too_far_off(const ControlLoopsCheck& check, const std::vector<DueWork::Item>& due, WallTime asked,
+                            WallTime now) {
+  const Duration patience = check.patience.value_or(kUsualLoopPatience);
+  const auto is_far = [&](const DueWork::Item& item) {
+    return item.until.value_or(now) - std::max(item.since, asked) > patience;
+  };
+  const bool is_overtime = now - asked > kMostLoopWaits * patience;
+  if (!is_overtime && !std::ranges::all_of(due, is_far)) return "";
+  const DueWork::Item& item = due.front();
+  std::string fate = "is not over after " + format_duration(patience);
+  if (item.until) fate = "ends in " + format_duration(std::chrono::ceil<std::chrono::seconds>(*item.until - now));
+  if (is_overtime) fate = "is due, and the cluster has not rested for " + format_duration(kMostLoopWaits * patience);
+  return fmt::format("{} {}, and may wake a client; shorten it, or raise \"patience\" (now {})", item.what, fate,
+                     format_duration(patience));
 }
 
 }  // namespace
@@ -251,21 +285,30 @@ awaitable<Result<std::optional<LoopFinding>>> LoopWatch::try_series(std::vector<
 
 awaitable<Result<std::string>> LoopWatch::problem(const ControlLoopsCheck& check) {
   const WallTime asked = env_.clock.wall();
+  WallTime rested = asked;  // when the cluster last finished what was due; the clients then get their time anew
+  DueWork work(asked);
+  std::size_t taken = 0;
+  std::vector<DueWork::Item> due;
   for (std::vector<LoopFinding> findings;;) {
     // Two trials at once would each see the effect of the other.
     while (is_trying_) co_await sleep_for(env_, kUnsettledPoll);
     const WallTime now = env_.clock.wall();
     const auto caught_up = co_await catch_up();
+    for (; taken < next_; ++taken)
+      work.take(flow_.events()[taken], is_checked_event(check, flow_.events()[taken]), objects_);
+    const std::size_t were_due = std::exchange(due, work.due(now)).size();
+    if (due.size() < were_due) rested = now;
     for (LoopFinding& finding : finder_.findings(now, kLoopEndTimeout)) findings.push_back(std::move(finding));
     const bool awaits_retry =
-        add_failing_requests(findings, check, finder_.failures(), std::max(asked, released_at_), seen_);
-    const auto found = forbidden_findings(check, std::exchange(findings, {}));
+        add_failing_requests(findings, check, finder_.failures(), std::max(rested, released_at_), seen_);
+    auto found = forbidden_findings(check, std::exchange(findings, {}));
+    if (found.empty()) found = slow_loop_sentences(check, work);
     if (!found.empty()) co_return fmt::format("{}", fmt::join(found, "; "));
     if (!caught_up) co_return failure(caught_up.error());
     const bool is_starting = is_program_starting(check, flow_.events(), now);
     if (!is_starting && !check.actor.empty() && std::ranges::count(flow_.events(), check.actor, &FlowEvent::actor) == 0)
       co_return "no client named " + check.actor + " has sent a request; a client has the name of its ServiceAccount";
-    const auto running = running_series(check, asked);
+    const auto running = running_series(check, rested);
     if (auto ripe = ripe_series(finder_.writes(), running); !ripe.empty() && !is_trying_) {
       is_trying_ = true;
       const auto guard = std::unique_ptr<bool, void (*)(bool*)>(&is_trying_, [](bool* flag) { *flag = false; });
@@ -274,9 +317,16 @@ awaitable<Result<std::string>> LoopWatch::problem(const ControlLoopsCheck& check
       if (*loop) findings.push_back(**loop);
       continue;
     }
-    const bool is_busy = now - asked < kLoopRestTimeout && (is_starting || is_client_busy(check, flow_.events(), now));
-    const bool awaits_finalizer = !forbidden_findings(check, finder_.findings(asked, Duration::zero())).empty();
-    if (!is_busy && !awaits_finalizer && !awaits_retry && running.empty()) co_return std::string();
+    const bool is_busy = now - rested < kLoopRestTimeout &&
+                         (is_starting || (rested > asked && now - rested < kLongestStall) ||
+                          is_client_busy(check, flow_.events(), now));
+    const bool awaits_finalizer = !forbidden_findings(check, finder_.findings(rested, Duration::zero())).empty();
+    const bool is_quiet = !is_busy && !awaits_finalizer && !awaits_retry && running.empty();
+    if (is_quiet && due.empty()) co_return std::string();
+    const bool is_overtime = now - asked > kMostLoopWaits * check.patience.value_or(kUsualLoopPatience);
+    if (!due.empty() && (is_quiet || is_overtime)) {
+      if (auto why = why_too_far_off(check, due, asked, now); !why.empty()) co_return failure(cannot_tell_status(why));
+    }
     co_await sleep_for(env_, kUnsettledPoll);
   }
 }

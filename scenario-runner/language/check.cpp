@@ -154,6 +154,8 @@ std::string summary(const std::vector<CheckOutcome>& outcomes) {
     if (outcome.is_passed()) points += outcome.points.value_or(0);
   }
   std::string text = fmt::format("{} of {} checks passed", passed, outcomes.size());
+  if (const auto undecided = std::ranges::count_if(outcomes, &CheckOutcome::is_undecided); undecided > 0)
+    text += fmt::format(", {} could not be judged", undecided);
   return all_points > 0 ? text + fmt::format(", {} of {} points", points, all_points) : text;
 }
 

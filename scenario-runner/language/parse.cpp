@@ -47,6 +47,7 @@ std::optional<Duration> parse_horizon(Source& source, Fields& spec) {
 void parse_times(Source& source, Fields& spec, Scenario& scenario) {
   const json* times = spec.get("times");
   if (!times) return;
+  scenario.accepted.push_back(other_time_entry());
   scenario.runs_in_real_time = scenario.runs_in_virtual_time = false;
   bool is_list = times->is_array() && !times->empty();
   for (std::size_t i = 0; is_list && i < times->size(); ++i) {

@@ -233,6 +233,7 @@ ControlLoopsCheck parse_control_loops(Source& source, const json& value, const s
   }
   if (!fields.has("without")) check.without.assign(kLoopProblemNames.begin(), kLoopProblemNames.end());
   if (check.without.empty()) source.fail("KL103", fields.pointer("without"), choices);
+  check.patience = fields.duration("patience");
   fields.finish();
   return check;
 }

@@ -33,4 +33,9 @@ struct TimeConflict {
 // Returns the need that decides, which is the first; nothing if either kind of time will do.
 std::expected<std::optional<TimeNeed>, TimeConflict> deciding_need(const std::vector<TimeNeed>& needs);
 
+// By naming spec.times, a scenario accepts that a run of its directory in the other kind of time leaves it out.
+inline AcceptedEntry other_time_entry() {
+  return {"the scenario", "other-time", ""};
+}
+
 }  // namespace kubeloop::simulator

@@ -36,7 +36,8 @@ void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecor
     if (step.diagnosis) report.message = diagnosis_summary(*step.diagnosis);
   }
   for (const auto& check : report.checks) {
-    if (!check.is_passed() && report.message.empty()) report.message = "check " + check.name + ": " + check.problem;
+    if (!check.is_passed() && report.message.empty() && check.is_undecided == (report.verdict == Verdict::kCannotTell))
+      report.message = "check " + check.name + ": " + check.problem;
   }
 }
 

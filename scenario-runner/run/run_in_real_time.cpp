@@ -90,6 +90,19 @@ awaitable<void> fetch_logs(const Env& env, http::Transport& hub, std::vector<Rec
   }
 }
 
+// A fault of the scenario that has affected nothing has tested nothing.
+void note_missed_faults(RunReport& report, const ClusterWithPrograms& cluster) {
+  for (const auto& [id, aimed] : cluster.faults()) {
+    if (aimed.status.began && aimed.status.has_hit) continue;
+    report.left_out.push_back({.stage = LeftOut::Stage::kNotApplied,
+                               .subject = "the fault " + describe(aimed.fault),
+                               .cause = "missed",
+                               .text = aimed.status.began ? "it hit nothing" : "it never began",
+                               .remedy = "correct its client, resource or write, or remove it"});
+  }
+  settle_verdict(report);
+}
+
 void note_programs(RunReport& report, const ClusterWithPrograms& cluster) {
   for (const UserProgram& program : cluster.programs()) {
     report.program_logs.push_back({program.spec().name, printable(program.log())});
@@ -177,6 +190,7 @@ awaitable<void> run_on_daemons(const Env& env, boost::asio::io_context& context,
   note_unrun_steps(report, scenario);
   complete_report(report, frame, flow, objects, options.detail, since);
   note_left_out(report, scenario);
+  if (!options.fault && !error) note_missed_faults(report, cluster);  // a sweep counts its own misses
   if (error && options.on_interruption) options.on_interruption(report);
   if (!error) co_await fetch_logs(env, cluster.admin(), report.stage.logs);
   readers.stop();

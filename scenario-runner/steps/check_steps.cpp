@@ -23,6 +23,10 @@ bool is_unreliable_under_faults(const Check& check) {
   return check.is_affected_by_faults() || needs_history(check);
 }
 
+Verdict verdict_of_error(const Status& error, Verdict otherwise) {
+  return is_cannot_tell(error) ? Verdict::kCannotTell : otherwise;
+}
+
 CheckSteps::Judged skipped() {
   CheckSteps::Judged judged;
   judged.is_skipped = true;
@@ -47,8 +51,10 @@ CheckSteps::CheckSteps(const StepContext& context, client::ClientIdentity identi
               context.flow, tasks_) {}
 
 CheckSteps::Judged CheckSteps::judged(const Result<void>& result, const Check* check) const {
-  if (!result)
-    return Judged(result.error().code() == 504 ? Verdict::kTimeout : Verdict::kError, result.error().message());
+  if (!result) {
+    const Status& error = result.error();
+    return Judged(verdict_of_error(error, error.code() == 504 ? Verdict::kTimeout : Verdict::kError), error.message());
+  }
   Judged passed;
   if (check != nullptr) passed.output = runner_.found_by(*check);
   return passed;
@@ -91,7 +97,7 @@ awaitable<CheckSteps::Judged> CheckSteps::run(const AssertStep& step) {
     co_return judged(result, &step.expected);
   }
   auto found = co_await runner_.check_now(step.expected);
-  if (!found) co_return Judged(Verdict::kError, found.error().message());
+  if (!found) co_return Judged(verdict_of_error(found.error(), Verdict::kError), found.error().message());
   if (found->problem.empty()) co_return judged(Result<void>(), &step.expected);
   co_return Judged(Verdict::kAssertion, found->problem);
 }
@@ -147,7 +153,7 @@ void CheckSteps::find_violation() {
 
 void CheckSteps::set_step_verdict(ScenarioOutcome& outcome, std::size_t number, Verdict verdict,
                                   std::string message) const {
-  outcome.verdict = verdict;
+  outcome.verdict = worse(outcome.verdict, verdict);
   outcome.steps.at(number).verdict = verdict;
   outcome.steps.at(number).message = std::move(message);
 }
@@ -181,6 +187,10 @@ awaitable<void> CheckSteps::finish(const Scenario& scenario, ScenarioOutcome& ou
     std::string problem;
     if (background.is_eventual && !background.span) {
       auto found = co_await runner_.check_now(*background.check);
+      if (!found && is_cannot_tell(found.error())) {
+        set_step_verdict(outcome, background.number, Verdict::kCannotTell, found.error().message());
+        continue;
+      }
       problem = found ? found->problem : found.error().message();
     } else if (background.is_eventual && !background.span->has_held()) {
       problem = with_say(*background.check, background.span->problem());
@@ -202,7 +212,7 @@ awaitable<void> CheckSteps::finish(const Scenario& scenario, ScenarioOutcome& ou
       continue;
     }
     auto judged = co_await runner_.judge(named, at_least);
-    if (!judged.is_passed() && outcome.verdict == Verdict::kPassed) outcome.verdict = Verdict::kAssertion;
+    outcome.verdict = worse(outcome.verdict, judged.verdict());
     outcome.checks.push_back(std::move(judged));
   }
 }

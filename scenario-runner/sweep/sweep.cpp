@@ -14,8 +14,10 @@ using nlohmann::json;
 
 // The result of a run as one line of JSON, in which it leaves its worker.
 std::string line_of_run(const RunReport& report) {
+  const auto open = std::ranges::find(report.left_out, std::optional<std::string>(), &LeftOut::accepted);
+  const auto message = report.message.empty() && open != report.left_out.end() ? open->sentence() : report.message;
   json out = {{"verdict", static_cast<int>(report.verdict)},
-              {"message", report.message},
+              {"message", message},
               {"violation", report.violation ? report.violation->checker : ""},
               {"causes", report.causes},
               {"skipped", report.skipped()},

@@ -80,7 +80,7 @@ extendedResourceName fault faults flags for force format from gracePeriodSeconds
 inline key keys kill kind kubeadm kubelet-sim kubernetesVersion labels lacks latency lifetime liveness load log logs
 matches max maxSkew mayFail memory message metadata min minReady name names namespace never node
 node-lease-renew-interval node-monitor-grace-period node-monitor-period node-startup-grace-period nodePools nodes
-noDowntime notBefore notOn object objects of on order output outside p50 p90 p99 patch placement pod points postStart
+noDowntime notBefore notOn object objects of on order output outside p50 p90 p99 patch patience placement pod points postStart
 preStop previous price priority propagationPolicy pull quiet rate reachable reaches readiness realTimings reason
 refused regarding region replicas reschedule resource restless rolledOut rule run sameNode say scale scheduler secrets
 seed selector service serviceAccount set sharedCounters shows shuffle sleep spec spread start startError startup

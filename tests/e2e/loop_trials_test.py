@@ -21,6 +21,7 @@ from envtest_plane import free_port, tls
 import suite  # isort: skip (envtest_plane has set the path)
 
 CONTAINERS = [{"name": "a", "image": "nginx"}]
+GROUPS = {"deployments": "apis/apps", "jobs": "apis/batch", "horizontalpodautoscalers": "apis/autoscaling"}
 START_LOCK = threading.Lock()  # a free port stays free only until somebody else asks for one
 
 
@@ -40,7 +41,7 @@ class Client:
         return http.client.HTTPSConnection("127.0.0.1", self.case.port, context=self.case.admin)
 
     def request(self, connection, method, path, body=None):
-        group = "apis/apps" if path.startswith("deployments") else "api"
+        group = next((group for resource, group in GROUPS.items() if path.startswith(resource)), "api")
         connection.request(method, f"/{group}/v1/namespaces/{self.namespace}/{path}", body and json.dumps(body), {
             "Impersonate-User": f"system:serviceaccount:default:{self.account}",
             "Content-Type": f"application/{'merge-patch+' * (method == 'PATCH')}json"})
@@ -183,6 +184,36 @@ def restarter(client):
         client.wait_for(lambda event: event["type"] == "DELETED")
 
 
+def deploy(client, start_seconds=0):
+    client.watch("deployments")
+    labels, probe = {"app": "a"}, {"tcpSocket": {"port": 80}, "initialDelaySeconds": start_seconds, "periodSeconds": 1}
+    template = {"metadata": {"labels": labels}, "spec": {"containers": [{**CONTAINERS[0], "readinessProbe": probe}]}}
+    client.send("POST", "deployments", named("a", spec={"selector": {"matchLabels": labels}, "template": template}))
+
+
+def restart_after_rollouts(client, generations):
+    deploy(client, 11)
+    for generation in generations:
+        done = {"observedGeneration": generation, "replicas": 1, "updatedReplicas": 1, "availableReplicas": 1}
+        client.wait_for(lambda event, done=done: done.items() <= event["object"]["status"].items())
+        client.send("PATCH", "deployments/a", {"spec": {"template": {"metadata": {"annotations": {"n": str(generation)}}}}})
+
+
+def autoscale(client, undoes):
+    deploy(client)
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "a"}
+    client.send("POST", "horizontalpodautoscalers", named("a", spec={"minReplicas": 2, "maxReplicas": 2, "scaleTargetRef": target}))
+    while undoes and client.wait_for(lambda event: event["object"]["spec"]["replicas"] > 1):
+        client.send("PATCH", "deployments/a", {"spec": {"replicas": 1}})
+
+
+def expiring_job(client, seconds, again=False):
+    client.watch("jobs")
+    pod = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "busybox", "command": ["true"]}]}
+    while client.send("POST", "jobs", named("a", spec={"ttlSecondsAfterFinished": seconds, "template": {"spec": pod}})) and again:
+        client.wait_for(lambda event: event["type"] == "DELETED")
+
+
 def cached_timer(client):
     client.watch()
     client.changed("a")
@@ -246,6 +277,13 @@ KINDS = {
     "appender": Kind(appender, r"changed fields such as data\.line-"),
     "creator": Kind(creator, r"keeps creating configmaps/creator/page-0 .*\[endless-creation\]"),
     "restarter": Kind(restarter, r"keeps creating pods/restarter/slow"),
+    "slow-rollouts": Kind(lambda client: restart_after_rollouts(client, itertools.count(1)), r"FAIL .* slow loop: .* pod template", lead=1),
+    "one-restart": Kind(lambda client: restart_after_rollouts(client, [1]), lead=1),
+    "undoes-autoscaler": Kind(lambda client: autoscale(client, True), r"FAIL .*spec\.replicas .*\[fight\]", lead=1),
+    "autoscaled": Kind(lambda client: autoscale(client, False), lead=1),
+    "job-again": Kind(lambda client: expiring_job(client, 11, again=True), r"FAIL .* slow loop: it has created jobs/", lead=1),
+    "job-once": Kind(lambda client: expiring_job(client, 11), lead=1),
+    "far-off": Kind(lambda client: expiring_job(client, 3600), r"CANNOT TELL .*time to live of jobs/far-off/a ends in 59m", lead=1),
     "finite": Kind(lambda client: creator(client, 50)),
     "timer": Kind(lambda client: tick(client, itertools.repeat(0.2))),
     "batches": Kind(lambda client: tick(client, itertools.cycle([0] * 20 + [2.5]))),
@@ -264,7 +302,8 @@ KINDS = {
     "recovers": Kind(recovers),
     "gives-up": Kind(lambda client: retry(client, CREATE, pauses=[0.1] * 20)),
 }
-QUICK_KINDS = ["two-clients", "creator", "timer", "follower", "cached-timer", "stale", "exists", "create-or-update", "rare-retry"]
+QUICK_KINDS = ["two-clients", "creator", "timer", "follower", "cached-timer", "stale", "exists", "create-or-update", "rare-retry",
+               "slow-rollouts", "undoes-autoscaler", "far-off"]
 
 
 class Trial(Case):

@@ -115,6 +115,11 @@ class Programs(unittest.TestCase):
         self.assertRegex(text, "FAIL server-error:3 +patch configmaps/default/a")
         self.assertIn('data.step is "one" instead of "two"', text)
 
+    def test_each_write_plans_no_fault_for_what_is_written_while_the_loop_check_waits(self):
+        self.write(f"{CREATE} a; sleep 8; {CREATE} late", START, exists("a"), {"assert": {"controlLoops": {}}})
+        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=lost-reply:1")
+        self.assertIn("mine makes 1 writes", text)
+
     def test_each_write_names_a_write_that_did_not_come(self):
         apply = f"{CREATE} a --dry-run=client -o json | kubectl apply --server-side -f -"
         self.write(f"echo >>runs; if [ $(wc -l <runs) = 3 ]; then {apply}; else {CREATE} a; fi", START, exists("a"))
@@ -192,7 +197,7 @@ class Programs(unittest.TestCase):
                   {"api": "mine", "kind": "delay", "by": "10ms"}]
         self.write(f"{CREATE} a; kubectl label configmap a b=c; {CREATE} b",
                    *({"fault": fault} for fault in faults), START, exists("b"))
-        texts = [fault["fault"] for fault in self.reports()[0]["faults"]]
+        texts = [fault["fault"] for fault in self.reports(code=4)[0]["faults"]]
         self.assertEqual(sorted(text.startswith("hit nothing: ") for text in texts), [False, False, True, True], texts)
         self.assertIn("conflict at write 2 of mine (patch configmaps/default/a)", texts)
 

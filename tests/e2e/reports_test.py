@@ -75,12 +75,13 @@ class Outcomes(Case):
         for name, text in Outcomes.passed.items():
             self.write(f"out.{name}", text)
 
-    def assert_run_has_failed(self, cause):
+    def assert_run_has_failed(self, cause, is_finding=False):
         for name in FORMATS:
             self.assertIn(cause, self.report(name), name)
         self.assertEqual(ElementTree.fromstring(self.report("junit")).get("errors"), "1")
         self.assertNotEqual(json.loads(self.report("json"))["scenarios"][-1]["verdict"], "passed")
-        self.assertFalse(json.loads(self.report("sarif"))["runs"][0]["invocations"][0]["executionSuccessful"])
+        run = json.loads(self.report("sarif"))["runs"][0]
+        self.assertEqual((run["invocations"][0]["executionSuccessful"], bool(run["results"])), (is_finding, is_finding))
 
     def test_a_run_that_cannot_begin_says_why_in_each_report(self):
         self.write("web.yaml", pod("sleep", "1d"))
@@ -92,7 +93,7 @@ class Outcomes(Case):
             with self.subTest(words):
                 self.write_old_reports()
                 self.told("run", *words, *FILE_REPORTS, code=code)
-                self.assert_run_has_failed(cause)
+                self.assert_run_has_failed(cause, is_finding=cause == "broken.yaml")
         self.told("run", "s.yaml", *FILE_REPORTS, code=1)
         self.assertIn("slep", self.report("junit"))
 
@@ -101,7 +102,7 @@ class Outcomes(Case):
         self.write_chart("\n\n{{ .Values.no.such }}\n")
         told = self.told("run", "chart", "--report=github", *FILE_REPORTS, code=1)
         self.assertRegex(told, r"(?m)^::error file=chart/templates/a.yaml,line=3,.*nil pointer")
-        self.assert_run_has_failed("helm template")
+        self.assert_run_has_failed("helm template", is_finding=True)
 
     def test_a_signal_replaces_the_reports(self):
         os.mkfifo(self.root / "pipe")

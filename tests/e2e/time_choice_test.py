@@ -136,7 +136,7 @@ class TimeChoice(unittest.TestCase):
 
     def test_a_directory_names_the_scenarios_that_it_skips(self):
         self.write("plain", LOOK)
-        self.write("host", EXEC)
+        self.write("host", EXEC, times=["real"])
         self.write("declared", LOOK, times=["real"])
         for option in (["--time", "virtual"], ["--seeds", "2"]):
             with self.subTest(option=option):
@@ -155,6 +155,17 @@ class TimeChoice(unittest.TestCase):
                                   for skipped in one.iter("skipped")}, reasons)
                 self.assertEqual(sum(int(one.get("skipped")) for one in junit), 2)
 
+    def test_a_scenario_that_does_not_declare_its_time_is_left_out_and_so_no_pass(self):
+        self.write("plain", LOOK)
+        self.write("host", EXEC)
+        for option in (["--time", "virtual"], ["--seeds", "2"]):
+            with self.subTest(option=option):
+                ended = self.kubeloop("run", "suite", "--allow-host-access", *option, "--report", "junit=junit.xml", code=4)
+                self.assertIn('note: left out host: the step "exec" in line 2 needs real time', ended.stderr)
+                failure = next(ElementTree.parse(self.root / "junit.xml").iter("failure"))
+                self.assertEqual(failure.get("type"), "cannot tell")
+                self.assertIn("scenario host was not run", failure.get("message"))
+
     def test_the_summary_counts_what_was_skipped(self):
         self.write("plain", LOOK)
         self.write("declared", LOOK, times=["real"])
@@ -168,7 +179,7 @@ class TimeChoice(unittest.TestCase):
     def test_a_directory_whose_scenarios_are_all_skipped_does_not_pass(self):
         self.write("outage", LOOK, faults=OUTAGE)
         self.assertRegex(self.refusal("run", "suite", "--time", "real"),
-                         "skipped outage: spec.faults needs virtual time.*nothing is left to run")
+                         "left out outage: spec.faults needs virtual time.*nothing is left to run")
 
 
 if __name__ == "__main__":

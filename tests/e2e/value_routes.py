@@ -42,7 +42,7 @@ OTHERS = {
         liveness load log logs max maxSkew mayFail mayRecreate memory message metadata min minReady name names
         namespace namespaces never noDowntime node node-lease-renew-interval node-monitor-grace-period
         node-monitor-period node-startup-grace-period nodeNames nodePools nodes notBefore notOn object objects of
-        on onNode order outside p50 p90 p99 patch persistentVolumeClaims persistentVolumes placement pod podPorts
+        on onNode order outside p50 p90 p99 patch patience persistentVolumeClaims persistentVolumes placement pod podPorts
         pace podStart ports postStart preStop previous price priority priorityClasses program programs provisioner pull
         question quiet rate reachable reaches readiness realTimings reason refused refuses regarding region
         replicas requeueDelay reschedule resource restart restless right rolledOut rules run runtimeClasses

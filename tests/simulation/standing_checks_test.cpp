@@ -224,6 +224,7 @@ TEST_CASE("what is left out under random faults is reported as skipped, and the 
   const auto written = nlohmann::json::parse(to_json_text({report}))["scenarios"][0];
   CHECK(written["steps"][0].value("skipped", false));
   CHECK(written["steps"][1].value("skipped", false));
+  CHECK(written["steps"][1].value("verdict", "") == "skipped");
   CHECK_FALSE(written["steps"][2].contains("skipped"));
   CHECK(written["skippedChecks"] == nlohmann::json::array({"no events"}));
   CHECK(to_junit({report}).contains(R"(tests="4" failures="0" errors="0" skipped="3")"));

@@ -34,6 +34,7 @@ struct EachWriteOutput {
     report.command = repeating_command(command, run.file, run.scenario, false, report.seed, std::nullopt) +
                      " --fault-each-write " + command.faulted_program;
     const char* outcome = is_passed || result.is_nothing_selected ? "passes" : "fails";
+    if (report.verdict == Verdict::kCannotTell) outcome = "cannot be judged";
     if (result.point.fault.empty()) return print(fmt::format("{} {} without faults", report.scenario, outcome));
     report.scenario += " with " + result.point.text();
     report.command += " --fault-at " + result.point.text();

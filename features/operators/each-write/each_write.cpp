@@ -119,13 +119,46 @@ awaitable<Result<void>> use_up_revisions(const StepContext& context) {
   co_return Result<void>();
 }
 
+bool is_check_of_loops(const Check& check) {
+  return std::holds_alternative<ControlLoopsCheck>(check.what);
+}
+
+// Runs with a fault skip the check controlLoops, so they never make the writes that come while it waits.
+Scenario without_checks_of_loops(Scenario scenario) {
+  const auto checks_loops = [](const Step& step) {
+    if (const auto* wait = std::get_if<WaitStep>(&step.action)) return is_check_of_loops(wait->expected);
+    if (const auto* now = std::get_if<AssertStep>(&step.action)) return is_check_of_loops(now->expected);
+    if (const auto* always = std::get_if<InvariantStep>(&step.action)) return is_check_of_loops(always->check);
+    const auto* eventually = std::get_if<EventuallyStep>(&step.action);
+    return eventually != nullptr && is_check_of_loops(eventually->check);
+  };
+  scenario.setup_steps -= static_cast<std::size_t>(
+      std::ranges::count_if(scenario.steps | std::views::take(scenario.setup_steps), checks_loops));
+  std::erase_if(scenario.steps, checks_loops);
+  std::erase_if(scenario.checks, [](const NamedCheck& named) { return is_check_of_loops(named.check); });
+  return scenario;
+}
+
 class EachWrite {
  public:
   EachWrite(const Env& env, boost::asio::io_context& context, const Scenario& scenario, const EachWriteOptions& options)
-      : env_(env), context_(context), scenario_(scenario), options_(options) {}
+      : env_(env),
+        context_(context),
+        scenario_(scenario),
+        compared_(without_checks_of_loops(scenario)),
+        options_(options) {}
 
-  // Two runs, because what differs between them says nothing about a fault.
+  // Two runs, because what differs between them says nothing about a fault. Before them, one for controlLoops.
   awaitable<void> run_without_faults() {
+    std::optional<RunReport> checked;
+    if (compared_.steps.size() + compared_.checks.size() < scenario_.steps.size() + scenario_.checks.size()) {
+      Trial whole = co_await run_trial(write_counter(), false, Duration(), true);
+      checked = std::move(whole.run.report);
+      if (checked->verdict != Verdict::kPassed && checked->verdict != Verdict::kCannotTell) {
+        options_.on_result({.report = std::move(*checked)});
+        co_return;
+      }
+    }
     const Instant began = env_.clock.now();
     Trial first = co_await run_trial(write_counter());
     std::vector<AimedWrite> writes;
@@ -144,6 +177,7 @@ class EachWrite {
       fail_passed_run(report, Verdict::kError, "a fault can be tried",
                       fmt::format("{} made {} writes, and none is selected", options_.program, writes.size()));
     }
+    if (checked && report.verdict == Verdict::kPassed) report = std::move(*checked);
     options_.on_result({.is_nothing_selected = passes && waiting_.empty(), .report = std::move(report)});
     if (waiting_.empty()) co_return;
     options_.on_note(fmt::format("{} makes {}{} writes; {} faults to try", options_.program, writes.size(),
@@ -161,7 +195,7 @@ class EachWrite {
       const auto [point, fault] = waiting_.front();
       waiting_.pop_front();
       std::optional<PointResult>& result = untold_.emplace_back();
-      Trial trial = co_await run_trial(fault);
+      Trial trial = co_await run_trial(fault, false, Duration(), true);
       if (needs_control_run(trial)) co_await run_control(trial.active_length + kControlMargin);
       const std::string fewer_creations = judge(trial);
       const FaultStatus& status = trial.run.fault;
@@ -359,10 +393,11 @@ class EachWrite {
     trial->active_length = trial->length - (env_.clock.now() - run.flow.last_activity());
   }
 
-  awaitable<Trial> run_trial(Fault fault, bool is_shifted = false, Duration extra_wait = Duration()) {
+  awaitable<Trial> run_trial(Fault fault, bool is_shifted = false, Duration extra_wait = Duration(),
+                             bool has_all_checks = false) {
     Trial trial;
     RealRunOptions options = options_.run;
-    Scenario scenario = scenario_;
+    Scenario scenario = has_all_checks ? scenario_ : compared_;
     if (is_shifted) {
       ++options.seed;
       if (scenario.setup_steps > 0) ++scenario.setup_steps;
@@ -384,6 +419,7 @@ class EachWrite {
   const Env& env_;
   boost::asio::io_context& context_;
   const Scenario& scenario_;
+  Scenario compared_;
   const EachWriteOptions& options_;
   NamePatterns name_patterns_;
   std::optional<FinalObjects> expected_;

@@ -177,7 +177,7 @@ ordered report_json(const RunReport& report) {
   for (const auto& step : report.steps) {
     ordered entry = {{"step", step.text},
                      {"line", step.line},
-                     {"verdict", verdict_name(step.verdict)},
+                     {"verdict", step.is_skipped ? "skipped" : verdict_name(step.verdict)},
                      {"started", api::format_micro_time(step.started)},
                      {"ended", api::format_micro_time(step.ended)}};
     if (!step.message.empty()) entry["message"] = step.message;
