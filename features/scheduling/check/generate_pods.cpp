@@ -130,7 +130,7 @@ void HistoryMaker::add_claims(json& spec) {
     claim = add_volume_claim("ReadWriteOnce", zone_affinity());
   } else if (uses("volume-zones", 50)) {
     claim = add_volume_claim("ReadWriteOnce", {{"metadata", {{"labels", {{kZoneKey, pick({"a", "b"})}}}}}});
-  } else if (uses("volume-limits", 60)) {
+  } else if (uses("volume-limits", 95)) {
     claim = add_volume_claim("ReadWriteOnce", json::object());
   } else if (uses("exclusive-volumes", 60)) {
     if (exclusive_claim_.empty()) exclusive_claim_ = add_volume_claim("ReadWriteOncePod", json::object());

@@ -1,6 +1,7 @@
 // A scheduler program on a private API server, for many histories in turn. Only time in which all its threads sleep
 // counts against it, so a busy machine makes the check slower instead of wrong. Declared in bare_cluster.hpp.
 #include <algorithm>
+#include <deque>
 #include <ranges>
 
 #include "features/scheduling/check/bare_cluster.hpp"
@@ -12,6 +13,7 @@ namespace {
 
 constexpr Duration kBindingLag = 1500ms;  // kube-scheduler looks at the volumes of a binding once a second
 constexpr Duration kShortestReaction = 30ms;
+constexpr Duration kInformerSync = 350ms;
 constexpr Duration kSleepLook = 10ms;
 
 class ProgramCluster final : public BareCluster, private RunningScheduler {
@@ -20,8 +22,8 @@ class ProgramCluster final : public BareCluster, private RunningScheduler {
       : RunningScheduler(std::move(launch), std::move(has_quit)) {
     launch_.configuration["podInitialBackoffSeconds"] = launch_.configuration["podMaxBackoffSeconds"] = 1;
     server_ = std::move(server);
-    server_->listen_to_requests([this](const http::Request& request, const std::string& path) {
-      if (judge_ != nullptr) judge_->note_request(request.method, path);
+    server_->listen_to_requests([this](const http::Request& request, const std::string& path, auto revision) {
+      if (request.method != "GET") requests_.push_back({request.method, path, revision});
       if (agent_.empty()) agent_ = request.headers.get("User-Agent");
     });
   }
@@ -37,6 +39,12 @@ class ProgramCluster final : public BareCluster, private RunningScheduler {
 
   Result<void> start_scheduler() override {
     auto started = start_process();
+    // kube-scheduler looks every 100 ms whether its informers have synced. The first history must not find it slower.
+    if (started && launch_.takes_flags) {
+      const auto waited = wait_until([] { return false; }, kInformerSync);
+      if (!waited) return failure(waited.error());
+      wait_until_calm();
+    }
     lasting_ = server_->take_foreign_changes();
     return started;
   }
@@ -55,6 +63,7 @@ class ProgramCluster final : public BareCluster, private RunningScheduler {
   }
 
   void begin_history(RuleJudge& judge) override {
+    requests_.clear();
     judge_ = &judge;
     for (const auto& change : lasting_) judge.committed(change, env().clock.now());
   }
@@ -105,12 +114,26 @@ class ProgramCluster final : public BareCluster, private RunningScheduler {
   }
 
  private:
+  struct SeenRequest {
+    std::string method, path;
+    apiserver::Revision after = 0;
+  };
+
+  void pass_on_requests(apiserver::Revision before) {
+    for (; !requests_.empty() && requests_.front().after < before; requests_.pop_front()) {
+      if (judge_ != nullptr) judge_->note_request(requests_.front().method, requests_.front().path);
+    }
+  }
+
+  // In their order: to delete a pod that somebody else has deleted is no eviction.
   void pass_on_changes() {
     for (const auto& change : server_->take_foreign_changes()) {
+      pass_on_requests(change.revision);
       if (judge_ != nullptr) judge_->committed(change, env().clock.now());
       const bool is_new = change.kind == apiserver::Change::Kind::kPut && change.previous == 0;
       if (is_new && !change.key.starts_with("/registry/leases/")) created_.push_back(change.key);
     }
+    pass_on_requests(UINT64_MAX);
   }
 
   Result<void> check_alive() {
@@ -124,6 +147,7 @@ class ProgramCluster final : public BareCluster, private RunningScheduler {
   RuleJudge* judge_ = nullptr;
   std::vector<apiserver::Change> lasting_;
   std::vector<std::string> created_;
+  std::deque<SeenRequest> requests_;
   std::string agent_;
   std::optional<Duration> slowest_answer_;  // to a new pod
   bool never_sleeps_ = false;

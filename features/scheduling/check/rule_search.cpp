@@ -109,8 +109,9 @@ class RuleSearcher {
     count(history, played->reach);
     if (!played->violation) return {};
     Counterexample found{number, *played->violation, std::move(history.steps)};
-    found.size = found.first_size = size_of_history(found.steps);
+    found.first_size = size_of_history(found.steps);
     found.steps.erase(found.steps.begin() + static_cast<std::ptrdiff_t>(played->steps), found.steps.end());
+    found.size = size_of_history(found.steps);
     if (auto done = shrink(found); !done && !has_quit()) return done;
     if (found.failed_replays > 0 || has_quit()) {
       result_.failure = std::move(found);

@@ -36,7 +36,7 @@ class HistoryShrinker {
 
  private:
   bool take(json trial) {
-    if (error_ || !tried_.insert(trial.dump()).second) return false;
+    if (error_ || trial == steps_ || !tried_.insert(trial.dump()).second) return false;
     const auto fails = still_fails_(trial);
     if (!fails) error_ = fails.error();
     if (fails && *fails) steps_ = std::move(trial);
@@ -47,11 +47,21 @@ class HistoryShrinker {
   void remove_steps() {
     for (auto size = std::max<std::ptrdiff_t>(std::ssize(steps_) / 4, 1); size > 0; size /= 2) {
       for (auto end = std::ssize(steps_) - 1; end > 0; end -= size) {
-        json trial = steps_;
-        trial.erase(trial.begin() + std::max<std::ptrdiff_t>(end - size, 0), trial.begin() + end);
-        take(std::move(trial));
+        take(without_steps(std::max<std::ptrdiff_t>(end - size, 0), end));
       }
     }
+  }
+
+  // Once there are pods, steps that had a rest between them keep one. Otherwise the failure would depend on a race.
+  [[nodiscard]] json without_steps(std::ptrdiff_t begin, std::ptrdiff_t end) const {
+    const json& rest = steps_.back();
+    const auto first = steps_.begin() + begin, last = steps_.begin() + end;
+    json trial(steps_.begin(), first);
+    const bool has_pods = size_of_history(trial).pods > 0;
+    const bool had_rest = std::find(first, last, rest) != last;
+    if (has_pods && had_rest && trial.back() != rest && *last != rest) trial.push_back(rest);
+    trial.insert(trial.end(), last, steps_.end());
+    return trial;
   }
 
   void simplify_deployment(std::size_t index) {

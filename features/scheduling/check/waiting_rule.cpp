@@ -58,11 +58,11 @@ std::string seen_change_text(const SeenChange& seen, const HeldObjects& held) {
 std::string missed_by_pod_affinity(const LiftedObjection& lifted, const HeldPod& pod) {
   using enum SeenChange::Kind;
   const SeenChange& change = *lifted.change;
+  if (change.kind == kNodeGone) return "InterPodAffinity overlooks that a node is deleted";
+  if (change.is_of(pod)) return "InterPodAffinity overlooks new labels of the waiting pod (kubernetes#135394)";
   if (lifted.objection.detail == kOthersAntiAffinity) {
     return "InterPodAffinity overlooks the end of another pod's anti-affinity (kubernetes#134393)";
   }
-  if (change.kind == kNodeGone) return "InterPodAffinity overlooks that a node is deleted";
-  if (change.is_of(pod)) return "InterPodAffinity overlooks that the waiting pod's labels change";
   const auto& terms = required_affinity(*pod.pod);
   const bool was_companion = change.before && !change.before->node.empty() && !terms.empty() &&
                              selector_matches(terms.front().labelSelector.value_or(api::SelectorSpec()),
@@ -139,8 +139,12 @@ std::vector<LiftedObjection> lifted_objections(std::span<const SeenChange> all, 
 std::string known_missed_retry(const LiftedObjection& lifted, const HeldPod& pod) {
   using enum SeenChange::Kind;
   if (lifted.objection.plugin == "InterPodAffinity") return missed_by_pod_affinity(lifted, pod);
-  if (lifted.objection.plugin != "PodTopologySpread") return "";
   const SeenChange::Kind kind = lifted.change->kind;
+  const auto* answer = api::find_condition(pod.pod->status.conditions, "PodScheduled");
+  if (kind == kNodeAdded && answer != nullptr && answer->message.str().contains("exceed max volume count")) {
+    return "NodeVolumeLimits overlooks a new node unless a new CSINode follows";
+  }
+  if (lifted.objection.plugin != "PodTopologySpread") return "";
   if (kind == kPodTerminating || kind == kEviction) return "PodTopologySpread overlooks that a pod begins to terminate";
   const bool selects_nodes = !pod.pod->spec.nodeSelector.empty() || api::required_terms(*pod.pod) != nullptr;
   if (kind != kNodeChanged || !selects_nodes) return "";

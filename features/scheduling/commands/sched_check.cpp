@@ -269,7 +269,8 @@ const ReportTable<CheckedScheduler>& sched_check_report_table() {
        {{"json", Syntax::kJson}, sched_check_json},
        {{"junit", Syntax::kMarkup}, sched_check_junit}},
       [](const WantedReport& report, const CommandFailure& failure) {
-        return plain_failure_report(report, failure, "works", false);
+        const std::string label = report.format.name == "text" ? verdict_label(Verdict::kCannotTell) + ": " : "";
+        return label + plain_failure_report(report, failure, "works", false);
       });
   return table;
 }

@@ -120,7 +120,7 @@ struct MirrorServer::State {
       if (absent_resources.size() < kMaxNamedAbsentResources) absent_resources.insert(absent);
       co_return serve_absent_resource(url);
     }
-    if (listener) listener(request, path);
+    if (listener) listener(request, path, store.current());
     if ((clock.date || drops_events) && request.method == "POST" && path.ends_with("/events"))
       co_return http::Response(201, std::string(request.headers.get("Content-Type")), std::move(request.body));
     if (clock.date) request.body = with_simulated_transition_times(std::move(request.body), *clock.date);

@@ -67,8 +67,8 @@ class MirrorServer {
   // For coroutines of the caller, which run within serve(). Their writes count as those of others.
   const Env& env() const;
   http::Transport& admin();
-  // Gets each request of the program before it is served, with its path. It may be null.
-  using RequestListener = std::function<void(const http::Request&, const std::string&)>;
+  // Gets each request of the program before it is served, with its path and the revision then. It may be null.
+  using RequestListener = std::function<void(const http::Request&, const std::string&, apiserver::Revision)>;
   void listen_to_requests(RequestListener listener);
 
   // From now on, writes wait in held_writes() if their path contains one of these parts.
