@@ -62,6 +62,14 @@ TEST_CASE_FIXTURE(JudgedHistory, "a scheduler may miss a taint until it has been
   CHECK(rest().contains("node-1 has the taint db:NoSchedule, which late does not tolerate"));
 }
 
+TEST_CASE_FIXTURE(JudgedHistory, "a new pod may overtake one that was created on a node before it") {
+  write("node-1");
+  write("pinned", scheduler::asking("3", "", "node-1"));
+  add_pod("web", "3");
+  bind("web");
+  CHECK(rest().empty());
+}
+
 TEST_CASE_FIXTURE(JudgedHistory, "a scheduler always knows its own bindings") {
   write("node-1");
   for (const char* pod : {"a", "b"}) add_pod(pod, "3");

@@ -188,7 +188,8 @@ void HistoryMaker::add_pod(const std::string& gang) {
     delayed_.push_back(std::move(made_.steps.back()));
     made_.steps.erase(made_.steps.size() - 1);
   } else if (!nodes_.empty() && !spec.contains("volumes") && !spec.contains("resourceClaims") && chance(10)) {
-    spec["nodeName"] = any_of(nodes_)->first;
+    const std::string& node = any_of(nodes_)->first;
+    if (!spec.dump().contains("hostPort")) spec["nodeName"] = node;  // a kubelet would refuse a port that is taken
   }
   if (gang.empty() && chance(slow_percent_)) {
     spec["terminationGracePeriodSeconds"] = 3600;

@@ -1,5 +1,5 @@
-// Judges a binding by every view that the scheduler may have had. Its watches of pods, of nodes and of the other kinds
-// each lag by themselves. Declared in timeline.hpp.
+// Judges a binding by every view that the scheduler may have had. Its views of the pod, of the other pods, of nodes and
+// of the other kinds each lag by themselves. Declared in timeline.hpp.
 #include <algorithm>
 #include <utility>
 
@@ -62,12 +62,20 @@ class StaleViews {
     return first->before ? first->before : first->after;
   }
 
+  [[nodiscard]] std::vector<HeldPodPtr> versions_before(const SeenChange& binding) const {
+    std::vector<HeldPodPtr> versions = {first_version(binding)};
+    for (const SeenChange* one : of_pods_) {
+      if (one < &binding && one->is_of(binding.pod()) && one->before && one->after) versions.push_back(one->after);
+    }
+    return versions;
+  }
+
   Legality judge_with_pods(HeldObjects held, const SeenChange& binding, const std::vector<const SeenChange*>& known) {
     Legality best = Legality::kIllegal;
-    HeldPodPtr own = window_.base.find_pod(binding.pod().key);
+    const auto versions = versions_before(binding);
     for (auto next = of_pods_.begin();; ++next) {
       ++views_;
-      if (own && own->node.empty()) {
+      for (const HeldPodPtr& own : versions) {
         const auto breaches = breaches_of(held, *own, binding.after->node, BindingStage::kWritten);
         if (breaches.empty()) return Legality::kLegal;
         if (std::ranges::all_of(breaches, depends_on_order)) best = Legality::kDependsOnOrder;
@@ -75,9 +83,8 @@ class StaleViews {
       if (next == of_pods_.end() || *next > &binding) return best;
       const SeenChange& change = **next;
       const auto is_its = [&](const SeenChange* one) { return change.is_of(one->pod()); };
-      if (is_its(&binding)) {
-        own = change.after;
-      } else if (const auto bound = std::ranges::find_if(known, is_its); bound != known.end() && change.after) {
+      if (is_its(&binding)) continue;
+      if (const auto bound = std::ranges::find_if(known, is_its); bound != known.end() && change.after) {
         held.put_pod(change.after->pod, (*bound)->after->node);
       } else if (!change.after || std::ranges::none_of(bindings_, is_its)) {
         change.apply_to(held);
