@@ -124,8 +124,11 @@ TEST_CASE_FIXTURE(JudgedHistory, "a retry that kube-scheduler is known to miss f
   write("node-1", {{"metadata", {{"labels", {{"host", "1"}}}}}});
   set("loner", R"({"nodeName": "node-1", "affinity": {"podAntiAffinity": {
       "requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": "host", "labelSelector": {}}]}}})");
-  add_pod("web", "1");
+  CHECK(rest().empty());
+  SUBCASE("the pod comes first") { add_pod("web", "1"); }
+  SUBCASE("it may overtake the deletion") {}
   remove("loner");
+  if (!objects.contains("web")) add_pod("web", "1");
   CHECK(rest().empty());
   CHECK(judge.reach().known_bugs.size() == 1);
   CHECK(rest({.fails_on_known_bugs = true}).contains("kubernetes#134393"));

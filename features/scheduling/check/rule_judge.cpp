@@ -181,6 +181,7 @@ void RuleJudge::note_pod(const SeenChange& seen) {
   const HeldPod& pod = seen.pod();
   const std::string& uid = pod.pod->metadata.uid;
   if (seen.kind == kMinor && has_scheduler_answer(pod) != has_scheduler_answer(*seen.before)) ++progress_;
+  first_windows_.emplace(uid, window_begin_);
   if (seen.kind == kArrival && is_own(pod)) ++reach_.arrivals;
   if (seen.kind == kEviction) ++reach_.evictions;
   if (seen.kind == kBinding) ++reach_.bindings;
@@ -268,7 +269,7 @@ RuleJudge::Waiting RuleJudge::judge_waiting(const RuleChoice& choice) const {
   for (const HeldPod* pod : pods) {
     for (const auto& node : std::views::keys(held_.nodes)) {
       if (!surely_fits(held_, *pod, node, traits_)) continue;
-      const auto lifted = lifted_objections(changes_, *pod, node);
+      auto lifted = lifted_objections(changes_, first_windows_.at(pod->pod->metadata.uid), *pod, node);
       std::string bug;
       for (const auto& one : lifted) {
         if (bug.empty() && traits_.is_kube_scheduler) bug = known_missed_retry(one, *pod);
@@ -277,6 +278,9 @@ RuleJudge::Waiting RuleJudge::judge_waiting(const RuleChoice& choice) const {
         found.known_bugs.insert(std::move(bug));
         continue;
       }
+      // What was gone before the pod came explains nothing to a reader.
+      const auto arrival = std::ranges::find_if(changes_, [&](const SeenChange& one) { return one.is_of(*pod); });
+      std::erase_if(lifted, [&](const LiftedObjection& one) { return one.change <= &*arrival; });
       found.violation = left_waiting(*pod, node, lifted);
       if (!bug.empty()) found.violation->lines.push_back("This is a known bug of kube-scheduler: " + bug);
       return found;

@@ -80,6 +80,7 @@ class RuleJudge final : public Observer {
   bool may_have_lost_decision_ = false;     // in this window, a pod has gone that the scheduler may have counted
   std::map<PodOnNode, Instant> overtaken_;  // when a change has made a binding illegal
   std::set<std::string> evicted_, sent_bindings_, touched_claims_, waited_;
+  std::map<std::string, std::size_t> first_windows_;  // where that of its arrival begins, by the pod's uid
   PodGroups gangs_;
   std::map<std::string, std::string> gang_of_;  // by the pod's key
   std::set<std::string> disturbed_gangs_;

@@ -17,6 +17,8 @@ constexpr std::size_t kMaxUnrepeated = 3;
 constexpr Duration kShrinkingPatience = 150ms;
 constexpr Duration kLongestShrinking = 60s;  // with a program, for each of the two attempts
 
+constexpr const char* kRaceOfKubeScheduler = "a pod waited or was evicted wrongly once, but not in three replays";
+
 std::string group_of_gangs(std::span<const Step> preparation) {
   Definitions definitions;
   for (const Step& step : preparation) {
@@ -58,6 +60,7 @@ class RuleSearcher {
     const auto names = served_names(search_.setup.scheduler).value();
     options_ = {search_.setup.seed, {}, {names.begin(), names.end()}, "", search_.rest};
     options_.gang_group = group_of_gangs(search_.preparation);
+    excuses_races_ = player_.is_kube_scheduler() && !search_.rest[kRulesStep].contains("knownBugs");
     const int minor = player_.scheduler_minor();
     for (const HistoryField& field : history_fields()) {
       const std::string name = field.name;
@@ -112,7 +115,15 @@ class RuleSearcher {
     found.first_size = size_of_history(found.steps);
     found.steps.erase(found.steps.begin() + static_cast<std::ptrdiff_t>(played->steps), found.steps.end());
     found.size = size_of_history(found.steps);
-    if (auto done = shrink(found); !done && !has_quit()) return done;
+    auto done = replay(found, true);
+    // kube-scheduler's cache and queue miss a change now and then, and the trace of that outlasts its history.
+    const bool is_about_room = found.violation.rule == kNothingWaits || found.violation.rule == kJustifiedPreemption;
+    if (done && found.failed_replays == 0 && excuses_races_ && is_about_room) {
+      ++result_.known_bugs[kRaceOfKubeScheduler];
+      return {};
+    }
+    if (done) done = shrink(found);
+    if (!done && !has_quit()) return done;
     if (found.failed_replays > 0 || has_quit()) {
       result_.failure = std::move(found);
     } else {
@@ -140,7 +151,6 @@ class RuleSearcher {
 
   // It first waits only briefly for a program, which may lead to a history that a patient replay passes.
   Result<void> shrink(Counterexample& found) {
-    if (auto done = replay(found, true); !done) return done;
     const bool is_program = player_.has_program();
     for (const bool is_hasty : {true, false}) {
       if (is_hasty ? !is_program : found.failed_replays == 0) continue;
@@ -178,6 +188,7 @@ class RuleSearcher {
   HistoryPlayer player_;
   HistoryOptions options_;
   SearchResult result_;
+  bool excuses_races_ = false;
 };
 
 }  // namespace

@@ -96,8 +96,8 @@ struct LiftedObjection {
   const SeenChange* change = nullptr;
   std::string text;  // of the change: "the taints of node-1 change"
 };
-// `all` are the changes from the beginning. The last one comes last.
-std::vector<LiftedObjection> lifted_objections(std::span<const SeenChange> all, const HeldPod& pod,
+// `all` are the changes from the beginning. The scheduler may have seen the pod before any of those from `since` on.
+std::vector<LiftedObjection> lifted_objections(std::span<const SeenChange> all, std::size_t since, const HeldPod& pod,
                                                const std::string& node);
 // The bug for which kube-scheduler does not try the pod again after such a change; "" if it has none.
 std::string known_missed_retry(const LiftedObjection& lifted, const HeldPod& pod);

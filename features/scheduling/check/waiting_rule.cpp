@@ -113,17 +113,18 @@ bool may_fit_somewhere(const HeldObjects& held, const HeldPod& pod) {
       held.nodes, [&](const auto& node) { return breaches_of(held, pod, node.first, BindingStage::kDecided).empty(); });
 }
 
-std::vector<LiftedObjection> lifted_objections(std::span<const SeenChange> all, const HeldPod& pod,
+std::vector<LiftedObjection> lifted_objections(std::span<const SeenChange> all, std::size_t since, const HeldPod& pod,
                                                const std::string& node) {
   std::vector<LiftedObjection> lifted;
-  std::vector<Objection> standing;
   HeldObjects held;
-  HeldPodPtr own;
-  for (const SeenChange& change : all) {
+  for (const SeenChange& change : all.first(since)) change.apply_to(held);
+  HeldPodPtr own = std::ranges::find_if(all, [&](const SeenChange& one) { return one.is_of(pod); })->after;
+  std::vector<Objection> standing = objections_to(held, *own, node, BindingStage::kDecided);
+  for (const SeenChange& change : all.subspan(since)) {
     const std::string text = standing.empty() ? "" : seen_change_text(change, held);
     change.apply_to(held);
-    if (change.is_of(pod)) own = change.after;
-    if (!own || change.kind == SeenChange::Kind::kMinor) continue;
+    if (change.is_of(pod) && change.after) own = change.after;
+    if (change.kind == SeenChange::Kind::kMinor) continue;
     auto present = objections_to(held, *own, node, BindingStage::kDecided);
     for (Objection& earlier : standing) {
       const auto is_same = [&](const Objection& one) {
