@@ -8,6 +8,7 @@
 #include "kubelet-sim/programs/clients/database_login.hpp"
 #include "kubelet-sim/traffic/reach.hpp"
 #include "libs/os/kernel/confinement.hpp"
+#include "libs/os/kernel/made_up.hpp"
 #include "libs/os/shell/commands.hpp"
 #include "libs/os/shell/text_format.hpp"
 
@@ -44,7 +45,7 @@ NeededHost needed_host(const Shell& shell, const ServerNeed& need) {
 }
 
 bool answers(Process& process, const NeededHost& host) {
-  if (host.name.empty()) return true;
+  if (host.name.empty() || host.name.contains(kMadeUpValue)) return true;
   auto connection = connect_to(process, host.name, host.port, kDatabaseTimeout);
   return connection && (host.login.user.empty() || log_in_to_database(process, *connection, host.login).is_accepted());
 }
