@@ -131,7 +131,7 @@ class ChartGuards(unittest.TestCase):
         (self.top / "fleet/shared/a").symlink_to(self.top / "private")
         self.assertRegex(self.told("fleet/shop", "--report=html=a.html", code=1), "files/a: a link .*--allow-host-access")
         self.assertNotIn(PASSWORD, (self.top / "a.html").read_text() if (self.top / "a.html").exists() else "")
-        self.assertIn("has a link that leads out", self.told("fleet/shop", "fleet/apps"))
+        self.assertIn("has a link that leads out", self.told("fleet/shop", "fleet/apps", code=4))
         self.told("fleet/shop", "--allow-host-access")
 
     def test_a_signal_leaves_no_values_on_the_disk(self):
@@ -149,8 +149,8 @@ class ChartGuards(unittest.TestCase):
                                   env={**self.home.environment, "TMPDIR": str(temporary)}) as process:
                 wait_until("the renderer has started", started.exists)
                 process.send_signal(signal.SIGTERM)
-            self.assertEqual([name for _, _, names in os.walk(temporary) for name in names if name != "kustomization.yaml"], [])
-            self.assertEqual([path for path in temporary.glob("*/kustomization.yaml") if not path.is_symlink()], [])
+            files = [os.path.join(directory, name) for directory, _, names in os.walk(temporary) for name in names]
+            self.assertEqual([path for path in files if not os.path.islink(path)], [])
             started.unlink()
             shutil.rmtree(self.top / "fleet/shop")
 

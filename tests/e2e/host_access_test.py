@@ -89,6 +89,7 @@ to topologyKey toRevision unchanged underFaults undo user value verb wait watch 
 writes zones jobs requeueDelay answer kubeProxyDelay question podStart pace scheduling-rules skip knownBugs patience
 configMaps default deployedBy hostPaths ingressClasses namespaces nodeNames persistentVolumeClaims persistentVolumes ports
 priorityClasses provisioner runtimeClasses runtimeHandlers serviceAccounts services sysctls volumesForClaims
+accept cause in paths subject
 """.split())
 # The file of service-account-private-key-file is never opened.
 HARMLESS_FLAGS = set("""

@@ -57,13 +57,13 @@ class Inputs(unittest.TestCase):
         self.assertIn("field: a.yaml:5: this line", told)
         self.told("saved.yaml")
 
-    def test_two_versions_that_are_applied_at_once_get_a_note(self):
-        for name in ("a.json", "b.json"):
+    def test_two_versions_that_are_applied_at_once_leave_the_first_out(self):
+        for replicas, name in enumerate(("a.json", "b.json"), 1):
             self.write(name, {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": {
-                "selector": {"matchLabels": {"app": "web"}},
+                "replicas": replicas, "selector": {"matchLabels": {"app": "web"}},
                 "template": {"metadata": {"labels": {"app": "web"}}, "spec": pod_spec(None, None)}}})
-        self.assertIn("for an update, use a.json --then b.json", self.told("a.json", "b.json"))
-        self.assertNotIn("at once", self.told("a.json", "--then", "b.json"))
+        self.assertRegex(self.told("a.json", "b.json", code=4), "the one in b.json replaces it.*for an update, use OLD --then NEW")
+        self.assertNotIn("replaces it", self.told("a.json", "--then", "b.json"))
 
     def test_problems_of_a_file_reach_the_reports_of_a_pull_request(self):
         for text, code, level, line in ((SETTINGS * 2, 4, "warning", 5), (SETTINGS + "data: a: b", 1, "error", 5),

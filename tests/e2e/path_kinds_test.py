@@ -85,7 +85,7 @@ class PathKinds(unittest.TestCase):
     def test_a_link_to_a_directory_is_not_left_out_in_silence(self):
         self.write("app", {"web.yaml": pod()})
         self.write("other", {"web.yaml": pod()})
-        self.assertIn("app/linked is left out", self.told("ln -s ../other app/linked && kubeloop run app"))
+        self.assertIn("app/linked was not read", self.told("ln -s ../other app/linked && kubeloop run app", code=4))
 
     def test_the_kind_scenario_of_another_project_is_a_manifest(self):
         self.write(".", {"theirs.yaml": scenario().replace("kubeloop.dev", "chaos.example.com"),

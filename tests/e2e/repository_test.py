@@ -53,8 +53,7 @@ def chart(directory, values="tag: '1.277'\n"):
             f"{directory}/templates/web.yaml": deployment(image="nginx:{{ .Values.tag }}")}
 
 
-@needs_renderers
-class Repositories(unittest.TestCase):
+class RepositoryCase(unittest.TestCase):
     def setUp(self):
         self.top = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.home = Home(self.top / "fleet")
@@ -74,6 +73,12 @@ class Repositories(unittest.TestCase):
         self.report = self.home.kubeloop_json("run", *words, code=code)
         return {one["name"]: one["outcome"] for one in self.report["applications"]}
 
+    def left_out(self):
+        return {one["subject"]: one["cause"] for one in self.report.get("leftOut", [])}
+
+
+@needs_renderers
+class Repositories(RepositoryCase):
     def test_it_finds_the_applications_and_names_what_it_skips(self):
         self.write({**overlay("shop/base", deployment()), "shop/prod/kustomization.yaml": "resources: [../base]",
                     "shop/part/kustomization.yaml": "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component",
@@ -83,9 +88,10 @@ class Repositories(unittest.TestCase):
                     "wiki/values.yaml": "kind: Deployment", "kind.yaml": "kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4",
                     "ansible/play.yaml": "- name: {{ a }} b", "talos/node.yaml": "version: v1alpha1\nmachine: {}",
                     "locked.yaml": "\0GITCRYPT\0\1\2", "old/web.yaml": needing("gone"), "shop/archive/web.yaml": needing("gone")})
-        self.assertEqual(self.outcomes(".", "--exclude", "ol*"), dict.fromkeys(["charts/shop", "shop/prod", "wiki"], "ready"))
-        self.assertLessEqual({"wiki/values.yaml", "kind.yaml", "ansible/play.yaml", "talos/node.yaml", "locked.yaml", "old"},
+        self.assertEqual(self.outcomes(".", "--exclude", "ol*", code=4), dict.fromkeys(["charts/shop", "shop/prod", "wiki"], "ready"))
+        self.assertLessEqual({"wiki/values.yaml", "kind.yaml", "ansible/play.yaml", "talos/node.yaml", "old"},
                              {one["path"] for one in self.report["skippedFiles"]})
+        self.assertEqual(self.left_out(), {"locked.yaml": "not-read"})
         self.assertIn("single application", self.told(".", "--ui", code=2))
 
     def test_one_report_has_each_cause_once_and_the_same_bytes_for_any_number_of_workers(self):
@@ -98,9 +104,9 @@ class Repositories(unittest.TestCase):
                                       *(f"--report={name}={self.top}/{name}" for name in formats), code=1)
             results.append([text, *((self.top / name).read_text() for name in formats)])
         self.assertEqual(*results)
-        self.assertTrue(text.startswith("dev, prod\n"), text)
+        self.assertEqual(text.splitlines()[:3], ["FAIL: 4 applications: 2 failed, 1 cannot be rendered, 1 ready", "", "dev, prod"])
         self.assertEqual(text.count("cause:"), 1, text)
-        self.assertEqual(text.splitlines()[-1], "4 applications: 2 failed, 1 cannot be rendered, 1 ready")
+        self.assertTrue(json.loads((self.top / "sarif").read_text())["runs"][0]["invocations"][0]["executionSuccessful"])
         self.assertLessEqual({"broken", "dev", "good", "prod"}, {one.get("name") for one in xml.parse(self.top / "junit").getroot()})
         for name in ("sarif", "html"):
             self.assertIn("missing.yaml", (self.top / name).read_text())
@@ -111,16 +117,17 @@ class Repositories(unittest.TestCase):
             "substituteFrom": [{"kind": "ConfigMap", "name": "settings"}, {"kind": "Secret", "name": "hidden"}]}}])}
         claim = manifest("v1", "PersistentVolumeClaim", "data", spec={"accessModes": ["${MODE}"], "resources": {"requests": {"storage": "${SIZE}"}}})
         self.write({"cluster/self.yaml": flux("flux-system", "./cluster"), "cluster/apps.yaml": flux("apps", "./apps", patches=[give_variables]),
-                    "cluster/settings.yaml": manifest("v1", "ConfigMap", "settings", data={"TAG": "1.27", "COUNT": "2"}),
+                    "cluster/settings.yaml": manifest("v1", "ConfigMap", "settings", "flux-system", data={"TAG": "1.27", "COUNT": "2"}),
                     "apps/kustomization.yaml": "resources: [shop/ks.yaml, data/ks.yaml]",
                     "apps/shop/ks.yaml": flux("shop", "./apps/shop/app", targetNamespace="shop"),
                     "apps/shop/app/web.yaml": deployment(replicas="${COUNT}", image="nginx:${TAG}", env=[{"name": "A", "value": "${DOMAIN}"}]),
-                    "apps/data/ks.yaml": flux("data", "./apps/data/app"), "apps/data/app/claim.yaml": claim})
+                    "apps/data/ks.yaml": flux("data", "./apps/data/app", targetNamespace="shop"), "apps/data/app/claim.yaml": claim})
         expected = {"apps/shop/app": "ready", "apps/data/app": "cannot tell", "apps": "without a workload"}
-        self.assertEqual(self.outcomes("."), {**expected, "cluster": "without a workload"})
+        self.assertEqual(self.outcomes(".", code=4), {**expected, "cluster": "without a workload"})
+        self.assertEqual(self.left_out(), {"PersistentVolumeClaim shop/data": "rejected"})
         self.assertRegex(json.dumps(self.report), '"namespace": "shop", "name": "web".*has 2 of 2 pods.*made-up values for DOMAIN')
-        self.assertEqual(self.outcomes("apps/shop"), {"apps/shop": "without a workload", "apps/shop/app": "ready"})
-        self.write({"apps/shop/ks.yaml": flux("shop", "./apps/shop/app", images=[{"name": "nginx", "newTag": "1.277"}]),
+        self.assertEqual(self.outcomes("apps/shop"), {"apps": "without a workload", "apps/shop/app": "ready"})
+        self.write({"apps/shop/ks.yaml": flux("shop", "./apps/shop/app", targetNamespace="shop", images=[{"name": "nginx", "newTag": "1.277"}]),
                     "apps/shop/app/web.yaml": deployment()})
         self.assertIn("1.277", self.told("cluster", code=4))
 
@@ -129,7 +136,7 @@ class Repositories(unittest.TestCase):
                 "postBuild": {"substituteFrom": [{"kind": "ConfigMap", "name": "settings"}]}, **shop}
         spec = {key: value for key, value in spec.items() if value is not None}
         self.write({"cluster/shop.yaml": flux("shop", spec.pop("path", "./shop"), **spec), "cluster/infra.yaml": flux("infra", "./infra"),
-                    "cluster/settings.yaml": manifest("v1", "ConfigMap", "settings", data={"NAME": "login", "TAG": "1.27"}),
+                    "cluster/settings.yaml": manifest("v1", "ConfigMap", "settings", "flux-system", data={"NAME": "login", "TAG": "1.27"}),
                     "infra/shop.yaml": manifest("v1", "Namespace", "shop"), "shop/login.yaml": manifest("v1", "Secret", "login", **SOPS),
                     "shop/web.yaml": needing("${NAME}"), "shop/kustomization.yaml": "resources: [web.yaml, login.yaml]"})
 
@@ -140,23 +147,25 @@ class Repositories(unittest.TestCase):
                 ({"path": "./shopp"}, 4, "has no directory ./shopp", '"path"'),
                 ({"prun": True}, 4, "has the unknown field prun", '"prun"'),
                 ({"decryption": None}, 4, "has no spec.decryption", '"spec"'),
-                ({"dependsOn": [{"name": "infrastructure"}]}, 0, "names the Kustomization infrastructure", "infrastructure"),
-                ({"postBuild": {"substituteFrom": [{"kind": "ConfigMap", "name": "setings"}]}}, 0, "did you mean settings?", "setings"),
-                ({"targetNamespace": "store"}, 0, "the namespace store, which nothing in this repository creates", "store")):
+                ({"dependsOn": [{"name": "infrastructure"}]}, 4, "names the Kustomization flux-system/infrastructure", "infrastructure"),
+                ({"postBuild": {"substituteFrom": [{"kind": "ConfigMap", "name": "setings"}]}}, 4, "did you mean settings?", "setings"),
+                ({"targetNamespace": "store"}, 4, "namespace store", "store")):
             with self.subTest(text):
                 self.write_sound_flux_repository(**change)
                 lines = (self.home.root / "cluster/shop.yaml").read_text().splitlines()
                 number = next(index for index, written in enumerate(lines, 1) if line in written)
                 told = self.told(".", code=code)
                 self.assertIn(text, told)
-                self.assertIn(f"cluster/shop.yaml:{number}:", told)
+                self.assertIn(f"cluster/shop.yaml:{number} ", told.replace(": ", " "))
         self.assertIn("Namespace store", self.told(".", "--declare"))
         self.told(".", "--fail-on-warnings")
 
-    def test_a_variable_that_no_source_has_is_a_warning_if_all_sources_are_known(self):
+    def test_a_variable_that_no_source_has_is_an_error_if_all_sources_are_known(self):
         self.write_sound_flux_repository()
         self.write({"shop/web.yaml": deployment(env=[{"name": "A", "value": "${TGA}"}])})
-        self.assertRegex(self.told(".", "--fail-on-warnings", code=4), r"defines no variable TGA.*shop/web.yaml:\d\d.*did you mean TAG")
+        self.assertRegex(self.told(".", code=4), r"defines no variable TGA.*shop/web.yaml:\d\d.*did you mean TAG")
+        self.write({"notes.yaml": "# Flux Version: v2.8.1\n"})
+        self.assertIn("replaces it with nothing", self.told("."))
         self.write_sound_flux_repository(postBuild={"substituteFrom": [{"kind": "Secret", "name": "elsewhere"}]})
         self.write({"shop/web.yaml": deployment(env=[{"name": "A", "value": "${TGA}"}])})
         self.told(".", "--fail-on-warnings")
@@ -164,7 +173,7 @@ class Repositories(unittest.TestCase):
     def test_a_misspelled_key_fails_a_release_whose_chart_is_remote(self):
         chart_spec = {"spec": {"chart": "redis", "sourceRef": {"kind": "HelmRepository", "name": "public"}}}
         self.write({"a/release.yaml": manifest(HELM, "HelmRelease", "cache", "shop", spec={"chart": chart_spec, "values": {}})})
-        self.assertIn("unless you ignore the rule no-workload", self.told(".", "--fail-on-warnings", code=4))
+        self.assertIn("CANNOT TELL", self.told(".", code=4))
         self.write({"a/release.yaml": manifest(HELM, "HelmRelease", "cache", "shop", spec={"chart": chart_spec, "value": {}})})
         self.assertIn("did you mean values?", self.told(".", code=4))
 
@@ -181,21 +190,21 @@ class Repositories(unittest.TestCase):
             self.assertIn("shop gets the variables of Kustomization flux-system/shop", self.told(*words))
 
     def test_a_part_of_what_flux_deploys_gets_the_settings_of_the_whole(self):
-        self.write({"cluster.yaml": flux("all", "./all", postBuild={"substitute": {"TAG": "1.27"}}),
+        self.write({"cluster.yaml": flux("all", "./all", targetNamespace="default", postBuild={"substitute": {"TAG": "1.27"}}),
                     "all/kustomization.yaml": "resources: [../apps/shop, ../apps/wiki/web.yaml]",
                     **overlay("apps/shop", deployment("shop", image="nginx:${TAG}")), "apps/wiki/web.yaml": deployment(image="nginx:${TAG}")})
-        self.assertEqual(self.outcomes("apps"), {"apps/shop": "ready", "apps/wiki": "ready"})
+        self.assertEqual(self.outcomes("apps"), {"all": "ready"})
 
     def test_a_helm_release_gets_its_values_and_a_remote_chart_is_not_checked(self):
         def release(name, source, **spec):
             return manifest(HELM, "HelmRelease", name, "shop", spec={"chart": {"spec": source}, **spec})
         local = {"chart": "./charts/shop", "sourceRef": OWN_SOURCE}
         self.write({**chart("charts/shop"), "cluster/a.yaml": release("a", local, values={"tag": "1.27"}),
-                    "cluster/b.yaml": release("b", local, valuesFrom=[{"kind": "ConfigMap", "name": "b"}]),
+                    "cluster/b.yaml": release("b", local, targetNamespace="b", valuesFrom=[{"kind": "ConfigMap", "name": "b"}]),
                     "cluster/values.yaml": manifest("v1", "ConfigMap", "b", "shop", data={"values.yaml": "tag: '1.26'"}),
                     "cluster/c.yaml": release("c", {"chart": "redis", "version": "1.2.3", "sourceRef": {"kind": "HelmRepository", "name": "r"}}),
-                    "cluster/r.yaml": manifest("source.toolkit.fluxcd.io/v1", "HelmRepository", "r", spec={"url": "https://charts.invalid"})})
-        self.assertEqual(self.outcomes("."), {"charts/shop (HelmRelease shop/a)": "ready", "charts/shop (HelmRelease shop/b)": "ready",
+                    "cluster/r.yaml": manifest("source.toolkit.fluxcd.io/v1", "HelmRepository", "r", "shop", spec={"url": "https://charts.invalid"})})
+        self.assertEqual(self.outcomes(".", code=4), {"charts/shop (HelmRelease shop/a)": "ready", "charts/shop (HelmRelease shop/b)": "ready",
                                               "HelmRelease shop/c": "not checked", "cluster": "without a workload"})
         told = self.told("cluster/c.yaml", "--fail-on-warnings", code=4)
         self.assertIn("helm pull --untar redis --repo https://charts.invalid --version 1.2.3", told)
@@ -204,9 +213,9 @@ class Repositories(unittest.TestCase):
             self.assertIn(f"helm pull --untar {path}", self.told(path, code=1))
 
     def test_argo_cd_is_followed_through_sources_and_sets(self):
-        def application_set(name, generator, path):
-            return manifest(ARGO, "ApplicationSet", name, spec={"generators": [generator], "template": {
-                "metadata": {"name": name}, "spec": {"source": {"repoURL": OWN_URL, "path": path}}}})
+        def application_set(name, generator, path, part):
+            return manifest(ARGO, "ApplicationSet", name, spec={"goTemplate": "." in path, "generators": [generator], "template": {
+                "metadata": {"name": part}, "spec": {"source": {"repoURL": OWN_URL, "path": path}, "destination": {"namespace": part}}}})
         self.write({**chart("charts/shop"), "values/shop.yaml": "tag: '1.27'", **overlay("wiki", deployment(image="nginx:1.277")),
                     "teams/a/web.yaml": deployment(), "teams/b/web.yaml": needing("login"), "listed/web.yaml": deployment(),
                     "argo/shop.yaml": argo("shop", sources=[{"repoURL": OWN_URL, "ref": "values"}, {
@@ -214,27 +223,62 @@ class Repositories(unittest.TestCase):
                     "argo/wiki.yaml": argo("wiki", source={"repoURL": OWN_URL, "path": "wiki", "kustomize": {"images": ["nginx:1.27"]}}),
                     "argo/typo.yaml": argo("typo", source={"repoURL": OWN_URL, "path": "wikki"}),
                     "argo/far.yaml": argo("far", source={"repoURL": "https://git.invalid/other", "path": "."}),
-                    "argo/teams.yaml": application_set("teams", {"git": {"directories": [{"path": "teams/*"}]}}, "{{path}}"),
-                    "argo/list.yaml": application_set("list", {"list": {"elements": [{"at": "listed"}]}}, "{{ .at }}"),
-                    "argo/each.yaml": application_set("each", {"clusters": {}}, "{{name}}")})
+                    "argo/teams.yaml": application_set("teams", {"git": {"directories": [{"path": "teams/*"}]}}, "{{path}}", "{{path.basename}}"),
+                    "argo/list.yaml": application_set("list", {"list": {"elements": [{"at": "listed"}]}}, "{{ .at }}", "list"),
+                    "argo/each.yaml": application_set("each", {"clusters": {}}, "{{name}}", "each")})
         self.assertEqual(self.outcomes("argo", code=4), {
             "argo": "without a workload", "charts/shop": "ready", "wiki": "ready", "teams/a": "ready", "teams/b": "failed", "listed": "ready",
             "Application argocd/typo": "failed", "Application argocd/far": "not checked", "ApplicationSet each": "not checked"})
 
-    def test_an_application_gets_what_others_provide_but_not_from_its_own_variant(self):
+    def test_only_a_group_shares_a_cluster_and_a_finding_says_how(self):
         login = manifest("v1", "Secret", "login", stringData={"password": "correct-horse-battery"})
-        self.write({**overlay("secrets", login), **overlay("shop", needing("login", workload="shop")),
-                    **overlay("typo", needing("login", "passwort", "typo")), **overlay("prod", needing("own")),
-                    **overlay("dev", needing("own") + "---\n" + login.replace("login", "own"))})
-        self.assertEqual(self.outcomes(".", code=4), {"secrets": "without a workload", "shop": "ready", "typo": "failed",
-                                                      "dev": "ready", "prod": "failed"})
-        self.assertIn("Secret default/login from secrets", json.dumps(self.report))
+        rollout = manifest(ARGO, "Rollout", "canary", spec={"template": {"spec": {"containers": []}}})
+        self.write({**overlay("platform", login), **overlay("envs/prod/shop", needing("login")), "envs/prod/canary/a.yaml": rollout,
+                    **overlay("envs/staging/shop", needing("login"))})
+        self.assertIn("groups: [{name: main, paths: [envs/prod/shop, platform]}]", self.told(".", code=4))
+        self.write({".kubeloop.yaml": (TESTS / "released/project-2.yaml").read_text()})
+        self.assertEqual(self.outcomes(".", code=4), {"platform": "without a workload", "envs/prod/shop": "ready",
+                                                      "envs/prod/canary": "without a workload", "envs/staging/shop": "failed"})
         self.assertNotIn("correct-horse", json.dumps(self.report))
+        self.assertEqual(self.outcomes("envs/prod")["envs/prod/shop"], "ready")
 
-    def test_a_fault_of_a_lent_object_fails_only_its_owner(self):
-        self.write({**overlay("secrets", manifest("v1", "Secret", "login", data={"password": "no base64"})),
-                    **overlay("shop", needing("login"))})
-        self.assertEqual(self.outcomes(".", code=4), {"secrets": "failed", "shop": "ready"})
+    def test_all_that_is_left_out_counts_until_one_command_accepts_it(self):
+        rollout = manifest(ARGO, "Rollout", "canary", spec={"replicas": 1})
+        scaler = manifest("autoscaling/v2", "HorizontalPodAutoscaler", "canary", spec={
+            "maxReplicas": 2, "scaleTargetRef": {"apiVersion": ARGO, "kind": "Rollout", "name": "canary"}})
+        self.write({**overlay("shop", "---\n".join([deployment(), rollout, scaler])), "shop/forgotten.yaml": deployment("old"),
+                    ".k8s/web.yaml": deployment(), ".github/ci.yaml": "on: push", "made/web.yaml": "apiVersion: v1\nkind: {{ a }} b",
+                    "twice/a.yaml": deployment(), "twice/b.yaml": deployment(replicas=2),
+                    **overlay("large", deployment("large", resources={"limits": {"nvidia.com/gpu": 1}}))})
+        os.mkfifo(self.home.root / "pipe.yaml")
+        self.outcomes(".", code=4)
+        self.assertEqual((self.report["result"], self.left_out()), ("CANNOT TELL", {
+            **dict.fromkeys([".k8s", "made/web.yaml", "pipe.yaml", "shop/forgotten.yaml"], "not-read"),
+            "Rollout canary": "not-simulated", "Deployment web": "replaced", "Deployment large": "needs-nodes"}))
+        self.told(".", "--declare")
+        self.assertTrue((self.home.root / ".kubeloop.yaml").read_text().startswith("format: 2\n"))
+        self.assertRegex(self.told("."), "PASS: .* 7 left out and accepted")
+        self.write({"shop/more.yaml": deployment("new")})
+        self.assertIn("shop/more.yaml was not read", self.told(".", code=4))
+
+    def test_one_environment_does_not_hide_another(self):
+        self.write({"k8s/dev/app/web.yaml": deployment(imagePulPolicy="Always"), "k8s/prod/app/web.yaml": needing("login"),
+                    "k8s/prod/data/login.yaml": manifest("v1", "Secret", "login", **SOPS)})
+        self.assertEqual(self.outcomes("k8s", code=4), {"k8s/dev": "failed", "k8s/prod": "ready"})
+
+    def test_a_mount_point_cannot_be_made_in_a_read_only_volume(self):
+        for path, automount, code in ("/run/secrets", True, 4), ("/run/secrets", False, 0), ("/var/run/secrets", True, 0):
+            web = json.loads(deployment(volumeMounts=[{"name": "login", "mountPath": path}]))
+            web["spec"]["template"]["spec"].update(volumes=[{"name": "login", "secret": {"secretName": "login"}}],
+                                                   automountServiceAccountToken=automount)
+            self.write({"web.yaml": manifest("v1", "Secret", "login") + "---\n" + json.dumps(web)})
+            self.assertEqual("cannot make the mount point" in self.told("web.yaml", code=code), code == 4)
+
+    def test_a_made_up_host_of_a_database_is_no_fault(self):
+        host = {"name": "WORDPRESS_DB_HOST", "valueFrom": {"secretKeyRef": {"name": "database", "key": "host"}}}
+        self.write({".kubeloop.yaml": "secrets: [database]",
+                    "blog.yaml": deployment(image="wordpress:6", env=[host], readinessProbe={"httpGet": {"port": 80}})})
+        self.assertIn("has 1 of 1 pod ready", self.told("blog.yaml"))
 
     def test_a_remote_chart_excuses_only_what_it_may_bring(self):
         def service(space, app):
@@ -248,13 +292,12 @@ class Repositories(unittest.TestCase):
         def ingress(backend):
             return manifest("networking.k8s.io/v1", "Ingress", "a", spec={"defaultBackend": {"service": {"name": backend, "port": {"number": 80}}}})
         self.write({**beside_chart("pods", service(None, "cache")), **beside_chart("backend", ingress("redis-master")),
-                    **beside_chart("typo", service(None, "wbe"), deployment(ports=[{"containerPort": 80}])),
                     **beside_chart("stranger", ingress("shop")), **overlay("apart", service("pods", "cache")),
                     **overlay("elsewhere", service("other", "cache")),
                     **beside_chart("idle", service(None, "off"), deployment("off", replicas=0), deployment("on"))})
         outcomes = {name: outcome for name, outcome in self.outcomes(".", code=4).items() if outcome != "not checked"}
-        self.assertEqual(outcomes, {"pods": "cannot tell", "backend": "without a workload", "apart": "cannot tell", "idle": "ready",
-                                    "typo": "failed", "stranger": "failed", "elsewhere": "failed"})
+        self.assertEqual(outcomes, {"pods": "cannot tell", "backend": "without a workload", "apart": "failed", "idle": "ready",
+                                    "stranger": "failed", "elsewhere": "failed"})
 
     def test_patches_data_and_the_optional_controllers_of_flux_are_no_faults(self):
         binding = json.loads(manifest("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "crd-controller",
@@ -264,19 +307,21 @@ class Repositories(unittest.TestCase):
         self.write({**overlay("dev", deployment()), **overlay("prod", deployment()), **overlay("flux", json.dumps(binding)),
                     "dev/patch.yaml": manifest(FLUX, "Kustomization", "apps", spec={"interval": "1m"}),
                     "site/index.json": json.dumps({"kind": [1], "metadata": [2]})})
-        self.assertEqual(self.outcomes(".", "--fail-on-warnings"), {"dev": "ready", "prod": "ready", "flux": "without a workload"})
+        expected = {"dev": "ready", "prod": "ready", "flux": "without a workload"}
+        self.assertEqual(self.outcomes(".", "--fail-on-warnings", "--exclude=dev/patch.yaml"), expected)
+        self.assertEqual((self.outcomes(".", code=4), self.left_out()), (expected, {"dev/patch.yaml": "not-read"}))
 
     def test_the_report_sums_up_what_is_alike_and_shortens_the_errors_of_kustomize(self):
-        for name in "abcd":
-            self.write({**overlay(name, deployment(name)),
-                        f"argo/{name}.yaml": argo(name, source={"repoURL": "https://charts.invalid", "chart": name})})
-        self.write({"argo/own.yaml": flux("a", "a"), "lost/kustomization.yaml": "resources: [../part]",
+        for name in "abcdefghijkl":
+            self.write({f"argo/{name}.yaml": argo(name, source={"repoURL": "https://charts.invalid", "chart": name})})
+        self.write({**overlay("a", deployment()), "argo/own.yaml": flux("a", "a", targetNamespace="a"),
+                    "lost/kustomization.yaml": "resources: [../part]",
                     "part/kustomization.yaml": "commonLabels: {a: b}\nresources: [gone.yaml]",
                     "twice/kustomization.yaml": "resources: [x.yaml, y.yaml]", "twice/x.yaml": deployment(), "twice/y.yaml": deployment(),
                     "template/web.yaml": manifest("v1", "ConfigMap", "a", "NAMESPACE")})
         told, verbose = self.told(".", code=1), self.told(".", "-v", code=1)
-        self.assertEqual([text.count("helm pull") for text in (told, verbose)], [1, 4])
-        self.assertIn("the same for 3 more", told)
+        self.assertEqual([text.count("helm pull") for text in (told, verbose)], [10, 12])
+        self.assertIn("left out: 2 more", told)
         self.assertIn("has failed: accumulating resources from 'gone.yaml': open part/gone.yaml: no such file or directory "
                       "See part/kustomization.yaml:2", told)
         self.assertIn("See twice/y.yaml:5", told)
@@ -292,7 +337,7 @@ class Repositories(unittest.TestCase):
                     "labelled/web.yaml": deployment(), "backup/web.yaml": json.dumps(saved),
                     "labelled/kustomization.yaml": "{resources: [web.yaml], buildMetadata: [managedByLabel]}"})
         self.assertEqual(self.outcomes(".", code=4), {"six": "cannot tell", "typo": "failed", "labelled": "ready"})
-        self.assertIn("backup/web.yaml", [one["path"] for one in self.report["skippedFiles"]])
+        self.assertEqual(self.left_out(), {"Service web": "ipv6", "backup/web.yaml": "not-read"})
 
     def test_many_warnings_of_one_rule_are_shown_once(self):
         for name in "abcd":
@@ -350,7 +395,8 @@ class Repositories(unittest.TestCase):
                     "argo/up.yaml": flux("up", "../"), "argo/part.yaml": flux("part", "k0", components=["../../x"])})
         for link in ("link", "linked/templates/.more.yaml"):
             (self.home.root / link).symlink_to(self.top / "outside.yaml")
-        outcomes = self.outcomes(".")
+        outcomes = self.outcomes(".", code=4)
+        self.assertEqual(self.report["result"], "CANNOT TELL")
         self.assertEqual(outcomes.pop("argo"), "without a workload")
         self.assertEqual(list(outcomes.values()), ["not checked"] * (len(cases) + 3))
         self.assertFalse((self.top / "called").exists())

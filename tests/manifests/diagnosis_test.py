@@ -308,7 +308,8 @@ class Manifests(Case):
         role = manifest("rbac.authorization.k8s.io/v1", "Role", "db", rules=rules)
         self.causes({"pod": pod, "service": service}, code=4)
         self.assertIn("its label role", self.causes({"pod": pod, "service": service, "role": role}, code=0)[0]["cause"])
-        self.causes({"service": service, "db": manifest("example.com/v1", "Database", "db", spec={"replicas": 2})}, code=0)
+        left_out = self.causes({"service": service, "db": manifest("example.com/v1", "Database", "db", spec={"replicas": 2})}, code=4)
+        self.assertTrue(all(cause["warning"] for cause in left_out), left_out)
         pod["metadata"]["labels"] = {"app": "bd"}
         self.causes({"pod": pod, "service": service, "role": role}, code=4)
 

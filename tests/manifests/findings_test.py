@@ -49,6 +49,7 @@ class Rules(Case):
         self.write("a.yaml", {"Pod": pod("sleep", "9999")})
         self.told("run", "a.yaml", "--report=sarif=out")
         rules = self.home.read("out")["runs"][0]["tool"]["driver"]["rules"]
+        self.assertEqual(rules.pop()["id"], "left-out")  # which is accepted, not ignored
         schema = json.loads(self.told("lint", "--schema", "project"))
         self.assertEqual(schema["$defs"]["ignoredFindings"]["items"]["properties"]["rule"]["enum"], [rule["id"] for rule in rules])
         for rule, (name, _, text, _) in zip(rules, self.EXAMPLES, strict=True):
@@ -228,7 +229,7 @@ class Project(Case):
 
     def test_a_mistake_in_the_file_is_named(self):
         self.write("a.yaml", {"Pod": pod("sleep", "9999")})
-        for text, message in [("secret: []", "secrets"), ("ignore: [{rule: probe-port}]", "reason"), ("format: 2", "only format 1"),
+        for text, message in [("secret: []", "secrets"), ("ignore: [{rule: probe-port}]", "reason"), ("format: 3", "only format 1 and 2"),
                               ("ignore: [{rule: probe-prot, reason: a}]", "probe-port"), ("images: nginx", "is a list"),
                               ("manifests: [none]", "none"), ("cluster: {nodes: x}", "nodes"), ("- a", "mapping")]:
             with self.subTest(text):

@@ -203,23 +203,23 @@ class Places(Case):
 
     def test_the_fault_of_a_shared_base_is_reported_once(self):
         place = self.lay_out(BASE | KUSTOMIZATIONS["base"] | {"dev/kustomization.yaml": OVERLAY.replace("prod", "dev")})
-        self.assert_placed("kubeloop run .", place)
+        self.assert_placed("kubeloop run . --exclude bin", place)
         [result] = self.home.read("out")["runs"][0]["results"]
         self.assertIn("Found in: dev, prod", result["message"]["text"])
-        self.assertEqual(self.home.kubeloop("run", ".", "--report=github", code=4).count("::error"), 1)
+        self.assertEqual(self.home.kubeloop("run", ".", "--exclude=bin", "--report=github", code=4).count("::error"), 1)
 
     def test_behind_a_kustomization_of_flux(self):
         flux = ("apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: web, namespace: flux-system}\n"
                 "spec:\n  path: ./prod\n  sourceRef: {kind: GitRepository, name: flux-system}\n  targetNamespace: default\n")
-        self.check_examples("kubeloop run .", BASE | {"flux/web.yaml": flux}, {
+        self.check_examples("kubeloop run . --exclude bin", BASE | {"flux/web.yaml": flux}, {
             "base": KUSTOMIZATIONS["base"],
-            "patch": {"flux/web.yaml": flux + "  patches:\n  - target: {name: prod-web}\n    patch: |\n" + indented(ACCOUNT, 6)}})
+            "patch": {"flux/web.yaml": flux + "  patches:\n  - target: {name: web}\n    patch: |\n" + indented(ACCOUNT, 6)}})
 
     @needs_helm
     def test_in_the_values_of_argo_cd(self):
         argo = ("apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: shop}\nspec:\n"
                 "  destination: {namespace: default}\n  source:\n    repoURL: https://git.invalid/all\n    path: shop\n    helm:\n")
-        self.check_examples("kubeloop run .", CHART, {
+        self.check_examples("kubeloop run . --exclude bin", CHART, {
             key: {"argo/shop.yaml": f"{argo}      {key}\n        account: nobody  # here\n"} for key in ("values: |", "valuesObject:")})
 
     def test_a_fingerprint_outlasts_edits_and_tells_findings_apart(self):

@@ -90,6 +90,8 @@ class ProjectCase(Case):
 class Declare(ProjectCase):
     def test_one_round_is_enough_for_every_kind(self):
         objects = needy_application().values()
+        self.file.write_text("format: 1\ncluster: {nodes: 3, nodePools: [{name: ml, count: 1, labels: {pool: ml},\n"
+                             "  capacity: {cpu: 8, nvidia.com/gpu: 1}}]}\n")
         self.write("app.yaml", numbered(*objects))
         self.assertIn("--declare", self.home.kubeloop("run", "app.yaml", code=4, with_stderr=True))
         self.assertNotIn("Not added", self.declare(*objects))
@@ -108,27 +110,15 @@ class Declare(ProjectCase):
         self.file.unlink()
         self.assertIn("everything is ready", self.told("run", "saved.yaml"))
 
-    def test_workloads_get_the_nodes_that_they_need(self):
-        apart = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
-            {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "web"}}}]}}
-        arm = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [
-            {"matchExpressions": [{"key": "kubernetes.io/arch", "operator": "In", "values": ["arm64"]},
-                                  {"key": "example.com/fast", "operator": "Exists"}]}]}}}
-        zones = [{"maxSkew": 1, "topologyKey": "topology.kubernetes.io/zone", "whenUnsatisfiable": "DoNotSchedule",
-                  "labelSelector": {"matchLabels": {"app": "web"}}}]
-        for workload in [deployment(replicas=5, affinity=apart), deployment(affinity=arm),
-                         deployment(replicas=3, topologySpreadConstraints=zones),
-                         deployment(replicas=7, container={"resources": {"limits": {"memory": "3Gi"}}})]:
-            with self.subTest(workload["spec"]):
-                self.file.unlink(missing_ok=True)
-                self.check(workload, code=4)
-                self.declare(workload)
-                self.check(workload)
+    def test_nodes_are_described_by_the_user(self):
+        workload = deployment(nodeSelector={"disk": "ssd"})
+        self.assertIn("Nothing was added", self.declare(workload))
+        self.check(workload, code=4)
+        self.file.write_text("cluster: {nodePools: [{name: a, count: 1, labels: {disk: ssd}}]}")
+        self.check(workload)
 
     def test_a_likely_mistake_is_listed_but_not_declared(self):
-        self.file.write_text("cluster: {nodePools: [{name: a, count: 1, labels: {disk: nvme}},\n"
-                             "  {name: b, count: 1, labels: {team: ml}, taints: [{key: team, effect: NoSchedule}]}]}\n"
-                             "secrets: [{name: vault, keys: [password]}]\n")
+        self.file.write_text("secrets: [{name: vault, keys: [password]}]\n")
         before = self.file.read_text()
         settings = manifest("v1", "ConfigMap", "settings")
         for objects, doubt in [
@@ -136,9 +126,6 @@ class Declare(ProjectCase):
                 ([in_namespace("other", manifest("v1", "ServiceAccount", "robot")), deployment(serviceAccountName="robot")],
                  "in the namespace other"),
                 ([deployment(container={"env": [variable("P", "secret", "vault", "pasword")]})], "did you mean password?"),
-                ([deployment(nodeSelector={"disk": "nmve"})], "did you mean nvme?"),
-                ([deployment(nodeSelector={"team": "ml"})], "does not tolerate their taint team"),
-                ([deployment(container={"resources": {"requests": {"cpu": 500}}})], "is the unit right?"),
                 ([deployment(image="ngnix:1.27")], "did you mean nginx?"),
                 ([deployment(serviceAccountName="${NAME}\n- evil")], "is not a valid name")]:
             with self.subTest(doubt):
@@ -146,7 +133,7 @@ class Declare(ProjectCase):
                 self.assertEqual(self.file.read_text(), before)
 
     def test_an_existing_file_loses_nothing(self):
-        workload = deployment(nodeSelector={"disk": "ssd"}, container={"env": [variable("P", "secret", "vault", "on")]})
+        workload = deployment(container={"env": [variable("P", "secret", "vault", "on")]})
         for text in ["# only a comment", "secrets:\n- {name: a}  # mine\n# about images\nimages: [x]\n# the end\n",
                      "secrets:\r\n    - name: vault\r\n      keys: [user]\r\ncluster:\r\n    nodes: 2",
                      "\ufeffsecrets: [{name: a}]  # mine\ncluster: {nodes: 2}\n", "---\nsecrets: []\ncluster: {}\n...\n",

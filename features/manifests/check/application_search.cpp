@@ -1,23 +1,19 @@
 // The search begins with what nothing else uses: the kustomizations, charts and directories that no kustomization
 // lists and no deployer names. It renders them, follows their deployers, and so on. What is left then belongs to a
-// deployer that deploys itself, or that lies outside the named paths, and the search goes on from there.
+// deployer that deploys itself, and the search goes on from there.
 #include "features/manifests/check/application_search.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <tuple>
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "features/manifests/check/created_namespaces.hpp"
 #include "features/manifests/find/application_inputs.hpp"
-#include "features/manifests/find/deployer_mistakes.hpp"
 #include "features/manifests/find/deployers.hpp"
 #include "libs/api/codec/json_member.hpp"
-#include "libs/base/text.hpp"
 #include "scenario-runner/language/assumed_secrets.hpp"
 #include "scenario-runner/language/deployer.hpp"
 
@@ -27,8 +23,8 @@ namespace {
 using nlohmann::json;
 
 constexpr auto kSharedKinds = std::to_array<std::string_view>(
-    {"Namespace", "CustomResourceDefinition", "StorageClass", "PriorityClass", "RuntimeClass", "IngressClass", "Secret",
-     "ConfigMap", "Service", "ServiceAccount", "PersistentVolumeClaim", "PersistentVolume", "Role", "ClusterRole"});
+    {"Namespace", "StorageClass", "PriorityClass", "RuntimeClass", "IngressClass", "Secret", "ConfigMap", "Service",
+     "ServiceAccount", "PersistentVolumeClaim", "PersistentVolume", "Role", "ClusterRole"});
 
 std::string compact_text(const json& value) {
   return value.dump(-1, ' ', false, json::error_handler_t::replace);
@@ -39,18 +35,15 @@ void add_to_contents(json object, const std::string& space, ApplicationContents&
   if (text_at(object, {"metadata", "namespace"}).empty() && !space.empty()) object["metadata"]["namespace"] = space;
   const std::string kind = api::text_at(object, "kind");
   SharedObject shared{kind, text_at(object, {"metadata", "namespace"}), text_at(object, {"metadata", "name"})};
-  if (at(object, {"spec", "template", "spec", "containers"}) || kind == "Pod" || kind == "CronJob")
-    contents.workloads.push_back(kind + " " + shared.name);
-  if (is_deployer(object)) return contents.deployers.push_back(std::move(object));
-  if (const auto secret = declared_secret(object)) {
-    shared = {"Secret", secret->namespace_, secret->name};
-  } else if (std::ranges::count(kSharedKinds, kind) == 0) {
-    return;
+  if (const json* labels = at(object, {"spec", "template", "metadata", "labels"})) {
+    for (const auto& label : labels->items())
+      contents.shared.push_back({"Pod", shared.namespace_, label.key() + "=" + api::text_at(*labels, label.key())});
   }
-  if (kind == "CustomResourceDefinition")
-    shared.name = text_at(object, {"spec", "names", "kind"}) + "." + text_at(object, {"spec", "group"});
-  shared.text = compact_text(object);
-  contents.shared.push_back(std::move(shared));
+  if (const auto secret = declared_secret(object))
+    contents.shared.push_back({"Secret", secret->namespace_, secret->name});
+  if (kind == "Secret" || kind == "ConfigMap") shared.text = compact_text(object);
+  if (std::ranges::count(kSharedKinds, kind) > 0) contents.shared.push_back(std::move(shared));
+  if (is_deployer(object)) contents.deployers.push_back(std::move(object));
 }
 
 // Errors are left to the check, which renders again.
@@ -61,8 +54,10 @@ ApplicationContents contents_of_application(const Application& application, cons
   bool is_whole = true;
   request.run_program = [&](const ProgramCall& call) {
     auto end = user.run_program(call);
-    is_whole = is_whole && end && end->exit_code == 0 && !end->is_timed_out && end->bytes_dropped == 0;
-    if (is_whole) contents.outputs.push_back({end->exit_code, end->out, end->err});
+    // What `helm package` makes is not in its output.
+    is_whole = is_whole && call.command[1] != "package" && end && end->exit_code == 0 && !end->is_timed_out &&
+               end->bytes_dropped == 0;
+    if (is_whole) contents.outputs.push_back(end->out);
     return end;
   };
   const auto rendered = render_application(application, request, target, [](const FileFinding&) {});
@@ -79,18 +74,9 @@ std::string identity_of(const Application& application) {
   for (const auto& source : application.sources)
     identity.push_back({source.path, source.resources, source.overlay, source.values_files, source.values,
                         source.helm_options, source.release_name});
-  if (application.obstacle && application.deployer)
-    identity.push_back({application.deployer->file, deployer_name(application.deployer->value),
-                        application.obstacle->text, application.obstacle->remedy});
+  if (application.deployer) identity.push_back(deployer_name(application.deployer->value));
+  if (application.obstacle) identity.push_back({application.obstacle->text, application.obstacle->remedy});
   return compact_text(identity);
-}
-
-std::string directory_above(const std::string& path) {
-  return std::filesystem::path(path).parent_path();
-}
-
-bool patches_post_build(const WrittenObject& deployer) {
-  return compact_text(api::member_of(api::member_of(deployer.value, "spec"), "patches")).contains("postBuild");
 }
 
 // Flux requires a source. Taken for a whole Kustomization, a patch would deploy the root of the repository.
@@ -99,81 +85,58 @@ bool is_patch_of_deployer(const WrittenObject& deployer) {
   return deployer.value["kind"] == "Kustomization" && !spec.contains("sourceRef") && !spec.contains("path");
 }
 
-// The namespace of a deployer exists, and so does the one that it installs into, even if no manifest creates them.
-void share_implied_namespaces(std::vector<FoundApplication>& all) {
-  std::set<std::string> known = {"", "default", "kube-system"};
-  for (const FoundApplication& found : all) {
-    for (const SharedObject& shared : found.contents.shared) {
-      if (shared.kind == "Namespace") known.insert(shared.name);
-    }
+// A cluster is named after the path from which it is deployed. Flux's convention is clusters/NAME.
+std::string cluster_deployed_from(const std::string& place) {
+  for (std::string path = shown_path(place); path.size() > 1; path = directory_above(path)) {
+    if (("/" + directory_above(path)).ends_with("/clusters")) return path;
   }
-  for (auto& [application, contents] : all) {
-    if (!application.deployer) continue;
-    for (const auto& name : {application.namespace_, text_at(application.deployer->value, {"metadata", "namespace"})}) {
-      const json object = {{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", name}}}};
-      if (known.insert(name).second) contents.shared.push_back({"Namespace", "", name, compact_text(object)});
-    }
-  }
+  return shown_path(place);
 }
 
 class ApplicationSearch {
  public:
   ApplicationSearch(const Repository& repository, const CheckRequest& request, const ChartTarget& target,
-                    const WorkerSettings& workers)
-      : repository_(repository), request_(request), target_(target), workers_(workers) {
+                    const std::vector<DirectoryGroup>& groups, const WorkerSettings& workers)
+      : repository_(repository), request_(request), target_(target), groups_(groups), workers_(workers) {
     permissions_.allows_host_access = request.allows_host_access;
     permissions_.follows_outward_links = request.allows_host_access;
     permissions_.enables_helm = std::ranges::count(request.manifests.kustomize_options, "--enable-helm") > 0;
+    permissions_.lifts_load_restrictions =
+        compact_text(request.manifests.kustomize_options).contains("RestrictionsNone");
   }
 
   Result<FoundApplications> run() {
     std::vector<Application> written;  // by the deployers as they stand in their files
     for (const WrittenObject& deployer : repository_.deployers) {
-      if (!is_patch_of_deployer(deployer)) std::ranges::move(follow(deployer, nullptr), std::back_inserter(written));
+      if (!is_patch_of_deployer(deployer)) std::ranges::move(follow(deployer, ""), std::back_inserter(written));
     }
     add_unused(written);
     do {
       if (auto done = render_and_follow(); !done) return failure(done.error());
     } while (add_topmost(written));
-    keep_to_named_paths();
-    if (auto done = render_and_follow(); !done) return failure(done.error());
     return finish();
   }
 
  private:
-  // The setting that the parent has rendered, or else the written one whose path is most like the deployer's.
-  json find_setting(const std::string& kind, const std::string& name, const WrittenObject& deployer,
-                    const FoundApplication* parent) const {
-    for (std::size_t i = 0; parent != nullptr && i < parent->contents.shared.size(); ++i) {
-      const SharedObject& shared = parent->contents.shared[i];
-      if (shared.kind == kind && shared.name == name) return json::parse(shared.text);
-    }
-    const std::string cluster = parent == nullptr ? "" : parent->application.cluster;
-    const auto [first, last] = repository_.settings.equal_range(kind + "/" + name);
-    const auto nearest = std::ranges::max_element(first, last, {}, [&](const auto& entry) {
-      const std::string directory = directory_above(entry.second.file);
-      return std::tuple(shared_segments(directory, cluster), shared_segments(directory, deployer.file));
-    });
-    if (nearest != last) return nearest->second.value;
-    for (const FoundApplication& other : found_) {  // a generator may have made it
+  // What an application of the same cluster has rendered so far, or else the likeliest written one.
+  json find_setting(const json& reference, const WrittenObject& deployer, const std::string& cluster) const {
+    const std::string space = namespace_of_reference(reference, deployer);
+    for (const FoundApplication& other : found_) {
+      if (cluster.empty() || other.application.cluster != cluster) continue;
       for (const SharedObject& shared : other.contents.shared) {
-        if (shared.kind == kind && shared.name == name && other.application.cluster == cluster)
+        if (!shared.text.empty() && shared.name == api::text_at(reference, "name") &&
+            shared.kind == api::text_at(reference, "kind") && (shared.namespace_.empty() || shared.namespace_ == space))
           return json::parse(shared.text);
       }
     }
-    return nullptr;
+    return written_setting(repository_, reference, deployer, cluster);
   }
 
-  std::vector<Application> follow(const WrittenObject& deployer, const FoundApplication* parent) const {
-    const DeployerContext context{repository_, [&](const std::string& kind, const std::string& name) {
-                                    return find_setting(kind, name, deployer, parent);
-                                  }};
-    auto applications = follow_deployer(context, deployer);
-    if (!applications.empty()) applications.front().mistakes = mistakes_in_deployer(context, deployer);
+  std::vector<Application> follow(const WrittenObject& deployer, const std::string& cluster) const {
+    auto applications = follow_deployer(
+        {repository_, [&](const json& reference) { return find_setting(reference, deployer, cluster); }}, deployer);
     for (Application& application : applications) {
-      const bool is_flux = api::text_at(deployer.value, "apiVersion").contains("fluxcd");
-      if (application.cluster.empty() && parent != nullptr && is_flux)
-        application.cluster = parent->application.cluster;
+      if (application.cluster.empty()) application.cluster = cluster;
       inspect_inputs(repository_, permissions_, application);
     }
     return applications;
@@ -197,21 +160,32 @@ class ApplicationSearch {
     return placed;
   }
 
-  bool reads_named_path(const Application& application) const {
-    return std::ranges::any_of(application.inputs,
-                               [this](const auto& path) { return repository_.is_named_or_below(path); });
-  }
-
-  bool is_wanted(const Application& application) const {
-    return repository_.is_named_or_below(application.place()) ||
-           (application.deployer && (repository_.is_named_or_below(application.deployer->file) ||
-                                     wanted_files_.contains(application.deployer->file)));
-  }
-
-  void add(Application application) {
+  void add(Application application, bool is_owned = false) {
     if (repository_.is_excluded(application.place()) || !identities_.insert(identity_of(application)).second) return;
     if (application.deployer) deployed_.insert(application.inputs.begin(), application.inputs.end());
-    found_.push_back({std::move(application)});
+    const auto is_named = [this](const std::string& path) { return repository_.is_named_or_below(path); };
+    is_owned =
+        is_owned || is_named(application.place()) || (application.deployer && is_named(application.deployer->file));
+    const bool is_wanted = is_owned || std::ranges::any_of(application.inputs, is_named);
+    found_.push_back({std::move(application), is_owned, is_wanted});
+  }
+
+  // For what no other application has led to. Outside the named paths, it matters only if it is part of a cluster.
+  void add_root(Application application) {
+    const std::string place = application.sources.empty() ? directory_above(application.place()) : application.place();
+    bool is_grouped = false;
+    for (const auto& [name, paths] : groups_) {
+      if (std::ranges::none_of(paths, [&](const auto& path) { return is_at_or_below(place, normal_path(path)); }))
+        continue;
+      application.cluster = name;
+      add(application);
+      is_grouped = true;
+    }
+    const auto is_in_it = [&](const WrittenObject& deployer) { return application.inputs.contains(deployer.file); };
+    const bool has_deployer = application.deployer || std::ranges::any_of(repository_.deployers, is_in_it);
+    if (has_deployer && application.cluster.empty()) application.cluster = cluster_deployed_from(place);
+    if (!is_grouped && (has_deployer || repository_.is_named_or_below(application.place())))
+      add(std::move(application));
   }
 
   // In a repository of Flux, it is Flux that would deploy what no deployer names yet.
@@ -219,7 +193,7 @@ class ApplicationSearch {
     const auto is_inside = [this](const std::string& path) { return repository_.contains(path); };
     const auto is_flux = [](const WrittenObject& deployer) { return deployer.value["kind"] == "Kustomization"; };
     const auto substitutes = [](const WrittenObject& deployer) {
-      return api::member_of(deployer.value, "spec").contains("postBuild") || patches_post_build(deployer);
+      return compact_text(deployer.value).contains("postBuild");  // a patch may give it to others
     };
     if (application.sources.front().kind == PathKind::kChart || std::ranges::none_of(repository_.deployers, is_flux))
       return;
@@ -237,26 +211,29 @@ class ApplicationSearch {
         if (input != package.path) used_.insert(input);
       }
     }
+    std::vector<Application> outermost;
     for (std::size_t i = 0; i < packages.size(); ++i) {
       const bool is_named = std::ranges::count(repository_.named, packages[i].place()) > 0;
       assume_flux(packages[i]);
       if (is_named || (!used_.contains(packages[i].place()) && is_installable(repository_.packages[i])))
-        outermost_.push_back(std::move(packages[i]));
+        outermost.push_back(std::move(packages[i]));
     }
     for (const Application& application : written) used_.insert(application.inputs.begin(), application.inputs.end());
-    for (const Application& application : outermost_) {
-      if (!used_.contains(application.place())) add(application);
+    for (const Application& application : outermost) {
+      if (!used_.contains(application.place())) add_root(application);
     }
-    for (Application& application : plain_directories()) add(std::move(application));
+    for (Application& application : plain_directories()) add_root(std::move(application));
   }
 
-  // A directory with manifests takes those of its subdirectories too, unless it has other applications below it.
+  // A directory with manifests takes those of its subdirectories too, unless it has other applications or variants
+  // below it.
   std::vector<Application> plain_directories() const {
     std::set<std::string> directories;
     for (const auto& file : repository_.manifest_files) directories.insert(directory_above(file));
     const auto has_used_below = [this](const std::string& directory) {
       const auto next = used_.lower_bound(directory + "/");
-      return (next != used_.end() && is_at_or_below(*next, directory)) ||
+      return repository_.with_variants.contains(directory) ||
+             (next != used_.end() && is_at_or_below(*next, directory)) ||
              std::ranges::any_of(repository_.packages,
                                  [&](const Package& package) { return is_at_or_below(package.path, directory); });
     };
@@ -264,11 +241,14 @@ class ApplicationSearch {
     for (const auto& file : repository_.manifest_files) {
       const auto has_it = [&file](const Package& package) { return is_at_or_below(file, package.path); };
       if (used_.contains(file) || std::ranges::any_of(repository_.packages, has_it)) continue;
-      std::string top = repository_.is_named_or_below(directory_above(file)) ? directory_above(file) : file;
-      for (std::string above = top; repository_.is_named_or_below(above) && above != "/";
-           above = directory_above(above)) {
-        if (has_used_below(above)) break;
-        if (directories.contains(above) || std::ranges::count(repository_.named, above) > 0) top = above;
+      const bool is_inside = repository_.is_named_or_below(file);
+      std::string top =
+          is_inside && !repository_.is_named_or_below(directory_above(file)) ? file : directory_above(file);
+      for (std::string above = top; above != "/" && !has_used_below(above); above = directory_above(above)) {
+        if (is_inside ? !repository_.is_named_or_below(above) : !is_at_or_below(above, repository_.root)) break;
+        if (directories.contains(above) || std::ranges::count(repository_.named, above) > 0 ||
+            repository_.with_variants.contains(directory_above(above)))
+          top = above;
       }
       groups[top].push_back(file);
     }
@@ -284,7 +264,7 @@ class ApplicationSearch {
   // Adds the written applications that nothing has reached, and whose deployer is in no other such application.
   bool add_topmost(std::vector<Application>& written) {
     std::erase_if(written, [this](const Application& application) {
-      return !reads_named_path(application) || std::ranges::all_of(application.sources, [this](const auto& source) {
+      return std::ranges::all_of(application.sources, [this](const auto& source) {
         const auto is_deployed = [this](const std::string& path) { return deployed_.contains(path); };
         return source.resources.empty() ? is_deployed(source.path) : std::ranges::all_of(source.resources, is_deployed);
       });
@@ -299,14 +279,14 @@ class ApplicationSearch {
       (is_below ? rest : topmost).push_back(application);
     }
     if (topmost.empty()) topmost.swap(rest);
-    // Many repositories give all their Kustomizations a postBuild by a patch, which these have missed.
-    const bool may_lack_variables = std::ranges::any_of(repository_.deployers, patches_post_build);
     for (Application& application : topmost) {
-      if (may_lack_variables) application.all_variables.reset();
-      if (may_lack_variables && !application.variables && application.deployer->value["kind"] == "Kustomization" &&
-          !patches_post_build(*application.deployer))
-        application.variables.emplace();
-      add(std::move(application));
+      // If it is in an application, that one could not be rendered.
+      const auto parent = std::ranges::find_if(found_, [&](const FoundApplication& other) {
+        return other.application.inputs.contains(application.deployer->file);
+      });
+      if (parent != found_.end() && application.cluster.empty()) application.cluster = parent->application.cluster;
+      if (parent != found_.end()) application.all_variables.reset();  // it may have patched them
+      add_root(std::move(application));
     }
     written = std::move(rest);
     return true;
@@ -316,19 +296,14 @@ class ApplicationSearch {
     for (json& object : std::exchange(found_[index].contents.deployers, {})) {
       Application& parent = found_[index].application;  // valid until the next add()
       const std::string name = text_at(object, {"metadata", "name"});
-      auto children = follow(place_deployer(std::move(object), parent), &found_[index]);
+      if (parent.cluster.empty()) parent.cluster = cluster_deployed_from(parent.place());
+      auto children = follow(place_deployer(std::move(object), parent), parent.cluster);
       // One that deploys itself would be checked again, with its own patches.
       std::erase_if(children, [&](const Application& child) {
         return !child.sources.empty() && parent.deployer && child.place() == parent.place() &&
                name == text_at(parent.deployer->value, {"metadata", "name"});
       });
-      if (!children.empty() && children.front().deployer->value["kind"] == "HelmRelease")
-        parent.unseen_releases.push_back(name);
-      if (!children.empty() && is_wanted(parent)) wanted_files_.insert(children.front().deployer->file);
-      for (Application& child : children) {
-        if (followed_files_.contains(child.deployer->file)) continue;
-        if (is_wanted(child) || reads_named_path(child)) add(std::move(child));
-      }
+      for (Application& child : children) add(std::move(child), found_[index].is_owned);
     }
   }
 
@@ -357,16 +332,19 @@ class ApplicationSearch {
   static void give_names(std::vector<FoundApplication>& all) {
     for (int detail = 0; detail < 4; ++detail) {
       std::map<std::string, int> counts;
+      std::map<std::string, std::set<std::string>> clusters;
       for (const auto& found : all) ++counts[found.application.name];
+      for (const auto& found : all) clusters[found.application.name].insert(found.application.cluster);
       std::map<std::string, int> numbers;
-      for (auto& [application, contents] : all) {
+      for (FoundApplication& found : all) {
+        Application& application = found.application;
         std::string& name = application.name;
         const bool is_local = !application.sources.empty();
         if (detail == 0) {
           name = is_local ? shown_path(application.place()) : deployer_name(application.deployer->value);
         } else if (counts[name] < 2) {
           continue;
-        } else if (detail == 1 && !application.cluster.empty()) {
+        } else if (detail == 1 && clusters[name].size() > 1 && !application.cluster.empty()) {
           name += " in " + application.cluster;
         } else if (detail == 2 && application.deployer) {
           name +=
@@ -379,66 +357,49 @@ class ApplicationSearch {
     std::ranges::sort(all, {}, [](const FoundApplication& found) { return found.application.name; });
   }
 
-  // Drops what a deployer has reached too, and what lies outside the named paths. If such an application has a part
-  // inside them, that part is checked by itself, with the settings of the whole.
-  void keep_to_named_paths() {
-    // A chart may have made a deployer for something that the search began with.
-    std::erase_if(found_, [this](FoundApplication& found) {
+  // A chart may have made a deployer for something that the search began with. That goes, with the cluster that it had.
+  void drop_deployed_roots() {
+    std::set<std::string> gone;
+    std::erase_if(found_, [&](FoundApplication& found) {
       if (found.application.deployer) return false;
       ApplicationSource& source = found.application.sources.front();
       std::erase_if(source.resources, [this](const std::string& file) { return deployed_.contains(file); });
-      return source.kind == PathKind::kManifests ? source.resources.empty() : deployed_.contains(source.path);
+      if (source.kind == PathKind::kManifests ? !source.resources.empty() : !deployed_.contains(source.path))
+        return false;
+      if (found.application.cluster == shown_path(source.path)) gone.insert(found.application.cluster);
+      return true;
     });
-    std::vector<Application> outside;
-    used_.clear();
-    for (FoundApplication& found : std::exchange(found_, {})) {
-      if (is_wanted(found.application)) {
-        used_.insert(found.application.inputs.begin(), found.application.inputs.end());
-        if (found.application.deployer) followed_files_.insert(found.application.deployer->file);
-        found_.push_back(std::move(found));
-      } else if (!found.application.obstacle) {
-        outside.push_back(std::move(found.application));
-      }
+    for (const FoundApplication& found : found_) {
+      if (found.application.cluster == shown_path(found.application.place())) gone.erase(found.application.cluster);
     }
-    rendered_ = found_.size();
-    const auto add_part = [&](Application part) {
-      const ApplicationSource& source = part.sources.front();
-      const std::string& first = source.resources.empty() ? source.path : source.resources.front();
-      if (used_.contains(first)) return;
-      const auto whole = std::ranges::find_if(outside, [&](const auto& one) { return one.inputs.contains(first); });
-      if (whole != outside.end())
-        std::tie(part.deployer, part.variables, part.namespace_) =
-            std::tie(whole->deployer, whole->variables, whole->namespace_);
-      used_.insert(part.inputs.begin(), part.inputs.end());
-      found_.push_back({std::move(part)});
-    };
-    std::ranges::for_each(outermost_, add_part);
-    std::ranges::for_each(plain_directories(), add_part);
+    std::erase_if(found_, [&gone](const FoundApplication& found) { return gone.contains(found.application.cluster); });
   }
 
   FoundApplications finish() {
+    drop_deployed_roots();
+    used_.clear();
+    for (const auto& found : found_) used_.insert(found.application.inputs.begin(), found.application.inputs.end());
     FoundApplications result{std::move(found_), repository_.skipped};
-    std::erase_if(result.skipped, [this](const SkippedFile& file) { return used_.contains(file.path); });
-    for (const auto& file : repository_.manifest_files) {
-      if (!used_.contains(file)) result.skipped.push_back({file, "no application uses it"});
-    }
+    for (const auto& file : repository_.manifest_files)
+      result.skipped.push_back({file, "no application uses it", true});
+    std::erase_if(result.skipped, [this](const SkippedFile& file) {
+      const auto next = used_.lower_bound(file.path + "/");
+      return !repository_.is_named_or_below(file.path) || used_.contains(file.path) ||
+             (next != used_.end() && is_at_or_below(*next, file.path));
+    });
     std::ranges::sort(result.skipped, {}, &SkippedFile::path);
     give_names(result.all);
-    if (repository_.is_named_or_below(repository_.root)) result.namespaces = namespaces_created_by(result.all);
-    share_implied_namespaces(result.all);
     return result;
   }
 
   const Repository& repository_;
   const CheckRequest& request_;
   const ChartTarget& target_;
+  const std::vector<DirectoryGroup>& groups_;
   const WorkerSettings& workers_;
   RenderingPermissions permissions_;
   std::vector<FoundApplication> found_;
-  std::size_t rendered_ = 0;              // so many of `found_`
-  std::vector<Application> outermost_;    // the packages that no other package uses
-  std::set<std::string> followed_files_;  // with deployers that were followed before keep_to_named_paths()
-  std::set<std::string> wanted_files_;    // with deployers that a wanted application renders
+  std::size_t rendered_ = 0;  // so many of `found_`
   std::set<std::string> identities_;
   std::set<std::string> used_;      // the paths that a package or a written deployer reads
   std::set<std::string> deployed_;  // those that a followed deployer reads
@@ -447,7 +408,6 @@ class ApplicationSearch {
 }  // namespace
 
 CheckRequest request_for(const Application& application, CheckRequest request) {
-  request.files = {application.name};
   if (auto& options = request.manifests.kustomize_options; application.lifts_load_restrictions)
     options.insert(options.begin(), "--load-restrictor=LoadRestrictionsNone");
   if (!application.namespace_.empty()) request.manifests.namespace_ = application.namespace_;
@@ -457,8 +417,9 @@ CheckRequest request_for(const Application& application, CheckRequest request) {
 }
 
 Result<FoundApplications> find_applications(const Repository& repository, const CheckRequest& request,
-                                            const ChartTarget& target, const WorkerSettings& workers) {
-  return ApplicationSearch(repository, request, target, workers).run();
+                                            const ChartTarget& target, const std::vector<DirectoryGroup>& groups,
+                                            const WorkerSettings& workers) {
+  return ApplicationSearch(repository, request, target, groups, workers).run();
 }
 
 }  // namespace kubeloop::simulator

@@ -7,11 +7,10 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "features/manifests/check/idle_manifests.hpp"
+#include "features/manifests/check/left_out.hpp"
 #include "features/manifests/find/deployers.hpp"
 #include "features/manifests/install/choose_deployer.hpp"
 #include "features/manifests/install/step_object.hpp"
@@ -19,6 +18,7 @@
 #include "features/manifests/render/application_rendering.hpp"
 #include "features/manifests/render/helm_release.hpp"
 #include "features/manifests/render/rendering.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/names.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/utf8.hpp"
@@ -57,6 +57,8 @@ class ManifestRun {
     const auto named = named_deployer(request_, project_.deployer);
     if (!named) return failure(named.error());
     named_deployer_ = *named;
+    scenario_.accepted = project_.accepted;
+    if (is_cluster_new) note_namespaces(project_.objects);
     if (is_cluster_new) return {};
     project_.declarations.clear();
     project_.objects.clear();
@@ -93,18 +95,31 @@ class ManifestRun {
 
   [[nodiscard]] KubernetesRelease release() const { return scenario_.release.value_or(KubernetesRelease()); }
 
-  // For an application of a repository, which is rendered already.
-  Result<void> add_rendered(const Manifests& manifests) {
-    const api::YamlDocument nothing;
-    Source errors("", nothing);
-    ApplyStep apply{.is_diagnosed = true};
-    for (const auto& manifest : manifests) add_manifest(errors, with_name(manifest), apply);
-    if (auto read = take_errors(errors); !read) return read;
-    if (auto idle = no_workload_finding(manifests, true)) findings_.push_back(std::move(*idle));
-    const bool has_chart = std::ranges::any_of(manifests, [](const auto& one) { return !one->chart.empty(); });
-    apply.deployer = named_deployer_ ? *named_deployer_ : likely_deployer(apply, request_, has_chart);
-    add_apply_and_diagnose(std::move(apply), json::object(), true);
-    return {};
+  void add_applications(std::vector<ClusterApplication>& all) {
+    brings_namespaces_ = std::ranges::any_of(all, [](const auto& one) { return has_namespace(one.objects); });
+    SeenWorkloads seen;
+    for (ClusterApplication& one : all) {
+      for (const std::string& name : one.created_namespaces) {
+        if (api::check_dns1123_label(name).empty()) create_namespace(name);
+      }
+      if (!one.is_installed()) continue;
+      const api::YamlDocument nothing;
+      Source errors("", nothing);
+      ApplyStep apply{.is_diagnosed = true};
+      for (const auto& manifest : one.rendered.manifests) add_manifest(errors, with_name(manifest), apply);
+      if (const auto read = take_errors(errors, one.findings); !read) {
+        one.error = read.error().message();
+        continue;
+      }
+      const std::string& space = one.request.manifests.namespace_;
+      std::ranges::move(objects_left_out(apply.origins, space, seen), std::back_inserter(one.left_out));
+      const bool has_chart = std::ranges::any_of(apply.origins, [](const auto& from) { return !from->chart.empty(); });
+      apply.deployer = named_deployer(one.request, project_.deployer).value_or(std::nullopt);
+      if (!apply.deployer) apply.deployer = likely_deployer(apply, one.request, has_chart);
+      std::ranges::move(warnings_of_kubectl(apply), std::back_inserter(one.findings));
+      add_apply(std::move(apply), space, json::object());
+    }
+    add({.text = "diagnose", .action = DiagnoseStep()}, {{"diagnose", json::object()}});
   }
 
   Result<void> add_version(const std::vector<std::string>& paths, bool is_last) {
@@ -113,7 +128,6 @@ class ManifestRun {
     ApplyStep apply{.is_diagnosed = true};
     json written;
     bool is_inline = false;  // a scenario could not read these paths
-    std::map<std::string, std::string> paths_of_objects;
     for (const auto& path : paths) {
       const auto package = package_at(path);
       if (paths.size() > 1 && package && package->marker == path) {
@@ -124,13 +138,12 @@ class ManifestRun {
       if (!manifests) return failure(manifests.error());
       is_inline = replace_encrypted_objects(*manifests) || is_inline;
       is_inline = substitute_as_flux(path, *manifests) || is_inline;
-      note_second_version(path, *manifests, paths_of_objects);
       for (const auto& manifest : *manifests) add_manifest(errors, with_name(manifest), apply);
       if (options_.save_to.empty() || manifests->empty()) continue;
       is_inline = is_inline || path.starts_with("/dev/") || package || !applies_the_same(path, *manifests);
       written["file"].push_back(saved_path(path));
     }
-    if (auto read = take_errors(errors); !read) return read;
+    if (auto read = take_errors(errors, findings_); !read) return read;
     const bool has_chart = std::ranges::any_of(paths, is_chart);
     if (apply.objects.empty() && !has_chart) return failure(400, "BadRequest", paths.front() + ": contains no objects");
     if (apply.objects.empty()) {
@@ -139,7 +152,9 @@ class ManifestRun {
       findings_.push_back({FindingRule::kNoWorkload, marker.empty() ? paths.front() : marker, 1,
                            "the chart renders no object with these values", "switch on what you want to check"});
     }
-    if (auto idle = no_workload_finding(apply.origins, false); idle && is_last) findings_.push_back(std::move(*idle));
+    if (auto idle = no_workload_finding(apply.origins); idle && is_last) findings_.push_back(std::move(*idle));
+    SeenWorkloads seen;
+    scenario_.left_out = objects_left_out(apply.origins, options_.namespace_, seen);
     installed_revision_ += has_chart ? 1 : 0;
     apply.deployer = named_deployer_ ? *named_deployer_ : likely_deployer(apply, request_, has_chart);
     if (is_inline || generated_names_ > 0) written = {{"inline", objects_to_save(apply)}};
@@ -185,21 +200,30 @@ class ManifestRun {
   }
 
  private:
-  Result<void> take_errors(const Source& errors) {
+  static bool has_namespace(const std::vector<json>& objects) {
+    return std::ranges::any_of(objects, [](const json& one) { return api::text_at(one, "kind") == "Namespace"; });
+  }
+
+  static Result<void> take_errors(const Source& errors, std::vector<FileFinding>& findings) {
     for (const auto& one : errors.findings())
-      findings_.push_back({FindingRule::kYamlSyntax, one.path, one.line, one.message, "", one.is_warning});
+      findings.push_back({FindingRule::kYamlSyntax, one.path, one.line, one.message, "", one.is_warning});
     if (auto error = errors.first_error()) return failure(*error);
     return {};
+  }
+
+  void add_apply(ApplyStep apply, const std::string& space, const json& written) {
+    Step step = apply_step_of(std::move(apply), space);
+    if (step.text.empty()) step.text = "apply nothing";
+    add_namespaces(std::get<ApplyStep>(step.action).objects);
+    add(std::move(step), {{"apply", written}});
   }
 
   void add_apply_and_diagnose(ApplyStep apply, const json& written, bool is_last) {
     if (!keeps_revisions(named_deployer_))  // nor does it store a release, which could be too large
       std::erase_if(findings_, [](const FileFinding& found) { return found.rule == FindingRule::kDeployTool; });
     std::ranges::move(warnings_of_kubectl(apply), std::back_inserter(findings_));
-    Step step = apply_step_of(std::move(apply), options_.namespace_);
-    if (step.text.empty()) step.text = "apply nothing";
-    add_namespaces(std::get<ApplyStep>(step.action).objects);
-    add(std::move(step), {{"apply", written}});
+    add_apply(std::move(apply), options_.namespace_, written);
+    std::ranges::copy(std::get<ApplyStep>(scenario_.steps.back().action).objects, std::back_inserter(installed_));
     add({.text = "diagnose", .action = DiagnoseStep{.may_fail = !is_last, .of_files = std::exchange(findings_, {})}},
         {{"diagnose", is_last ? json::object() : json{{"mayFail", true}}}});
   }
@@ -232,23 +256,6 @@ class ManifestRun {
     return true;
   }
 
-  // `kubeloop run v1.yaml v2.yaml` applies both at once, which is seldom meant.
-  void note_second_version(const std::string& path, const Manifests& manifests,
-                           std::map<std::string, std::string>& paths_of_objects) const {
-    for (const auto& manifest : manifests) {
-      const json& object = manifest->document.value;
-      if (at(object, {"spec", "template"}) == nullptr || at(object, {"metadata", "name"}) == nullptr) continue;
-      const std::string name = text_at(object, {"kind"}) + " " + text_at(object, {"metadata", "name"});
-      const std::string& first =
-          paths_of_objects.emplace(name + " " + text_at(object, {"metadata", "namespace"}), path).first->second;
-      if (first == path) continue;
-      request_.print_line(printable_line(
-          fmt::format("note: {0} and {1} both have the {2}, and are applied at once; for an update, use {0} --then {1}",
-                      first, path, name)));
-      return;
-    }
-  }
-
   // A scenario reads by stricter rules, and leaves out no file of a directory.
   static bool applies_the_same(const std::string& path, const Manifests& manifests) {
     const auto applied = read_applied_manifests(path);
@@ -270,8 +277,9 @@ class ManifestRun {
     if (const auto link = forbidden_link(path, package))
       return failure(host_access_refusal(*link + ": a link leads out of the repository"));
     if (package && package->kind == PathKind::kChart) {
-      const ChartTarget target{release(), project_.objects,
-                               keeps_revisions(named_deployer_) ? installed_revision_ + 1 : 1};
+      const bool is_helm = keeps_revisions(named_deployer_);
+      ChartTarget target{release(), project_.objects, is_helm ? installed_revision_ + 1 : 1, is_helm};
+      std::ranges::copy(installed_, std::back_inserter(target.objects));
       auto manifests = render_manifests(*package, request_, target, warn);
       if (auto oversize = manifests ? oversized_release(package->path, *manifests, request_) : std::nullopt)
         warn(std::move(*oversize));
@@ -305,17 +313,28 @@ class ManifestRun {
 
   // Manifests that bring no Namespace, as those of a Helm chart, expect theirs to exist.
   void add_namespaces(const std::vector<json>& objects) {
-    brings_namespaces_ =
-        brings_namespaces_ || std::ranges::any_of(objects, [](const json& one) { return one["kind"] == "Namespace"; });
+    brings_namespaces_ = brings_namespaces_ || has_namespace(objects);
     for (const json& object : objects) {
       const std::string name = text_at(object, {"metadata", "namespace"});
-      if ((brings_namespaces_ && name != options_.namespace_) || !namespaces_.insert(name).second) continue;
       // The object's own finding has the line of an invalid name.
-      if (name != options_.namespace_ && !api::check_dns1123_label(name).empty()) continue;
-      request_.print_line("note: the namespace " + name + " is created first");
-      const json space = {{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", name}}}};
-      add(apply_step_of({std::vector<json>(1, space)}, ""), {{"apply", space}});
+      if (name == options_.namespace_ || (!brings_namespaces_ && api::check_dns1123_label(name).empty()))
+        create_namespace(name);
     }
+    note_namespaces(objects);
+  }
+
+  // A bare one would take their labels away.
+  void note_namespaces(const std::vector<json>& objects) {
+    for (const json& object : objects) {
+      if (api::text_at(object, "kind") == "Namespace") namespaces_.insert(text_at(object, {"metadata", "name"}));
+    }
+  }
+
+  void create_namespace(const std::string& name) {
+    if (!namespaces_.insert(name).second) return;
+    request_.print_line("note: the namespace " + name + " is created first");
+    const json space = {{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", name}}}};
+    add(apply_step_of({std::vector<json>(1, space)}, ""), {{"apply", space}});
   }
 
   const CheckRequest& request_;
@@ -327,6 +346,7 @@ class ManifestRun {
   int generated_names_ = 0;
   std::optional<Deployer> named_deployer_;
   int installed_revision_ = 0;  // of the charts
+  std::vector<json> installed_;  // by the earlier versions
   bool brings_namespaces_ = false;
   std::set<std::string> namespaces_ = {"", "default", "kube-system", "kube-public", "kube-node-lease"};
 };
@@ -366,14 +386,15 @@ Result<KubernetesRelease> release_of_check(const CheckRequest& request, const Pr
   return run.release();
 }
 
-Result<Scenario> scenario_of_application(const CheckRequest& request, ProjectFile project, const Manifests& manifests,
-                                         std::vector<FileFinding>& findings) {
-  ManifestRun run(request, findings);
+Result<Scenario> scenario_of_cluster(const CheckRequest& request, ProjectFile project,
+                                     std::vector<ClusterApplication>& applications) {
+  std::vector<FileFinding> none;
+  ManifestRun run(request, none);
   auto done = run.use_project(std::move(project), true);
   if (done) done = run.set_cluster(request.release);
-  if (done) done = run.add_rendered(manifests);
   if (!done) return failure(done.error());
-  return run.finish(printable_line(request.files.front()));
+  run.add_applications(applications);
+  return run.finish(printable_line(applications.front().application.name));
 }
 
 }  // namespace kubeloop::simulator

@@ -1,23 +1,23 @@
-// All applications are rendered before the first runs, because each may need objects of the others.
+// All applications are rendered before the first runs, because only that shows all that go to one cluster.
 #include "features/manifests/check/repository_check.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <memory>
-#include <set>
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
-#include "features/manifests/check/created_namespaces.hpp"
-#include "features/manifests/check/doubtful_causes.hpp"
+#include "features/manifests/check/left_out.hpp"
 #include "features/manifests/check/manifest_scenario.hpp"
-#include "features/manifests/check/neighbours.hpp"
 #include "features/manifests/find/application_inputs.hpp"
 #include "features/manifests/find/deployer_mistakes.hpp"
 #include "features/manifests/find/deployers.hpp"
+#include "features/manifests/provided/references.hpp"
 #include "features/manifests/render/helm_release.hpp"
+#include "features/manifests/render/origins/written.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/printable.hpp"
 #include "scenario-runner/diagnosis/diagnose.hpp"
@@ -29,68 +29,36 @@ using nlohmann::json;
 
 // What the reports of a repository need of a run.
 struct CheckedApplication {
+  std::size_t index = 0;
   Verdict verdict = Verdict::kPassed;
   std::string message{};
   std::vector<StepOutcome> steps{};
-  WallTime began{};
-  std::uint64_t seed = 1;
-  KubernetesRelease release{};
-  std::string history{};
   bool is_checked = true;
   std::vector<std::string> assumptions{};
-  Needs needs{};
+  std::vector<LeftOut> left_out{};
 };
 
-void judge_last_step(CheckedApplication& checked, Diagnosis diagnosis) {
-  StepOutcome& step = checked.steps.back();
-  step.verdict = checked.verdict = diagnosis.passes() ? Verdict::kPassed : Verdict::kAssertion;
-  step.message = fmt::format("Diagnosis: {}\n{}", diagnosis_summary(diagnosis), diagnosis_text(diagnosis));
-  checked.message = diagnosis.passes() ? "" : diagnosis_summary(diagnosis);
-  step.diagnosis = std::make_shared<Diagnosis>(std::move(diagnosis));
-}
+struct CheckedCluster {
+  std::vector<CheckedApplication> applications{};
+  Needs needs{};
+  std::uint64_t seed = 1;
+  std::string history{};
+};
 
-CheckedApplication unrendered_application(const std::string& message, const std::vector<FileFinding>& findings) {
-  CheckedApplication checked{
-      Verdict::kError, message, {{.text = "render", .verdict = Verdict::kError, .message = message}}};
-  if (findings.empty()) return checked;
-  const auto diagnosis = std::make_shared<Diagnosis>();
-  add_file_findings(*diagnosis, findings);
-  checked.steps.back().timeout_diagnosis = diagnosis;
-  return checked;
-}
-
-CheckedApplication obstructed_application(const Application& application, const Obstacle& obstacle,
-                                          const RepositoryRequest& request) {
-  ObjectDiagnosis object{"Directory", "", printable_line(application.name)};
-  const auto package = package_at(application.place());
-  object.place.file = shown_path(package ? package->marker : application.place());
-  object.place.line = 1;
-  if (const auto& deployer = application.deployer) {
-    object = {api::text_at(deployer->value, "kind"), text_at(deployer->value, {"metadata", "namespace"}),
-              text_at(deployer->value, {"metadata", "name"})};
-    object.place = {object.kind, object.namespace_, object.name, "/spec", shown_path(deployer->file), deployer->line};
-    if (const int line = obstacle.field.empty() ? 0 : line_of_deployer_field(*deployer, obstacle.field); line > 0) {
-      object.place.pointer = obstacle.field;
-      object.place.line = line;
-    }
+// A mistake becomes a finding, and a limit of kubeloop an entry.
+void report_obstacle(const Obstacle& obstacle, ClusterApplication& one) {
+  const auto& deployer = one.application.deployer;
+  const auto package = package_at(one.application.place());
+  const std::string file = shown_path(deployer ? deployer->file : package ? package->marker : one.application.place());
+  const std::string subject = deployer ? deployer_name(deployer->value) : shown_path(one.application.place());
+  const int line = deployer ? std::max(deployer->line, line_of_deployer_field(*deployer, obstacle.field)) : 1;
+  if (obstacle.is_mistake) {
+    one.findings.push_back({obstacle.remedy.empty() ? FindingRule::kYamlSyntax : FindingRule::kMissingObject, file,
+                            line, subject + " cannot be rendered: " + obstacle.text, obstacle.remedy, false});
+  } else {
+    one.left_out.push_back(
+        {LeftOut::Stage::kNotRun, subject, "not-rendered", "", obstacle.text, obstacle.remedy, file, line});
   }
-  object.state = obstacle.is_mistake ? "cannot be rendered" : "is not checked";
-  object.causes = {{.rule = obstacle.is_mistake ? FindingRule::kMissingObject : FindingRule::kNoWorkload,
-                    .text = obstacle.text,
-                    .remedy = printable_line(obstacle.remedy),
-                    .fields = {object.place},
-                    .is_warning = !obstacle.is_mistake}};
-  if (obstacle.is_mistake && obstacle.remedy.empty()) object.causes.front().rule = FindingRule::kYamlSyntax;
-  if (!obstacle.is_mistake) object.unchecked = {"nothing of it ran"};
-  Diagnosis diagnosis{{std::move(object)}};
-  add_file_findings(diagnosis, application.mistakes);
-  diagnosis.fails_on_warnings = request.fails_on_warnings;
-  std::vector<Patient> patients;
-  if (application.deployer) patients.push_back({application.deployer->value});
-  ignore_findings(diagnosis, patients, request.project.ignored);
-  CheckedApplication checked{.steps = {{.text = "follow"}}, .is_checked = obstacle.is_mistake || !diagnosis.is_ready()};
-  judge_last_step(checked, std::move(diagnosis));
-  return checked;
 }
 
 // Answers the first calls with the outputs of the first rendering.
@@ -99,10 +67,8 @@ CheckRequest replaying_request(const FoundApplication& found, const CheckRequest
   request.print_line = [](const std::string&) {};
   request.run_program = [&found, &user, next = std::make_shared<std::size_t>()](const ProgramCall& call) {
     if (*next == found.contents.outputs.size()) return user.run_program(call);
-    const ProgramOutput& output = found.contents.outputs[(*next)++];
     ProgramEnd end;
-    end.out = output.out;
-    end.err = output.err;
+    end.out = found.contents.outputs[(*next)++];
     return Result<ProgramEnd>(std::move(end));
   };
   return request;
@@ -113,24 +79,6 @@ bool has_made_up_values(const Application& application) {
     const json settings = {source.values, source.helm_options, source.overlay, source.release_name};
     return settings.dump(-1, ' ', false, json::error_handler_t::replace).contains(kMadeUpValue);
   });
-}
-
-void lend_to_project(json object, bool lends_only_names, ProjectFile& project) {
-  const std::string kind = api::text_at(object, "kind");
-  // These would not work without the rest of their application.
-  if (lends_only_names || kind == "PersistentVolumeClaim" || kind == "ServiceAccount" || kind == "RuntimeClass") {
-    Declaration name{kind, text_at(object, {"metadata", "namespace"}), text_at(object, {"metadata", "name"})};
-    const DeclarableKind* declarable = find_declarable_kind(kind);
-    name.is_open = declarable != nullptr && declarable->details != nullptr;
-    if (declarable != nullptr && declaration_error(name).empty()) project.declarations.push_back(std::move(name));
-    return;
-  }
-  if (kind == "Service" && object["spec"].is_object()) {  // its addresses may be taken, or out of the simulated range
-    json& spec = object["spec"];
-    if (spec["clusterIP"] != "None") spec.erase("clusterIP");
-    for (const char* key : {"clusterIPs", "ipFamilies", "ipFamilyPolicy"}) spec.erase(key);
-  }
-  project.objects.push_back(std::move(object));
 }
 
 // `flux bootstrap` binds its roles also to the ServiceAccounts of controllers that it does not install.
@@ -146,102 +94,200 @@ void declare_optional_flux_accounts(const std::vector<json>& own, ProjectFile& p
   }
 }
 
-class RepositoryCheck {
- public:
-  RepositoryCheck(const Repository& repository, const RepositoryRequest& request, const ChartTarget& target,
-                  const FoundApplications& found)
-      : repository_(repository), request_(request), target_(target), found_(found), neighbours_(found.all) {
-    for (const auto& [application, contents] : found.all) {
-      if (application.obstacle && application.deployer)
-        unseen_namespaces_.insert(application.namespace_.empty() ? "default" : application.namespace_);
-    }
+// Says how to join them, if an application of another cluster has what `cause` misses.
+void point_next_door(const FoundApplications& found, const Application& own, const std::string& space,
+                     RootCause& cause) {
+  const bool misses_pods = cause.rule == FindingRule::kEmptySelector;
+  if (!misses_pods && cause.missing_name.empty() && cause.rule != FindingRule::kMissingObject) return;
+  const Application* nearest = nullptr;
+  for (const FoundApplication& other : found.all) {
+    const Application& next = other.application;
+    if (next.name == own.name || (!own.cluster.empty() && next.cluster == own.cluster)) continue;
+    const bool has_it = std::ranges::any_of(other.contents.shared, [&](const SharedObject& object) {
+      return (misses_pods ? object.kind == "Pod" : cause.text.contains(object.kind + " ")) &&
+             (object.namespace_.empty() || object.namespace_ == space) &&
+             origins::contains_word(cause.text, object.name);
+    });
+    if (has_it && (nearest == nullptr ||
+                   shared_segments(next.place(), own.place()) > shared_segments(nearest->place(), own.place())))
+      nearest = &next;
   }
+  // What lies nearer to a namesake belongs to that environment.
+  const auto is_nearer_variant = [&](const FoundApplication& other) {
+    const std::string& place = other.application.place();
+    return place.ends_with(own.place().substr(own.place().rfind('/'))) &&
+           shared_segments(place, nearest->place()) > shared_segments(own.place(), nearest->place());
+  };
+  if (nearest == nullptr || std::ranges::any_of(found.all, is_nearer_variant)) return;
+  const auto root_of = [](const Application& one) { return one.deployer ? one.cluster : shown_path(one.place()); };
+  cause.remedy += printable_line(fmt::format(
+      "; {} has it, but nothing deploys them together. If both go to one cluster, add to {}: groups: [{{name: main, "
+      "paths: [{}, {}]}}]",
+      nearest->name, kProjectFileName, root_of(own), root_of(*nearest)));
+}
 
-  [[nodiscard]] CheckedApplication check(std::size_t index, bool borrows_only_names = false) const {
-    const Application& application = found_.all[index].application;
-    const CheckRequest request = replaying_request(found_.all[index], request_.check);
-    std::vector<FileFinding> findings = application.mistakes;
-    const auto warn = [&findings](FileFinding found) { findings.push_back(std::move(found)); };
-    const auto rendered = render_application(application, request, target_, warn);
-    if (!rendered && has_made_up_values(application))
-      return obstructed_application(application, {"it cannot be rendered with made-up values"}, request_);
-    if (!rendered) return unrendered_application(rendered.error().message(), findings);
+// The parts of a cluster's diagnosis, by the application that has applied each object last.
+std::map<std::size_t, Diagnosis> diagnoses_of_applications(const Scenario& scenario, const Diagnosis& whole,
+                                                           const std::vector<ClusterApplication>& all) {
+  std::map<std::string, std::size_t> owners;
+  auto owner = all.begin();
+  for (const Step& step : scenario.steps) {
+    const auto* apply = std::get_if<ApplyStep>(&step.action);
+    if (apply == nullptr || !apply->is_diagnosed) continue;
+    owner = std::find_if(owner, all.end(), [](const ClusterApplication& one) { return one.is_installed(); });
+    for (const json& object : with_namespaces(apply->objects)) owners[deployer_name(object)] = owner->index;
+    ++owner;
+  }
+  std::map<std::size_t, Diagnosis> parts;
+  for (const ObjectDiagnosis& object : whole.objects) {
+    const auto known = owners.find(qualified_name(object.kind, object.namespace_, object.name));
+    // What no application has is a finding all the same.
+    if (known != owners.end()) parts[known->second].objects.push_back(object);
+    if (known == owners.end() && !object.is_ready()) parts[all.front().index].objects.push_back(object);
+  }
+  return parts;
+}
+
+bool lacks_room(const RunReport& run) {
+  const StepOutcome* step = run.last_diagnosed_step();
+  return step != nullptr && std::ranges::any_of(step->findings()->objects, [](const ObjectDiagnosis& object) {
+           return std::ranges::count(object.causes, FindingRule::kInsufficientResources, &RootCause::rule) > 0;
+         });
+}
+
+struct ClusterCheck {
+  const Repository& repository;
+  const RepositoryRequest& request;
+  const ChartTarget& target;
+  const FoundApplications& found;
+
+  [[nodiscard]] ClusterApplication render(std::size_t index) const {
+    ClusterApplication one{found.all[index].application, replaying_request(found.all[index], request.check), index};
+    Application& application = one.application;
+    one.findings = application.mistakes;
+    const auto warn = [&one](FileFinding finding) { one.findings.push_back(std::move(finding)); };
+    auto rendered =
+        application.obstacle ? RenderedApplication() : render_application(application, one.request, target, warn);
+    if (!rendered && has_made_up_values(application)) {
+      application.obstacle = Obstacle{"it cannot be rendered with made-up values"};
+      one.findings = application.mistakes;
+    }
+    if (application.obstacle) report_obstacle(*application.obstacle, one);
+    if (!rendered && !application.obstacle) one.error = rendered.error().message();
+    if (!rendered || application.obstacle) return one;
+    one.rendered = std::move(*rendered);
     for (const ApplicationSource& source : application.sources) {
-      if (source.kind != PathKind::kChart) continue;
-      if (auto oversize = oversized_release(shown_path(source.path), rendered->manifests, request_.check))
+      if (source.kind != PathKind::kChart || application.is_deployed_by("Application")) continue;
+      if (auto oversize = oversized_release(shown_path(source.path), one.rendered.manifests, request.check))
         warn(std::move(*oversize));
     }
-    if (rendered->has_encrypted_secrets) std::ranges::for_each(missing_decryption(repository_, application), warn);
-    std::ranges::for_each(undefined_flux_variables(application, rendered->unknown_variables), warn);
+    if (one.rendered.has_encrypted_secrets) std::ranges::for_each(missing_decryption(repository, application), warn);
+    std::ranges::for_each(undefined_flux_variables(repository, application, one.rendered.unknown_variables), warn);
+    return one;
+  }
 
-    std::vector<std::string> assumptions;
-    if (!rendered->unknown_variables.empty())
-      assumptions.push_back(fmt::format("made-up values for {}", fmt::join(rendered->unknown_variables, ", ")));
-    ProjectFile project = request_.project;
-    std::vector<json> own;
-    for (const auto& manifest : rendered->manifests) own.push_back(manifest->document.value);
-    declare_optional_flux_accounts(own, project);
-    const auto uncreated = found_.namespaces ? uncreated_namespaces(application, own, *found_.namespaces, project)
-                                             : UncreatedNamespaces();
-    std::ranges::for_each(uncreated.warnings, warn);
-    std::set<std::pair<std::string, std::string>> borrowed_secrets;  // namespaces and names
-    for (auto& borrowed : neighbours_.objects_for(index, own, project.objects, request.manifests.namespace_)) {
-      if (borrowed.object["kind"] != "Namespace") assumptions.push_back(printable_line(borrowed.description));
-      if (borrowed.object["kind"] == "Secret")
-        borrowed_secrets.emplace(text_at(borrowed.object, {"metadata", "namespace"}),
-                                 text_at(borrowed.object, {"metadata", "name"}));
-      lend_to_project(std::move(borrowed.object), borrows_only_names, project);
+  [[nodiscard]] CheckedApplication judge(ClusterApplication& one, Diagnosis diagnosis,
+                                         const UnseenParts& unseen) const {
+    CheckedApplication checked{.index = one.index, .is_checked = !one.application.obstacle};
+    checked.left_out = excuse_doubtful_causes(one.rendered, unseen, diagnosis);
+    checked.left_out.insert(checked.left_out.begin(), one.left_out.begin(), one.left_out.end());
+    const bool is_alone = one.application.cluster.empty() && !one.application.obstacle;
+    for (LeftOut& entry : checked.left_out) entry.scope = is_alone ? one.application.name : one.application.cluster;
+    if (!one.rendered.unknown_variables.empty())
+      checked.assumptions.push_back(
+          fmt::format("made-up values for {}", fmt::join(one.rendered.unknown_variables, ", ")));
+    for (ObjectDiagnosis& object : diagnosis.objects) {
+      if (!object.unchecked.empty() && checked.left_out.empty())
+        checked.assumptions.push_back(
+            fmt::format("cannot tell of {}: {}", diagnosed_object_name(object), object.unchecked[0]));
+      for (RootCause& cause : object.causes) point_next_door(found, one.application, object.namespace_, cause);
     }
-    const bool has_borrowed = project.objects.size() > request_.project.objects.size();
-    auto scenario = scenario_of_application(request, std::move(project), rendered->manifests, findings);
-    if (!scenario && has_borrowed) return check(index, true);
-    if (!scenario) return unrendered_application(scenario.error().message(), findings);
-
-    const auto unmet_needs = [&] {
-      Needs needs = needs_of(*scenario);
-      // A key that another application's Secret lacks is a mistake, and nothing that the cluster could provide.
-      std::erase_if(needs, [&borrowed_secrets](const Need& need) {
-        return need.kind == "Secret" && borrowed_secrets.contains({need.namespace_, need.name});
-      });
-      merge_needs(needs, uncreated.needs);
-      return needs;
-    };
-    if (request.manifests.declares) return {.needs = unmet_needs()};
-
-    RunReport run = request_.run(*scenario);
-    // The API server may have rejected a borrowed object, which is a finding of its owner alone.
-    if (run.verdict != Verdict::kPassed && run.last_diagnosed_step() == nullptr && has_borrowed)
-      return check(index, true);
-    CheckedApplication checked{run.verdict, run.message, std::move(run.steps), run.began,
-                               run.seed,    run.release, run.history};
-    checked.assumptions = std::move(assumptions);
-    if (checked.steps.empty() || !checked.steps.back().diagnosis) return checked;
-    Diagnosis diagnosis = *checked.steps.back().diagnosis;
-    if (excuse_doubtful_causes(application, *rendered, unseen_namespaces_, diagnosis))
-      judge_last_step(checked, std::move(diagnosis));
-    if (checked.verdict != Verdict::kPassed) checked.needs = unmet_needs();
+    Diagnosis of_files;
+    add_file_findings(of_files, one.findings);
+    if (one.error.empty()) ignore_findings(of_files, {}, request.project.ignored);
+    std::ranges::move(of_files.objects, std::back_inserter(diagnosis.objects));
+    diagnosis.fails_on_warnings = request.fails_on_warnings;
+    if (!diagnosis.passes()) checked.verdict = Verdict::kAssertion;
+    if (!one.error.empty()) checked.verdict = Verdict::kError;
+    checked.message = !one.error.empty() || diagnosis.passes() ? one.error : diagnosis_summary(diagnosis);
+    StepOutcome& step = checked.steps.emplace_back(StepOutcome{.text = "diagnose", .verdict = checked.verdict});
+    step.message = one.error.empty()
+                       ? fmt::format("Diagnosis: {}\n{}", diagnosis_summary(diagnosis), diagnosis_text(diagnosis))
+                       : one.error;
+    (one.error.empty() ? step.diagnosis : step.timeout_diagnosis) = std::make_shared<Diagnosis>(std::move(diagnosis));
     return checked;
   }
 
- private:
-  const Repository& repository_;
-  const RepositoryRequest& request_;
-  const ChartTarget& target_;
-  const FoundApplications& found_;
-  Neighbours neighbours_;
-  std::set<std::string> unseen_namespaces_;
+  // Without a description of the nodes, their number is made up. So it must not be why several applications fail.
+  [[nodiscard]] CheckedCluster check(const std::vector<std::size_t>& indexes, bool has_more_nodes = false) const {
+    constexpr std::size_t kMostNodes = 60;
+    std::vector<ClusterApplication> all;
+    all.reserve(indexes.size());
+    for (const std::size_t index : indexes) all.push_back(render(index));
+    follow_references_of_deployers(repository, request.project, all);
+    sort_for_installation(all);
+    ProjectFile project = request.project;
+    UnseenParts unseen;
+    for (const ClusterApplication& one : all) {
+      declare_optional_flux_accounts(one.objects, project);
+      if (!one.application.obstacle || !one.application.deployer) continue;
+      unseen.names.push_back(text_at(one.application.deployer->value, {"metadata", "name"}));
+      unseen.namespaces.insert(one.application.namespace_.empty() ? "default" : one.application.namespace_);
+    }
+    std::erase(unseen.names, "");
+    CheckRequest options = request.check;
+    options.print_line = [](const std::string&) {};
+    unseen.has_unknown_nodes =
+        !options.manifests.nodes && options.manifests.cluster_file.empty() && project.cluster.is_null();
+    if (has_more_nodes) options.manifests.nodes = static_cast<int>(std::min(3 * all.size(), kMostNodes));
+    auto scenario = scenario_of_cluster(options, std::move(project), all);
+    RunReport run{.verdict = Verdict::kError, .message = scenario ? "" : scenario.error().message()};
+    const bool runs = scenario && std::ranges::any_of(all, &ClusterApplication::is_installed);
+    if (runs) run = request.run(*scenario);
+    if (unseen.has_unknown_nodes && all.size() > 1 && !has_more_nodes && lacks_room(run)) return check(indexes, true);
+    const bool is_diagnosed = runs && !run.steps.empty() && run.steps.back().diagnosis &&
+                              (run.verdict == Verdict::kPassed || run.verdict == Verdict::kAssertion);
+    auto parts = is_diagnosed ? diagnoses_of_applications(*scenario, *run.steps.back().diagnosis, all)
+                              : std::map<std::size_t, Diagnosis>();
+    CheckedCluster checked{.seed = run.seed, .history = run.history};
+    for (ClusterApplication& one : all) {
+      if (!is_diagnosed && one.is_installed())
+        one.error = run.message.empty() ? verdict_name(run.verdict) : run.message;
+      checked.applications.push_back(judge(one, std::move(parts[one.index]), unseen));
+      if (has_more_nodes) checked.applications.back().assumptions.emplace_back("its cluster has more than three nodes");
+    }
+    if (runs && (options.manifests.declares || run.verdict != Verdict::kPassed)) checked.needs = needs_of(*scenario);
+    std::erase_if(checked.needs, [](const Need& need) { return need.name.contains(kMadeUpValue); });
+    return checked;
+  }
 };
 
-ApplicationReport report_of_application(const Application& application, CheckedApplication checked) {
+// The indexes of their applications, for the clusters that have one in the named paths.
+std::vector<std::vector<std::size_t>> wanted_clusters(const FoundApplications& found) {
+  std::map<std::pair<std::string, std::size_t>, std::vector<std::size_t>> by_name;
+  for (std::size_t i = 0; i < found.all.size(); ++i) {
+    const std::string& name = found.all[i].application.cluster;
+    by_name[{name, name.empty() ? i : 0}].push_back(i);
+  }
+  std::vector<std::vector<std::size_t>> clusters;
+  for (auto& [name, indexes] : by_name) {
+    if (std::ranges::any_of(indexes, [&found](std::size_t index) { return found.all[index].is_wanted; }))
+      clusters.push_back(std::move(indexes));
+  }
+  return clusters;
+}
+
+ApplicationReport report_of_application(const Application& application, const CheckedCluster& cluster,
+                                        CheckedApplication checked) {
   ApplicationReport report{{.scenario = printable_line(application.name), .is_virtual = true}, checked.is_checked};
   report.run.verdict = checked.verdict;
   report.run.message = std::move(checked.message);
   report.run.steps = std::move(checked.steps);
-  report.run.began = checked.began;
-  report.run.seed = checked.seed;
-  report.run.release = checked.release;
-  report.run.history = std::move(checked.history);
+  report.run.left_out = std::move(checked.left_out);
+  report.run.seed = cluster.seed;
+  report.run.history = cluster.history;
   report.assumptions = std::move(checked.assumptions);
+  report.cluster = printable_line(application.cluster);
   if (application.deployer) report.deployed_by = printable_line(deployer_name(application.deployer->value));
   return report;
 }
@@ -268,7 +314,8 @@ bool needs_repository_check(const Repository& repository) {
   const auto is_excluded = [&repository](const SkippedFile& file) { return repository.is_excluded(file.path); };
   const bool is_directory = repository.manifest_files != repository.named && !repository.manifest_files.empty();
   return !repository.deployers.empty() ||
-         (is_directory && (repository.has_foreign_files || std::ranges::any_of(repository.skipped, is_excluded)));
+         (is_directory && (repository.has_foreign_files || !repository.with_variants.empty() ||
+                           std::ranges::any_of(repository.skipped, is_excluded)));
 }
 
 Result<RepositoryReport> check_repository(Repository repository, const RepositoryRequest& request) {
@@ -276,32 +323,40 @@ Result<RepositoryReport> check_repository(Repository repository, const Repositor
   if (!release) return failure(release.error());
   if (const auto piped = read_piped_values(request.check); !piped) return failure(piped.error());
   const ChartTarget target{*release, request.project.objects};
-  survey_surroundings(repository);
-  const auto found = find_applications(repository, request.check, target, request.workers);
+  survey_surroundings(repository, !request.project.groups.empty());
+  const auto found = find_applications(repository, request.check, target, request.project.groups, request.workers);
   if (!found) return failure(found.error());
   RepositoryReport report{printable_line(fmt::format("{}", fmt::join(request.check.files, " ")))};
-  report.fails_on_warnings = request.fails_on_warnings;
-  if (found->all.empty()) return failure(400, "BadRequest", report.name + ": contains no application");
-  for (const SkippedFile& file : found->skipped) report.skipped.push_back({shown_path(file.path), file.reason});
+  const auto clusters = wanted_clusters(*found);
+  if (clusters.empty()) return failure(400, "BadRequest", report.name + ": contains no application");
+  for (const SkippedFile& file : found->skipped) {
+    const std::string path = shown_path(file.path);
+    if (!file.is_left_out) report.skipped.push_back({path, file.reason});
+    if (file.is_left_out)
+      report.unread.push_back({LeftOut::Stage::kNotRead, path, "not-read", "", file.reason, "", path});
+  }
+  accept_left_out(report.unread, request.project.accepted);
 
-  const RepositoryCheck check(repository, request, target, *found);
-  std::vector<std::size_t> jobs;
-  for (std::size_t i = 0; i < found->all.size(); ++i) {
-    if (!found->all[i].application.obstacle) jobs.push_back(i);
-  }
-  auto results = results_of_workers<CheckedApplication>(request.workers, "checked", jobs.size(),
-                                                        [&](std::size_t job) { return check.check(jobs[job]); });
+  const ClusterCheck check{repository, request, target, *found};
+  auto results = results_of_workers<CheckedCluster>(request.workers, "checked", clusters.size(),
+                                                    [&](std::size_t job) { return check.check(clusters[job]); });
   if (!results) return failure(results.error());
-  auto result = results->begin();
-  for (const auto& [application, contents] : found->all) {
-    Result<CheckedApplication> checked = application.obstacle
-                                             ? obstructed_application(application, *application.obstacle, request)
-                                             : std::move(*result++);
-    if (!checked) checked = CheckedApplication{Verdict::kError, checked.error().message()};
-    std::erase_if(checked->needs, [](const Need& need) { return need.name.contains(kMadeUpValue); });
-    merge_needs(report.needs, checked->needs, printable_line(application.name));
-    report.applications.push_back(report_of_application(application, std::move(*checked)));
+  for (std::size_t i = 0; i < clusters.size(); ++i) {
+    CheckedCluster cluster = (*results)[i].value_or(CheckedCluster());
+    for (const std::size_t index : (*results)[i] ? std::vector<std::size_t>() : clusters[i])
+      cluster.applications.push_back({index, Verdict::kError, (*results)[i].error().message()});
+    const Application& first = found->all[clusters[i].front()].application;
+    merge_needs(report.needs, cluster.needs, printable_line(first.cluster.empty() ? first.name : first.cluster));
+    for (CheckedApplication& checked : cluster.applications) {
+      const FoundApplication& one = found->all[checked.index];
+      if (!one.is_wanted) continue;
+      RunReport& run =
+          report.applications.emplace_back(report_of_application(one.application, cluster, std::move(checked))).run;
+      run.release = *release;
+      settle_verdict(run, request.project.accepted);
+    }
   }
+  std::ranges::sort(report.applications, {}, [](const ApplicationReport& one) { return one.run.scenario; });
   return report;
 }
 

@@ -1,8 +1,7 @@
-// Checks all applications of a repository, each on a cluster of its own. The report does not depend on the number of
-// workers.
+// Checks all applications of a repository, on one simulated cluster for each real one. The report does not depend on
+// the number of workers.
 #pragma once
 #include <functional>
-#include <optional>
 
 #include "features/manifests/check/worker_messages.hpp"
 #include "features/manifests/provided/project_file.hpp"

@@ -13,7 +13,8 @@ Result<simulator::Scenario> scenario_of_manifests(const RunCommand& command, Ter
 int declare_what_is_missing(const RunCommand& command, const simulator::Scenario& scenario, Terminal& terminal);
 // Extends or creates the project file, and returns the lines that tell the user what was declared and what was not. An
 // empty `path` means kProjectFileName. The caller has loaded the file, which checks it. On failure it is unchanged.
-Result<std::string> declare_needs(const std::string& path, const simulator::Needs& needs);
+Result<std::string> declare_needs(const std::string& path, const simulator::Needs& needs,
+                                  const std::vector<simulator::LeftOut>& left_out);
 void point_to_declare(const RunCommand& command, const SelectedRun& run, Terminal& terminal);
 std::optional<int> run_if_repository(const RunCommand& command, const ReportFiles& reports, Terminal& terminal);
 

@@ -30,7 +30,7 @@ void define_manifest_options(CommandLine& command, ManifestOptions& options) {
       .repeatable();
   command.add("--image", options.images, "assume that this image exists; may be repeated").named("IMAGE").repeatable();
   command.add("--project", options.project_file, "read this file instead of ./.kubeloop.yaml").named("FILE");
-  command.add("--declare", options.declares, "add what the manifests need of their cluster to .kubeloop.yaml");
+  command.add("--declare", options.declares, "add to .kubeloop.yaml what the manifests need, and what is left out");
   command.add("--save", options.save_to, "save the run as a scenario, to edit it").named("FILE");
 }
 

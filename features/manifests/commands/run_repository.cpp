@@ -99,17 +99,17 @@ int check_applications(const RunCommand& command, simulator::Repository reposito
   if (Interruption::is_requested()) return terminal.fail(failure(500, kInterruptedReason, "interrupted").error());
   if (!report) return terminal.fail(report.error());
   if (command.manifests.declares) {
-    const auto summary = declare_needs(command.manifests.project_file, report->needs);
+    const auto summary = declare_needs(command.manifests.project_file, report->needs, report->judgement().left_out);
     if (!summary) return terminal.fail(summary.error());
-    print_text(*summary + simulator::unrendered_text(*report));
+    print_text(*summary + errors_text(*report, false));
     return 0;
   }
-  if (!reports.has_text() && !reports.has_format("diagnosis")) terminal.line(counts_line(*report));
-  if (const std::string hint = simulator::declare_hint(report->needs); !hint.empty())
-    terminal.line(std::string(trim(hint)));
+  if (!reports.has_text() && !reports.has_format("diagnosis")) terminal.line(report->judgement().headline());
   if (const auto written = write_repository_reports(reports, *report, command.verbosity > 0); !written)
     return terminal.fail(written.error());
-  return static_cast<int>(report->verdict());
+  if (const std::string hint = simulator::declare_hint(report->needs); !hint.empty())
+    terminal.line(std::string(trim(hint)));
+  return report->judgement().exit_code();
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// One application of a repository: what is rendered, with which settings, and checked on a cluster of its own.
+// One application of a repository: what is rendered, with which settings, and to which cluster it goes.
 #pragma once
 #include <map>
 #include <optional>
@@ -9,24 +9,27 @@
 #include <nlohmann/json.hpp>
 
 #include "features/manifests/find/repository.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/os/kernel/made_up.hpp"
 #include "scenario-runner/language/finding_rules.hpp"
 
 namespace kubeloop::simulator {
 
 // Stands for a variable or an encrypted value that the repository does not reveal. It is valid in most names.
-inline constexpr const char* kMadeUpValue = "kubeloop-unknown";
+using kubelet_sim::kMadeUpValue;
 
 struct ApplicationSource {
   PathKind kind = PathKind::kManifests;  // or kChart or kKustomization
   std::string path;                      // absolute, like all paths here
   std::vector<std::string> resources{};  // of plain manifests: the files; for Flux also kustomizations below `path`
-  nlohmann::json overlay{};              // the keys of a kustomization that is put on top, or null
+  nlohmann::json overlay{};              // the keys that a deployer writes into the kustomization, or null
 
   // Of a chart. Later ones win: the files, the values, the options.
   std::vector<std::string> values_files{};
   std::vector<nlohmann::json> values{};
   std::vector<std::string> helm_options{};
   std::string release_name{};
+  bool drops_default_values = false;  // its values.yaml does not count
 };
 
 // Why an application is not checked.
@@ -45,14 +48,17 @@ struct Application {
   std::set<std::string> inputs{};        // the files and directories that rendering reads
   bool lifts_load_restrictions = false;  // Kustomize may read files outside a kustomization's directory
 
+  std::string cluster{};  // its name; "" for an application that is checked alone
+
   // Only if a deployer has led to it:
   std::optional<WrittenObject> deployer{};
-  std::string cluster{};                                          // tells clusters apart; "" if that is not known
   std::optional<std::map<std::string, std::string>> variables{};  // the known ones, if Flux substitutes
   std::optional<std::set<std::string>> all_variables{};           // with encrypted ones, if all sources are here
-  std::vector<std::string> unseen_releases{};                     // remote charts that are installed with it
   std::vector<FileFinding> mistakes{};                            // in the deployer itself
 
+  [[nodiscard]] bool is_deployed_by(std::string_view kind) const {
+    return deployer && api::text_at(deployer->value, "kind") == kind;
+  }
   // Its first path, or else the file of its deployer.
   [[nodiscard]] const std::string& place() const { return sources.empty() ? deployer->file : sources.front().path; }
 };

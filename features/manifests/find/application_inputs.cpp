@@ -131,7 +131,7 @@ class InputSearch {
     add_keys(source.overlay, source.path, "");
     for (const auto& path : source.resources) add_path(path);
     if (source.kind == PathKind::kKustomization) add_path(source.path);
-    if (source.kind == PathKind::kChart && admit(source.path)) add_chart(source);
+    if (source.kind == PathKind::kChart && admit(source.path)) add_chart(source.path, source);
   }
 
  private:
@@ -152,7 +152,11 @@ class InputSearch {
 
   void add_path(const std::string& path) {
     std::error_code ignored;
-    if (!admit(path) || !fs::is_directory(path, ignored)) return;
+    if (!admit(path)) return;
+    if (application_.is_deployed_by("Kustomization") && fs::is_regular_file(path, ignored) &&
+        is_ignored_by_flux(repository_, path))
+      block({"Flux does not get " + shown_path(path), "take it out of .sourceignore, or rename it", true});
+    if (!fs::is_directory(path, ignored)) return;
     for (const char* name : {"kustomization.yaml", "kustomization.yml", "Kustomization"}) {
       const std::string marker = path + "/" + name;
       // Kustomize resolves links before it looks at "..".
@@ -210,8 +214,14 @@ class InputSearch {
       return;
     }
     const std::string path = normal_path(fs::path(directory) / name);
-    if (!is_plugin) return add_path(path);
     std::error_code ignored;
+    if (application_.is_deployed_by("Application") && !repository_.has_unrestricted_argo_cd &&
+        !permissions_.lifts_load_restrictions && repository_.contains(path) && !is_at_or_below(path, directory) &&
+        fs::is_regular_file(path, ignored))
+      block({fmt::format("{} names {}, but Argo CD reads no file outside its directory", shown_path(file_), name),
+             "if your Argo CD is set up for that, add --kustomize-option=--load-restrictor=LoadRestrictionsNone",
+             true});
+    if (!is_plugin) return add_path(path);
     ++plugin_depth_;
     if (is_inline) {
       add_reading(api::read_documents(name, api::YamlDialect::kGo), directory);
@@ -224,16 +234,17 @@ class InputSearch {
     --plugin_depth_;
   }
 
-  void add_chart(ApplicationSource& source) {
-    bool refers_outward = is_file_with_outward_schema(source.path);
+  // `chart` is that of the source, or one of its dependencies.
+  void add_chart(const std::string& chart, ApplicationSource& source) {
+    bool refers_outward = is_file_with_outward_schema(chart);
     std::error_code error;
     std::error_code ignored;
     const auto options = fs::directory_options::follow_directory_symlink;
     std::size_t budget = kMaxRepositoryEntries;
-    for (fs::recursive_directory_iterator entry(source.path, options, error), end; !error && entry != end;
+    for (fs::recursive_directory_iterator entry(chart, options, error), end; !error && entry != end;
          entry.increment(error)) {
       const std::string path = entry->path();
-      if (--budget == 0) return block({shown_path(source.path) + " has too many files, or a cycle of links"});
+      if (--budget == 0) return block({shown_path(chart) + " has too many files, or a cycle of links"});
       if (entry->is_symlink(ignored) && !repository_.contains(path)) {
         const std::string deed = " has a link that leads out of the repository: " + shown_path(path);
         if (!permissions_.follows_outward_links) block({shown_path(file_) + deed, kTrustRemedy});
@@ -244,28 +255,12 @@ class InputSearch {
     }
     if (refers_outward && !permissions_.allows_host_access)
       source.helm_options.emplace_back("--skip-schema-validation");
-    if (!application_.obstacle) need_dependencies(source.path);
-  }
-
-  void need_dependencies(const std::string& chart) {
-    std::set<std::string> present;
-    std::error_code error;
-    for (fs::directory_iterator entry(chart + "/charts", error), end; !error && entry != end; entry.increment(error)) {
-      present.insert(entry->path().filename());
-      present.insert(api::text_at(first_settings_of(entry->path() / "Chart.yaml"), "name"));
-    }
-    for (const char* file : {"/Chart.yaml", "/requirements.yaml"}) {
-      const json settings = first_settings_of(chart + file);
-      for (const json& dependency : api::member_of(settings, "dependencies")) {
-        const std::string& name = api::text_at(dependency, "name");
-        const std::string& url = api::text_at(dependency, "repository");
-        if (url.starts_with("file://")) application_.inputs.insert(normal_path(fs::path(chart) / url.substr(7)));
-        const auto is_it = [&name](const std::string& entry) {
-          return entry == name || (entry.starts_with(name + "-") && entry.ends_with(".tgz"));
-        };
-        if (std::ranges::none_of(present, is_it))
-          block({"its dependency " + name + " is not in charts/", "helm dependency update " + shown_path(chart)});
-      }
+    for (const auto& [name, path, is_present] : dependencies_of_chart(chart)) {
+      if (is_present && !path.empty()) application_.inputs.insert(path);
+      if (is_present) continue;
+      if (path.empty() || !is_chart(path))
+        return block({"its dependency " + name + " is not in charts/", "helm dependency update " + shown_path(chart)});
+      if (admit(path)) add_chart(path, source);
     }
   }
 
@@ -282,6 +277,29 @@ class InputSearch {
 void inspect_inputs(const Repository& repository, const RenderingPermissions& permissions, Application& application) {
   InputSearch search(repository, permissions, application);
   for (ApplicationSource& source : application.sources) search.add_source(source);
+}
+
+std::vector<ChartDependency> dependencies_of_chart(const std::string& chart) {
+  std::set<std::string> present;
+  std::error_code error;
+  for (fs::directory_iterator entry(chart + "/charts", error), end; !error && entry != end; entry.increment(error)) {
+    present.insert(entry->path().filename());
+    present.insert(api::text_at(first_settings_of(entry->path() / "Chart.yaml"), "name"));
+  }
+  std::vector<ChartDependency> all;
+  for (const char* file : {"/Chart.yaml", "/requirements.yaml"}) {
+    const json settings = first_settings_of(chart + file);
+    for (const json& dependency : api::member_of(settings, "dependencies")) {
+      const std::string& name = api::text_at(dependency, "name");
+      const std::string& url = api::text_at(dependency, "repository");
+      const auto is_it = [&name](const std::string& entry) {
+        return entry == name || (entry.starts_with(name + "-") && entry.ends_with(".tgz"));
+      };
+      all.push_back({name, url.starts_with("file://") ? normal_path(fs::path(chart) / url.substr(7)) : "",
+                     std::ranges::any_of(present, is_it)});
+    }
+  }
+  return all;
 }
 
 bool is_installable(const Package& package) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <utility>
 
 #include "clusters/flow/confidential_inputs.hpp"
@@ -117,18 +118,19 @@ Result<SetParameterList> parameters_of_generator(const Repository& repository, c
   return all;
 }
 
-// Replaces {{name}} and {{ .name }}. Any other expression stays.
-void fill_parameters(json& value, const SetParameters& parameters) {
+// Replaces {{name}}, or in a Go template {{ .name }}. Any other expression stays.
+void fill_parameters(json& value, const SetParameters& parameters, bool is_go) {
   if (value.is_structured()) {
-    for (json& inner : value) fill_parameters(inner, parameters);
+    for (json& inner : value) fill_parameters(inner, parameters, is_go);
   }
   if (!value.is_string()) return;
   auto& text = value.get_ref<std::string&>();
   for (auto open = text.find("{{"); open != std::string::npos; open = text.find("{{", open)) {
     const auto close = text.find("}}", open);
     if (close == std::string::npos) return;
-    const auto found =
-        parameters.find(std::string(trim(std::string_view(text).substr(open + 2, close - open - 2), " .")));
+    const std::string_view name = trim(std::string_view(text).substr(open + 2, close - open - 2));
+    const bool is_valid = is_go == (name.starts_with('.') || name.starts_with("index ")) && name != ".path";
+    const auto found = is_valid ? parameters.find(std::string(trim(name, "."))) : parameters.end();
     if (found != parameters.end()) text.replace(open, close + 2 - open, found->second);
     open = found == parameters.end() ? close : open + found->second.size();
   }
@@ -138,8 +140,9 @@ void fill_parameters(json& value, const SetParameters& parameters) {
 
 Result<std::vector<json>> generate_applications(const Repository& repository, const json& set) {
   const json& spec = member_of(set, "spec");
-  if (api::text_at(spec, "templatePatch").contains("source"))
-    return failure(501, "", "a templatePatch that changes the source is not simulated");
+  if (spec.contains("templatePatch") || member_of(member_of(spec, "strategy"), "type") == "RollingSync")
+    return failure(501, "", "templatePatch and RollingSync are not simulated");
+  std::set<std::string> names;
   std::vector<json> applications;
   for (const json& generator : member_of(spec, "generators")) {
     const auto all = parameters_of_generator(repository, generator);
@@ -150,12 +153,14 @@ Result<std::vector<json>> generate_applications(const Repository& repository, co
                           {"metadata", member_of(member_of(spec, "template"), "metadata")},
                           {"spec", member_of(member_of(spec, "template"), "spec")}};
       for (const auto& [name, value] : parameters) note_value(value);
-      fill_parameters(application, parameters);
+      fill_parameters(application, parameters, member_of(spec, "goTemplate") == true);
       note_document(application);
       const json used = {member_of(application["metadata"], "name"), member_of(application["spec"], "destination"),
                          member_of(application["spec"], "source"), member_of(application["spec"], "sources")};
       if (used.dump(-1, ' ', false, json::error_handler_t::replace).contains("{{"))
-        return failure(501, "", "its template has an expression that is not simulated");
+        return failure(501, "", "its template has an expression that is not simulated, or does not fit goTemplate");
+      if (!names.insert(deployer_name(application)).second)
+        return failure(422, "", "it generates two of the " + deployer_name(application));
       if (applications.size() == kMaxGeneratedApplications) return failure(413, "", "it has too many Applications");
       applications.push_back(std::move(application));
     }

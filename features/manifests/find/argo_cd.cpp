@@ -4,13 +4,16 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/find/deployer_mistakes.hpp"
 #include "features/manifests/find/deployers.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/whole_files.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -78,6 +81,16 @@ void add_argo_values(const Repository& repository, const json& helm, Application
     const std::string path =
         normal_path(is_from_root ? repository.root + "/" + name.substr(name.find('/') + 1) : source.path + "/" + name);
     std::error_code ignored;
+    if (name.find_first_of("*?[") != std::string::npos) {
+      const auto before = source.values_files.size();
+      const std::string top = directory_above(path.substr(0, path.find_first_of("*?[")));
+      for (const auto& found :
+           repository.contains(top) ? files_for_deployer(repository, top, path_exists) : std::vector<std::string>()) {
+        if (::fnmatch(path.c_str(), found.c_str(), FNM_PATHNAME) == 0) source.values_files.push_back(found);
+      }
+      if (name.contains("**")) application.obstacle = Obstacle{"** in valueFiles is not simulated"};
+      if (name.contains("**") || source.values_files.size() > before) continue;
+    }
     if (fs::exists(path, ignored)) {
       source.values_files.push_back(path);
     } else if (name.contains("://") || name.starts_with('$')) {
@@ -105,17 +118,19 @@ void add_argo_values(const Repository& repository, const json& helm, Application
                                               member_of(parameter, "forceString") == true ? "-string" : "",
                                               api::text_at(parameter, "name"), value));
   }
-  if (!member_of(helm, "fileParameters").empty()) application.obstacle = Obstacle{"fileParameters are not simulated"};
+  if (member_of(helm, "skipCrds") == true) source.helm_options.emplace_back("--include-crds=false");
+  if (member_of(helm, "skipSchemaValidation") == true) source.helm_options.emplace_back("--skip-schema-validation");
 }
 
 void add_argo_directory(const Repository& repository, const json& settings, ApplicationSource& source,
                         Application& application) {
-  source.resources = manifest_files_of(repository, source.path, member_of(settings, "recurse") == true);
+  source.resources =
+      files_for_deployer(repository, source.path, [&](const auto&) { return member_of(settings, "recurse") == true; });
   std::erase_if(source.resources, [&](const std::string& file) {
     const std::string name = fs::path(file).lexically_relative(source.path);
     const std::string& included = api::text_at(settings, "include");
     return matches_argo_glob(api::text_at(settings, "exclude"), name) ||
-           (!included.empty() && !matches_argo_glob(included, name));
+           (!included.empty() && !matches_argo_glob(included, name)) || !is_read_by_argo_cd(repository, file);
   });
   std::error_code error;
   for (fs::directory_iterator entry(source.path, error), end; !error && entry != end; entry.increment(error)) {
@@ -123,9 +138,30 @@ void add_argo_directory(const Repository& repository, const json& settings, Appl
   }
 }
 
+// Argo CD drops empty settings before it looks at them.
+bool has_argo_settings(const json& settings) {
+  if (!settings.is_object()) return !settings.empty() && settings != false && settings != "";
+  return std::any_of(settings.begin(), settings.end(), has_argo_settings);
+}
+
+// Tools such as the Image Updater commit their parameters to these files.
+void merge_source_files(const Repository& repository, const std::string& directory, json& written,
+                        Application& application) {
+  const std::string name = text_at(application.deployer->value, {"metadata", "name"});
+  for (const auto& file : {directory + "/.argocd-source.yaml", directory + "/.argocd-source-" + name + ".yaml"}) {
+    if (!path_exists(file) || !repository.contains(file)) continue;
+    const auto documents = api::parse_yaml(text_of_repository_file(file), shown_path(file));
+    if (!documents) application.obstacle = Obstacle{documents.error().message(), "", true};
+    if (!documents || documents->empty()) continue;
+    written.merge_patch(documents->front().value);
+    const json as_deployer = {{"kind", "Application"}, {"spec", {{"source", documents->front().value}}}};
+    check_fields_of_deployer({as_deployer, file}, application);
+  }
+}
+
 // Adds the source to `application`, or gives that an obstacle.
-void add_argo_source(const Repository& repository, const json& written, Application& application) {
-  const std::string& url = api::text_at(written, "repoURL");
+void add_argo_source(const Repository& repository, json written, Application& application) {
+  const std::string url = api::text_at(written, "repoURL");
   if (!api::text_at(written, "chart").empty() || url.starts_with("oci://")) {
     application.obstacle = remote_chart(url, api::text_at(written, "chart"), api::text_at(written, "targetRevision"));
     return;
@@ -133,13 +169,23 @@ void add_argo_source(const Repository& repository, const json& written, Applicat
   const auto directory =
       local_directory(repository, url, api::text_at(written, "path"), "/spec/source/path", false, application);
   if (!directory) return;
-  const auto package = written.contains("directory") ? std::nullopt : package_at(*directory);
+  merge_source_files(repository, *directory, written, application);
+  const auto package = package_at(*directory);
   ApplicationSource source{.kind = package ? package->kind : PathKind::kManifests, .path = *directory};
+  int types = 0;
+  for (const auto& [key, kind] : {std::pair("helm", PathKind::kChart), std::pair("kustomize", PathKind::kKustomization),
+                                  std::pair("directory", PathKind::kManifests)}) {
+    if (!has_argo_settings(member_of(written, key))) continue;
+    source.kind = kind;
+    if (++types > 1) application.obstacle = Obstacle{"it has more than one of helm, kustomize and directory", "", true};
+  }
+  if (source.kind == PathKind::kKustomization && !has_kustomization_file(*directory))
+    application.obstacle = Obstacle{shown_path(*directory) + " has no kustomization.yaml", "remove kustomize", true};
   if (source.kind == PathKind::kChart) {
     source.release_name = text_at(written, {"helm", "releaseName"});
     if (source.release_name.empty()) source.release_name = text_at(application.deployer->value, {"metadata", "name"});
     add_argo_values(repository, member_of(written, "helm"), source, application);
-  } else if (package) {
+  } else if (source.kind == PathKind::kKustomization) {
     source.overlay = argo_overlay(member_of(written, "kustomize"));
   } else {
     add_argo_directory(repository, member_of(written, "directory"), source, application);
@@ -165,11 +211,10 @@ std::vector<Application> follow_argo_cd(const DeployerContext& context, const Wr
     add_argo_source(context.repository, written, part);
     if (!part.obstacle) {
       local.sources.push_back(std::move(part.sources.front()));
-      continue;
+      std::ranges::move(part.mistakes, std::back_inserter(local.mistakes));
+    } else {
+      applications.push_back(std::move(part));
     }
-    const std::string release = text_at(written, {"helm", "releaseName"});
-    local.unseen_releases.push_back(release.empty() ? text_at(deployer.value, {"metadata", "name"}) : release);
-    applications.push_back(std::move(part));
   }
   if (!local.sources.empty()) applications.push_back(std::move(local));
   return applications;

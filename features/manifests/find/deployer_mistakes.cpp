@@ -1,5 +1,4 @@
-// New releases of Flux and Argo CD add keys, and a cluster may have objects that the repository lacks. So an unknown
-// key or name is a finding only if it is a slip away from a known one.
+// New releases of Flux and Argo CD add keys. So an unknown key is a mistake only if it is a slip away from a known one.
 #include "features/manifests/find/deployer_mistakes.hpp"
 
 #include <fmt/format.h>
@@ -14,7 +13,6 @@
 #include "libs/api/codec/yaml_reader.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/text.hpp"
-#include "libs/base/user_file.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -22,36 +20,71 @@ namespace {
 using api::member_of;
 using nlohmann::json;
 
-struct DeployerKeys {
-  std::string_view kind;
-  const char* pointer;
-  std::string_view keys;
+// The keys that are honoured, or that change neither what is rendered nor its order. A map without a row is taken
+// whole.
+constexpr std::pair<std::string_view, std::string_view> kDeployerKeys[] = {
+    {"Kustomization.spec",
+     "buildMetadata commonMetadata components decryption deletionPolicy dependsOn force healthCheckExprs healthChecks "
+     "ignore ignoreMissingComponents images interval kubeConfig namePrefix nameSuffix patches path postBuild prune "
+     "retryInterval serviceAccountName sourceRef suspend targetNamespace timeout validation wait"},
+    {"Kustomization.spec.dependsOn", "name namespace"},
+    {"Kustomization.spec.images", "digest name newName newTag"},
+    {"Kustomization.spec.patches", "patch target"},
+    {"Kustomization.spec.postBuild", "substitute substituteFrom substituteStrategy"},
+    {"Kustomization.spec.postBuild.substituteFrom", "kind name optional"},
+    {"Kustomization.spec.sourceRef", "apiVersion kind name namespace"},
+    {"HelmRelease.spec",
+     "chart chartRef commonMetadata dependsOn driftDetection healthCheckExprs install interval kubeConfig maxHistory "
+     "persistentClient releaseName rollback serviceAccountName storageNamespace suspend targetNamespace test timeout "
+     "uninstall upgrade values valuesFrom waitStrategy"},
+    {"HelmRelease.spec.chart.spec",
+     "chart ignoreMissingValuesFiles interval reconcileStrategy sourceRef valuesFiles verify version"},
+    {"HelmRelease.spec.dependsOn", "name namespace"},
+    {"HelmRelease.spec.install",
+     "crds createNamespace disableHooks disableOpenAPIValidation disableSchemaValidation disableTakeOwnership "
+     "disableWait disableWaitForJobs remediation replace serverSideApply skipCRDs strategy timeout"},
+    {"HelmRelease.spec.valuesFrom", "kind name optional targetPath valuesKey"},
+    {"Application.spec", "destination ignoreDifferences info project revisionHistoryLimit source sources syncPolicy"},
+    {"Application.spec.destination", "name namespace server"},
+    {"Application.spec.source", "chart directory helm kustomize name path plugin ref repoURL targetRevision"},
+    {"Application.spec.source.directory", "exclude include jsonnet recurse"},
+    {"Application.spec.source.helm",
+     "ignoreMissingValueFiles parameters passCredentials releaseName skipCrds skipSchemaValidation skipTests "
+     "valueFiles values valuesObject version"},
+    {"Application.spec.source.helm.parameters", "forceString name value"},
+    {"Application.spec.source.kustomize",
+     "commonAnnotations commonLabels components forceCommonAnnotations forceCommonLabels images labelWithoutSelector "
+     "namePrefix nameSuffix namespace patches replicas version"},
+    {"Application.spec.syncPolicy", "automated retry syncOptions"},
 };
 
-constexpr DeployerKeys kDeployerKeys[] = {
-    {"Kustomization", "/spec",
-     "commonMetadata components decryption deletionPolicy dependsOn force healthCheckExprs healthChecks images "
-     "interval kubeConfig namePrefix nameSuffix patches path postBuild prune retryInterval serviceAccountName "
-     "sourceRef suspend targetNamespace timeout wait"},
-    {"Kustomization", "/spec/postBuild", "substitute substituteFrom"},
-    {"HelmRelease", "/spec",
-     "chart chartRef commonMetadata dependsOn driftDetection install interval kubeConfig maxHistory persistentClient "
-     "postRenderers releaseName rollback serviceAccountName storageNamespace suspend targetNamespace test timeout "
-     "uninstall upgrade values valuesFrom"},
-    {"HelmRelease", "/spec/chart/spec",
-     "chart ignoreMissingValuesFiles interval reconcileStrategy sourceRef valuesFile valuesFiles verify version"},
-    {"Application", "/spec",
-     "destination ignoreDifferences info project revisionHistoryLimit source sourceHydrator sources syncPolicy"},
-    {"Application", "/spec/destination", "name namespace server"},
-    {"Application", "/spec/source", "chart directory helm kustomize name path plugin ref repoURL targetRevision"},
-    {"Application", "/spec/source/helm",
-     "apiVersions fileParameters ignoreMissingValueFiles kubeVersion namespace parameters passCredentials releaseName "
-     "skipCrds skipSchemaValidation skipTests valueFiles values valuesObject version"},
-};
-
-std::string text_of_repository_file(const std::string& path) {
-  return read_user_file(path, {api::kMaxManifestBytes, Pipes::kRefuse}).value_or("");
+// `row` is the path of `value` as in kDeployerKeys.
+void check_deployer_keys(const WrittenObject& deployer, const json& value, const std::string& row,
+                         const json::json_pointer& pointer, Application& application) {
+  const auto* known = std::ranges::find(kDeployerKeys, row, [](const auto& entry) { return entry.first; });
+  const auto words = split(known == std::end(kDeployerKeys) ? "" : known->second, ' ');
+  for (const auto& entry : value.items()) {
+    const std::string& key = entry.key();
+    const std::string place = (pointer / key).to_string();
+    if (!entry.value().is_string() && (row.ends_with("postBuild.substitute") ||
+                                       (row.ends_with("helm.parameters") && value.is_object() && key == "value")))
+      application.mistakes.push_back(deployer_finding(deployer, place, FindingRule::kRejectedObject,
+                                                      "needs a string for " + key, "put the value in quotes"));
+    if (value.is_array() || known == std::end(kDeployerKeys) || std::ranges::count(words, key) > 0) {
+      const std::string inner = value.is_array() ? row : concatenated({row, ".", key == "sources" ? "source" : key});
+      if (entry.value().is_structured())
+        check_deployer_keys(deployer, entry.value(), inner, pointer / key, application);
+    } else if (const std::string doubt = typo_doubt(key, {words.begin(), words.end()});
+               !doubt.empty() && key != "valuesFile") {
+      application.mistakes.push_back(
+          deployer_finding(deployer, place, FindingRule::kUnknownField, "has the unknown field " + key, doubt));
+    } else if (!application.obstacle && !entry.value().empty()) {
+      application.obstacle = Obstacle{fmt::format("the field {} is not simulated", key), "", false, place};
+    }
+  }
 }
+
+}  // namespace
 
 const json& field_of_deployer(const WrittenObject& deployer, const std::string& pointer) {
   const json* field = &deployer.value;
@@ -62,68 +95,17 @@ const json& field_of_deployer(const WrittenObject& deployer, const std::string& 
 FileFinding deployer_finding(const WrittenObject& deployer, const std::string& pointer, FindingRule rule,
                              const std::string& text, std::string remedy) {
   const int line = line_of_deployer_field(deployer, pointer);
-  return {rule, shown_path(deployer.file), line > 0 ? line : deployer.line,
-          printable_line(deployer_name(deployer.value) + " " + text), std::move(remedy)};
+  return {rule,
+          shown_path(deployer.file),
+          line > 0 ? line : deployer.line,
+          printable_line(deployer_name(deployer.value) + " " + text),
+          std::move(remedy),
+          false};
 }
 
-void add_misspelled_keys(const WrittenObject& deployer, std::vector<FileFinding>& found) {
-  for (const auto& [kind, pointer, keys] : kDeployerKeys) {
-    const json& map = field_of_deployer(deployer, pointer);
-    if (kind != api::text_at(deployer.value, "kind") || !map.is_object()) continue;
-    const auto words = split(keys, ' ');
-    const std::vector<std::string> known(words.begin(), words.end());
-    for (const auto& entry : map.items()) {
-      const std::string doubt = std::ranges::count(known, entry.key()) > 0 ? "" : typo_doubt(entry.key(), known);
-      if (doubt.empty()) continue;
-      found.push_back(deployer_finding(deployer, (json::json_pointer(pointer) / entry.key()).to_string(),
-                                       FindingRule::kUnknownField, "has the unknown field " + entry.key(), doubt));
-      found.back().is_warning = false;
-    }
-  }
-}
-
-// The names of the repository's ConfigMaps, Secrets, sources or deployers of this kind.
-std::vector<std::string> written_names_of(const Repository& repository, const std::string& kind) {
-  std::vector<std::string> names;
-  const auto add = [&](const WrittenObject& object) {
-    if (api::text_at(object.value, "kind") == kind) names.push_back(text_at(object.value, {"metadata", "name"}));
-  };
-  std::ranges::for_each(repository.deployers, add);
-  for (const auto& [key, setting] : repository.settings) add(setting);
-  return names;
-}
-
-void add_misspelled_names(const DeployerContext& context, const WrittenObject& deployer,
-                          std::vector<FileFinding>& found) {
-  const auto check = [&](const json& reference, const std::string& pointer) {
-    // A dependency has the kind of its dependent. It is reported even without a near name: Flux would wait forever.
-    const bool is_dependency = pointer.starts_with("/spec/dependsOn");
-    const std::string& kind = api::text_at(is_dependency ? deployer.value : reference, "kind");
-    const std::string& name = api::text_at(reference, "name");
-    if (name.empty() || name.contains("${") || name.contains(kMadeUpValue)) return;
-    if (!is_dependency && !context.find_setting(kind, name).is_null()) return;
-    const auto known = written_names_of(context.repository, kind);
-    const std::string doubt = typo_doubt(name, known);
-    if (std::ranges::count(known, name) > 0 || (doubt.empty() && !is_dependency)) return;
-    found.push_back(deployer_finding(deployer, pointer + "/name", FindingRule::kMissingObject,
-                                     fmt::format("names the {} {}, which this repository does not have", kind, name),
-                                     doubt.empty() ? "correct the name, unless another repository has it" : doubt));
-  };
-  for (const std::string pointer : {"/spec/sourceRef", "/spec/chartRef", "/spec/chart/spec/sourceRef"})
-    check(field_of_deployer(deployer, pointer), pointer);
-  for (const std::string pointer : {"/spec/dependsOn", "/spec/valuesFrom", "/spec/postBuild/substituteFrom"}) {
-    const json& list = field_of_deployer(deployer, pointer);
-    for (std::size_t i = 0; list.is_array() && i < list.size(); ++i) check(list[i], fmt::format("{}/{}", pointer, i));
-  }
-}
-
-}  // namespace
-
-std::vector<FileFinding> mistakes_in_deployer(const DeployerContext& context, const WrittenObject& deployer) {
-  std::vector<FileFinding> found;
-  add_misspelled_keys(deployer, found);
-  add_misspelled_names(context, deployer, found);
-  return found;
+void check_fields_of_deployer(const WrittenObject& deployer, Application& application) {
+  check_deployer_keys(deployer, deployer.value, api::text_at(deployer.value, "kind"), json::json_pointer(),
+                      application);
 }
 
 std::vector<FileFinding> missing_decryption(const Repository& repository, const Application& application) {
@@ -139,14 +121,12 @@ std::vector<FileFinding> missing_decryption(const Repository& repository, const 
   if (text_at(deployer->value, {"metadata", "name"}) == "flux-system" ||
       std::ranges::any_of(repository.deployers, may_add_it))
     return {};
-  FileFinding found = deployer_finding(*deployer, "/spec", FindingRule::kDeployTool,
-                                       "has no spec.decryption, so Flux refuses its Secrets that SOPS has encrypted",
-                                       "add `decryption: {provider: sops, secretRef: {name: NAME}}`");
-  found.is_warning = false;
-  return {std::move(found)};
+  return {deployer_finding(*deployer, "/spec", FindingRule::kDeployTool,
+                           "has no spec.decryption, so Flux refuses its Secrets that SOPS has encrypted",
+                           "add `decryption: {provider: sops, secretRef: {name: NAME}}`")};
 }
 
-std::vector<FileFinding> undefined_flux_variables(const Application& application,
+std::vector<FileFinding> undefined_flux_variables(const Repository& repository, const Application& application,
                                                   const std::set<std::string>& unknown) {
   std::vector<FileFinding> found;
   if (!application.all_variables) return found;
@@ -157,8 +137,10 @@ std::vector<FileFinding> undefined_flux_variables(const Application& application
     const std::string doubt = typo_doubt(name, known);
     found.push_back(deployer_finding(
         *application.deployer, "/spec/postBuild", FindingRule::kUndefinedVariable,
-        fmt::format("defines no variable {0}, so Flux replaces ${{{0}}} with nothing", name),
+        fmt::format("defines no variable {}, so {}", name,
+                    repository.has_lenient_flux ? "Flux replaces it with nothing" : "Flux 2.9 and later fail"),
         doubt.empty() ? fmt::format("define it, or write $${{{}}} if it is not meant for Flux", name) : doubt));
+    found.back().is_warning = repository.has_lenient_flux;
     for (const std::string& file : application.inputs) {
       const std::string text = text_of_repository_file(file);
       const std::size_t place = text.find("${" + name + "}");

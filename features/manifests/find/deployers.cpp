@@ -6,31 +6,74 @@
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
+#include <tuple>
 
+#include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/find/deployer_mistakes.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/shell_word.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/whole_files.hpp"
 
 namespace kubeloop::simulator {
 
 std::vector<Application> follow_deployer(const DeployerContext& context, const WrittenObject& deployer) {
   const std::string& kind = api::text_at(deployer.value, "kind");
-  if (kind == "Application") return follow_argo_cd(context, deployer);
-  if (kind != "ApplicationSet") return {follow_flux(context, deployer)};
+  const auto follow = [&](const WrittenObject& object) {
+    auto all =
+        kind.starts_with("Application") ? follow_argo_cd(context, object) : std::vector{follow_flux(context, object)};
+    if (all.empty())
+      all.push_back({.obstacle = Obstacle{"it has no source with a path or a chart"}, .deployer = object});
+    for (Application& application : all) check_fields_of_deployer(object, application);
+    return all;
+  };
+  if (kind != "ApplicationSet") return follow(deployer);
   const auto generated = generate_applications(context.repository, deployer.value);
-  if (!generated) return {{.obstacle = Obstacle{generated.error().message()}, .deployer = deployer}};
+  if (!generated) {
+    Application set{.obstacle = Obstacle{generated.error().message(), "", generated.error().code() == 422}};
+    set.deployer = deployer;
+    // Its chart would fail by itself, without the values of the set.
+    const std::string chart = text_at(deployer.value, {"spec", "template", "spec", "source", "path"});
+    if (const auto path = normal_path(context.repository.root + "/" + chart); is_chart(path)) set.inputs = {path};
+    return {std::move(set)};
+  }
   std::vector<Application> applications;
   for (const auto& object : *generated)
-    std::ranges::move(follow_argo_cd(context, {object, deployer.file, deployer.line}),
-                      std::back_inserter(applications));
+    std::ranges::move(follow({object, deployer.file, deployer.line}), std::back_inserter(applications));
   return applications;
+}
+
+std::string namespace_of_reference(const nlohmann::json& reference, const WrittenObject& deployer) {
+  return api::text_at(reference.contains("namespace") ? reference : api::member_of(deployer.value, "metadata"),
+                      "namespace");
+}
+
+nlohmann::json written_setting(const Repository& repository, const nlohmann::json& reference,
+                               const WrittenObject& deployer, const std::string& cluster) {
+  const auto [first, last] =
+      repository.settings.equal_range(api::text_at(reference, "kind") + "/" + api::text_at(reference, "name"));
+  const auto nearest = std::ranges::max_element(first, last, {}, [&](const auto& entry) {
+    const std::string& space = api::text_at(api::member_of(entry.second.value, "metadata"), "namespace");
+    const std::string directory = directory_above(entry.second.file);
+    return std::tuple(space.empty() || space == namespace_of_reference(reference, deployer),
+                      shared_segments(directory, cluster), shared_segments(directory, deployer.file));
+  });
+  return nearest == last ? nlohmann::json() : nearest->second.value;
+}
+
+bool has_kustomization_file(const std::string& directory) {
+  return std::ranges::any_of(split("/kustomization.yaml /kustomization.yml /Kustomization", ' '),
+                             [&](std::string_view name) { return path_exists(concatenated({directory, name})); });
 }
 
 std::string deployer_name(const nlohmann::json& deployer) {
   const auto& metadata = api::member_of(deployer, "metadata");
-  const std::string& space = api::text_at(metadata, "namespace");
-  return concatenated(
-      {api::text_at(deployer, "kind"), " ", space, before_any("/", space), api::text_at(metadata, "name")});
+  return qualified_name(api::text_at(deployer, "kind"), api::text_at(metadata, "namespace"),
+                        api::text_at(metadata, "name"));
+}
+
+std::string qualified_name(const std::string& kind, const std::string& space, const std::string& name) {
+  return concatenated({kind, " ", space, before_any("/", space), name});
 }
 
 std::optional<std::string> local_directory(const Repository& repository, const std::string& url,

@@ -12,8 +12,8 @@ namespace kubeloop::simulator {
 
 struct DeployerContext {
   const Repository& repository;
-  // The ConfigMap, Secret or Flux source of this kind and name; null if the repository has none.
-  std::function<nlohmann::json(const std::string& kind, const std::string& name)> find_setting;
+  // The ConfigMap, Secret or Flux source that a reference with a kind and a name means; null if there is none.
+  std::function<nlohmann::json(const nlohmann::json& reference)> find_setting;
 };
 
 // `deployer` passes is_deployer(). The names and inputs of the applications are left to the caller.
@@ -22,8 +22,16 @@ std::vector<Application> follow_deployer(const DeployerContext& context, const W
 // The application of the Flux Kustomization that deploys this directory with variables, if its repository has one.
 std::optional<Application> flux_application_at(const std::string& path);
 
+// Of the repository's files, the setting that `deployer` most likely means: by its namespace, and by paths that are
+// like `cluster` and the deployer's own.
+nlohmann::json written_setting(const Repository& repository, const nlohmann::json& reference,
+                               const WrittenObject& deployer, const std::string& cluster);
+// Flux looks in the deployer's own namespace, unless the reference has one.
+std::string namespace_of_reference(const nlohmann::json& reference, const WrittenObject& deployer);
+
 // "HelmRelease shop/web"
 std::string deployer_name(const nlohmann::json& deployer);
+std::string qualified_name(const std::string& kind, const std::string& space, const std::string& name);
 
 // --- The parts, for each other.
 
@@ -39,6 +47,8 @@ Result<std::vector<nlohmann::json>> generate_applications(const Repository& repo
 std::optional<std::string> local_directory(const Repository& repository, const std::string& url,
                                            const std::string& path, const char* field, bool is_surely_own,
                                            Application& application);
+// Whether Kustomize would find a kustomization there.
+bool has_kustomization_file(const std::string& directory);
 // For a chart in a Helm repository or a registry. With a `url` that ends in the chart's name, `chart` is "".
 Obstacle remote_chart(const std::string& url, const std::string& chart, const std::string& version);
 

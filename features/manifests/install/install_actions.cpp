@@ -62,8 +62,13 @@ awaitable<Result<void>> Installation::apply(const ApplyStep& step) {
     remember(step, i, applied);
   }
   if (!step.is_diagnosed) co_return Result<void>();
-  seen_by_tool_.clear();
-  tool_findings_.clear();
+  if (std::exchange(awaits_diagnosis_, true)) {
+    charts_.clear();
+    first_own_patient_ = patients_.size();
+  } else {
+    seen_by_tool_.clear();
+    tool_findings_.clear();
+  }
   still_to_apply_ = objects_of(step);
   const auto plan = plan_installation(step, charts_);
   for (const InstallAction& action : plan) {
@@ -231,7 +236,7 @@ awaitable<Result<void>> Installation::await_hook(const Patient& hook, const Inst
 awaitable<Result<void>> Installation::await_workloads(const InstallAction& action) {
   static const auto kAwaited = split("Deployment StatefulSet DaemonSet ReplicaSet ReplicationController Pod", ' ');
   const bool is_argo = !action.awaited.empty();
-  auto patients = is_argo ? std::vector<Patient>() : current_patients();
+  auto patients = is_argo ? std::vector<Patient>() : current_patients(first_own_patient_);
   for (const StepObject object : action.awaited) patients.push_back(patients_[patient_of(object.manifest()).value()]);
   std::erase_if(patients, [&](const Patient& one) {
     const std::string kind = text_at(one.manifest, {"kind"});

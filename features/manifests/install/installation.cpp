@@ -65,6 +65,10 @@ void Installation::remember(const ApplyStep& step, std::size_t index, const Resu
   }
   const diagnosis::Part object(patient.manifest);
   Place& place = places_.try_emplace({object.kind(), object.space(), object.name()}, patients_.size()).first->second;
+  // A later object of the same name does not mend a rejection, unless it is of a later version.
+  if (outcome && step.is_diagnosed && !has_diagnosed_ && place.patient < patients_.size() &&
+      patients_[place.patient].refusal)
+    return;
   place.origin = step.origins.empty() ? nullptr : step.origins[index].get();
   patients_.resize(places_.size());
   const bool needs_new_pod = install_phase(*object) <= 1 || *object["spec"]["updateStrategy"]["type"] == "OnDelete";
@@ -189,6 +193,7 @@ awaitable<bool> Installation::await_grace_periods() {
 
 awaitable<Result<Diagnosis>> Installation::diagnose_when_settled(const DiagnoseStep& step) {
   has_diagnosed_ = true;
+  awaits_diagnosis_ = false;
   const auto patients = current_patients();
   auto found = co_await settle(step, patients);
   const bool is_cut_short = std::exchange(is_in_storm_, false);  // the next version may mend it
@@ -206,9 +211,9 @@ awaitable<Result<Diagnosis>> Installation::diagnose_when_settled(const DiagnoseS
   co_return found;
 }
 
-std::vector<Patient> Installation::current_patients() const {
+std::vector<Patient> Installation::current_patients(std::size_t first) const {
   std::vector<Patient> patients;
-  for (std::size_t i = 0; i < patients_.size(); ++i) {
+  for (std::size_t i = first; i < patients_.size(); ++i) {
     if (!forgotten_.contains(i) && !is_stand_in(patients_[i].manifest)) patients.push_back(patients_[i]);
   }
   return patients;

@@ -35,7 +35,7 @@ class Installation final : public Installer {
 
  private:
   awaitable<Result<Diagnosis>> settle(const DiagnoseStep& step, const std::vector<Patient>& patients);
-  [[nodiscard]] std::vector<Patient> current_patients() const;
+  [[nodiscard]] std::vector<Patient> current_patients(std::size_t first = 0) const;
   // Returns whether it has deleted a pod.
   awaitable<Result<bool>> replace_outdated_pods();
   [[nodiscard]] std::string applied_owner(const nlohmann::json& pod) const;
@@ -75,6 +75,8 @@ class Installation final : public Installer {
   std::vector<ObjectDiagnosis> seen_by_tool_;  // when it waited; what the cluster shows later does not mend that
   ToolFindings tool_findings_;
   std::vector<StepObject> still_to_apply_;  // of the step that runs
+  bool awaits_diagnosis_ = false;           // a further step before it is another application, not an upgrade
+  std::size_t first_own_patient_ = 0;       // the earlier ones belong to other applications
   bool has_diagnosed_ = false;
   bool has_run_kubectl_ = false;
   bool is_in_storm_ = false;  // of rejected pods (pod_storm.hpp); no wait of this version lasts any longer

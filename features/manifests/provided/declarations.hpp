@@ -18,7 +18,6 @@ inline constexpr const char* kDeclaredSysctl = "sysctl";
 inline constexpr const char* kDeclaredHostPath = "host path";
 inline constexpr const char* kDeclaredHandler = "runtime handler";
 inline constexpr const char* kDeclaredImage = "image";
-inline constexpr const char* kDeclaredNodePool = "node pool";
 
 struct DeclarableKind {
   std::string_view kind;
@@ -29,7 +28,7 @@ struct DeclarableKind {
 };
 // In the order in which the lists are written.
 std::span<const DeclarableKind> declarable_kinds();
-// Null for other kinds, and for node pools, which belong to the key `cluster`.
+// Null for other kinds.
 const DeclarableKind* find_declarable_kind(std::string_view kind);
 
 struct Declaration {

@@ -9,7 +9,6 @@
 
 #include "clusters/spec/component_options.hpp"
 #include "clusters/spec/object_reference.hpp"
-#include "features/manifests/provided/node_needs.hpp"
 #include "features/manifests/provided/references.hpp"
 #include "features/manifests/provided/stand_ins.hpp"
 #include "kubelet-sim/kubelet/node/node_pods.hpp"
@@ -83,7 +82,7 @@ class ExistingObjects {
     return found == of_kind.end() ? nullptr : &found->second;
   }
 
-  // Sets the doubt or the remark of a missing object.
+  // Sets the doubt of a missing object.
   void compare_name(Need& need) {
     std::vector<std::string> neighbours;
     for (const auto& [place, entry] : entries_[need.kind]) {
@@ -99,8 +98,6 @@ class ExistingObjects {
         need.doubt = fmt::format("did you mean {}?", name);
     }
     if (need.doubt.empty()) need.doubt = typo_doubt(need.name, neighbours);
-    if (const std::string near = did_you_mean(need.name, neighbours); !near.empty())
-      need.remark = "its name is similar to " + near;
   }
 
  private:
@@ -201,7 +198,6 @@ Needs find_needs(const std::vector<json>& written, const std::vector<json>& pres
     auto need = named.kind == kDeclaredImage ? unpullable_image(named, scenario) : unmet_reference(named, existing);
     if (need) found.push_back(std::move(*need));
   }
-  if (knows_nodes) std::ranges::move(missing_nodes(manifests, all, scenario), std::back_inserter(found));
   Needs merged;
   merge_needs(merged, found);
   return merged;
@@ -243,7 +239,6 @@ void merge_needs(Needs& all, const Needs& more, const std::string& application) 
     }
     same->details.insert(need.details.begin(), need.details.end());
     same->is_open = same->is_open || need.is_open;
-    if (!need.pool.is_null()) enlarge_pool(same->pool, need.pool);
     for (const std::string& user : need.users)
       same->users.insert(application.empty() ? user : fmt::format("{} in {}", user, application));
   }

@@ -1,8 +1,6 @@
 // Finds what manifests need of their cluster, and neither they nor .kubeloop.yaml provide. It reads only manifests, so
 // that one missing thing hides no other. Pure.
 #pragma once
-#include <nlohmann/json.hpp>
-
 #include <set>
 #include <string>
 #include <vector>
@@ -13,17 +11,14 @@
 namespace kubeloop::simulator {
 
 struct Need {
-  std::string kind;  // one of declarable_kinds(), or kDeclaredNodePool
+  std::string kind;  // one of declarable_kinds()
   std::string namespace_;
-  std::string name;                 // of a node pool, the text by which equal ones are recognised
+  std::string name;
   std::set<std::string> details{};  // the keys or ports that are missing
   bool is_open = false;             // any key or port may be used
-  nlohmann::json pool{};            // of a node pool: its entry in `nodePools`, without a name
   std::set<std::string> users{};    // "Deployment shop/web"
-  std::string remark{};             // for whoever reviews the entry
   std::string doubt{};              // why it looks like a mistake in the manifests; it is not declared then
 };
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Need, kind, namespace_, name, details, is_open, pool, users, remark, doubt)
 
 using Needs = std::vector<Need>;
 

@@ -10,6 +10,7 @@
 #include "clusters/spec/cluster_view.hpp"
 #include "features/manifests/provided/stand_ins.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "scenario-runner/language/accepted_entries.hpp"
 #include "scenario-runner/language/host_access.hpp"
 #include "scenario-runner/language/input_files.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
@@ -67,8 +68,8 @@ Result<ProjectFile> load_project_file(const std::string& path, bool allows_host_
   note_document(value);
   Source source(project.path, documents->front());
   Fields fields(source, value, "", "a project file");
-  if (fields.integer("format").value_or(1) != 1)
-    return failure(400, "BadRequest", project.path + ": this version of kubeloop reads only format 1");
+  if (const auto format = fields.integer("format").value_or(2); format != 1 && format != 2)
+    return failure(400, "BadRequest", project.path + ": this version of kubeloop reads only format 1 and 2");
   if (!admit_document(file, source)) return failure(source.first_error().value());
   if (const json* cluster = fields.get("cluster")) {
     Scenario checked;
@@ -81,6 +82,15 @@ Result<ProjectFile> load_project_file(const std::string& path, bool allows_host_
   project.deployer = parse_deployed_by(source, fields);
   for (const auto& name : parse_project_names(source, fields, "exclude"))
     project.excluded.push_back(path_beside(project.path, name));
+  for (const auto& [written, pointer] : fields.list("groups", kMaxProjectEntries)) {
+    Fields entry(source, *written, pointer, "a group of directories");
+    DirectoryGroup& group = project.groups.emplace_back(DirectoryGroup{entry.required_text("name"), {}});
+    entry.require("paths");
+    for (const auto& name : parse_project_names(source, entry, "paths"))
+      group.paths.push_back(path_beside(project.path, name));
+    entry.finish();
+  }
+  project.accepted = parse_accepted_entries(source, fields);
   project.ignored = parse_ignored_findings(source, fields);
   project.written_ignored = api::member_of(value, "ignore");
   fields.finish();

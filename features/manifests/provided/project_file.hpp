@@ -7,6 +7,12 @@
 
 namespace kubeloop::simulator {
 
+// Directories that go to one cluster.
+struct DirectoryGroup {
+  std::string name;
+  std::vector<std::string> paths;  // relative to the current directory
+};
+
 struct ProjectFile {
   std::string path;        // "": there is none
   nlohmann::json cluster;  // valid as spec.cluster of a scenario, or null
@@ -17,6 +23,8 @@ struct ProjectFile {
   nlohmann::json written_ignored;
   std::optional<Deployer> deployer;
   std::vector<std::string> excluded;  // paths or patterns, relative to the current directory
+  std::vector<DirectoryGroup> groups;
+  std::vector<AcceptedEntry> accepted;
 };
 
 // An empty `path` means kProjectFileName in the current directory, if it exists. Errors name file, line and column.

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <set>
 #include <utility>
 
 #include "clusters/spec/object_reference.hpp"
@@ -157,8 +156,8 @@ std::vector<NamedByManifest> references_of(const std::vector<json>& manifests) {
     const Part manifest(value);
     NamedThings named(manifest, out);
     if (manifest["apiVersion"].text().starts_with("gateway.networking.k8s.io/")) named.add_route(manifest["spec"]);
-    if (!target_of(value)) continue;  // kubeloop runs nothing for a custom resource
     named.add("Namespace", manifest.space());
+    if (!target_of(value)) continue;  // kubeloop runs nothing for a custom resource
     if (const Part pod = diagnosis::template_of(manifest)) {
       named.add_pod(pod["spec"]);
       for (const ServiceAddress& called : addresses.in_pod(pod["spec"]))

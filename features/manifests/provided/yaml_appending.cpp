@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <span>
 #include <string_view>
 #include <utility>
 
@@ -18,32 +17,21 @@ namespace {
 
 using nlohmann::json;
 
-// A scalar, or the entries of a list, below the keys that are still missing.
 struct YamlAddition {
-  std::span<const std::string> keys;
-  std::string scalar;
+  std::string key;  // "" if the list exists
   std::vector<CommentedEntry> entries;
 
-  [[nodiscard]] std::string in_block_style(std::string indent) const {
-    std::string text;
-    for (const std::string& key : keys) {
-      const bool is_last = &key == &keys.back();
-      text += fmt::format("{}{}:{}\n", indent, key, is_last && !scalar.empty() ? " " + scalar : "");
-      if (!is_last) indent += "  ";
-    }
+  [[nodiscard]] std::string in_block_style(const std::string& indent) const {
+    std::string text = key.empty() ? "" : fmt::format("{}{}:\n", indent, key);
     for (const auto& entry : entries) text += fmt::format("{0}# {1}\n{0}- {2}\n", indent, entry.comment, entry.text);
     return text;
   }
 
   // For the beginning of a collection in flow style, whose end would be harder to find.
   [[nodiscard]] std::string in_flow_style(const std::string& indent) const {
-    std::string text = scalar;
+    std::string text;
     for (const auto& entry : entries) text += fmt::format("\n{0}# {1}\n{0}{2},", indent, entry.comment, entry.text);
-    if (keys.empty()) return text + "\n" + indent;
-    if (scalar.empty()) text = fmt::format("[{}\n{}]", text, indent);
-    for (std::size_t i = keys.size(); i-- > 0;)
-      text = i == 0 ? fmt::format("{}: {}, ", keys[i], text) : fmt::format("{{{}: {}}}", keys[i], text);
-    return text;
+    return key.empty() ? text + "\n" + indent : fmt::format("{}: [{}\n{}], ", key, text, indent);
   }
 };
 
@@ -109,32 +97,6 @@ std::optional<api::YamlDocument> only_yaml_document(const std::string& text) {
   return documents->empty() ? api::YamlDocument() : std::move(documents->front());
 }
 
-std::optional<std::string> with_checked_addition(const std::string& text, const std::vector<std::string>& path,
-                                                 YamlAddition addition) {
-  const auto before = only_yaml_document(text);
-  if (!before) return std::nullopt;
-  json::json_pointer existing;
-  for (addition.keys = path; !addition.keys.empty() && before->value.contains(existing / addition.keys.front());
-       addition.keys = addition.keys.subspan(1))
-    existing /= addition.keys.front();
-  const json& around = before->value[existing];
-  if (!around.is_null() && (addition.keys.empty() ? !around.is_array() : !around.is_object())) return std::nullopt;
-  std::string result = with_yaml_addition(text, *before, existing.to_string(), addition);
-  const auto after = only_yaml_document(result);
-  const json::json_pointer target(fmt::format("/{}", fmt::join(path, "/")));
-  if (!after || !after->value.contains(target)) return std::nullopt;
-  json expected = before->value;
-  json& list = expected[target];
-  json added = after->value[target];
-  if (addition.scalar.empty()) {
-    if (!added.is_array() || added.size() != list.size() + addition.entries.size()) return std::nullopt;
-    const auto is_kept = [&](const json& old) { return std::ranges::count(added, old) > 0; };
-    if (!std::ranges::all_of(list, is_kept)) return std::nullopt;
-  }
-  list = std::move(added);
-  return expected == after->value ? std::optional(std::move(result)) : std::nullopt;
-}
-
 }  // namespace
 
 std::string flow_yaml(const json& value, const std::vector<std::string>& first) {
@@ -161,14 +123,22 @@ std::string flow_yaml(const json& value, const std::vector<std::string>& first) 
   return value.is_array() ? fmt::format("[{}]", fmt::join(parts, ", ")) : fmt::format("{{{}}}", fmt::join(parts, ", "));
 }
 
-std::optional<std::string> with_list_entries(const std::string& text, const std::vector<std::string>& path,
+std::optional<std::string> with_list_entries(const std::string& text, const std::string& key,
                                              const std::vector<CommentedEntry>& entries) {
-  return with_checked_addition(text, path, {{}, "", entries});
-}
-
-std::optional<std::string> with_yaml_member(const std::string& text, const std::vector<std::string>& path,
-                                            const json& value) {
-  return with_checked_addition(text, path, {{}, flow_yaml(value), {}});
+  const auto before = only_yaml_document(text);
+  if (!before) return std::nullopt;
+  const bool exists = before->value.contains(key);
+  json expected = before->value;
+  json& list = expected[key];
+  if (!list.is_null() && !list.is_array()) return std::nullopt;
+  std::string result = with_yaml_addition(text, *before, exists ? "/" + key : "", {exists ? "" : key, entries});
+  const auto after = only_yaml_document(result);
+  if (!after || !after->value.contains(key)) return std::nullopt;
+  const json& added = after->value[key];
+  const auto is_kept = [&added](const json& old) { return std::ranges::count(added, old) > 0; };
+  if (added.size() != list.size() + entries.size() || !std::ranges::all_of(list, is_kept)) return std::nullopt;
+  list = added;
+  return expected == after->value ? std::optional(std::move(result)) : std::nullopt;
 }
 
 }  // namespace kubeloop::simulator

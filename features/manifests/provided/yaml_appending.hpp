@@ -16,12 +16,9 @@ struct CommentedEntry {
 // A value on one line: {name: db, keys: [user, "1"]}. The members `first` come before the others.
 std::string flow_yaml(const nlohmann::json& value, const std::vector<std::string>& first = {});
 
-// Adds the entries to the list at `path`, and makes the list and the mappings around it if they are missing. Nothing if
-// the result would not be read as the old document with these entries, as can happen with anchors.
-std::optional<std::string> with_list_entries(const std::string& text, const std::vector<std::string>& path,
+// Adds the entries to the list with this key, and makes the list if it is missing. Nothing if the result would not be
+// read as the old document with these entries, as can happen with anchors.
+std::optional<std::string> with_list_entries(const std::string& text, const std::string& key,
                                              const std::vector<CommentedEntry>& entries);
-// The same for a member that is missing.
-std::optional<std::string> with_yaml_member(const std::string& text, const std::vector<std::string>& path,
-                                            const nlohmann::json& value);
 
 }  // namespace kubeloop::simulator

@@ -106,6 +106,31 @@ void check_sub_path(Pass& pass, const Part& mount, const Part& volume) {
              {field}});
 }
 
+// The runtime cannot make a mount point in a read-only volume. For volumes with data, the kubelet makes a directory
+// beforehand, but it compares the paths as they are written, and does not know that /var/run is a link to /run.
+void check_nested_mounts(Pass& pass, const Part& spec, const Part& container, const Part& outer) {
+  const Part volume = spec["volumes"].find("name", outer["name"].text());
+  const bool has_data = volume["secret"] || volume["configMap"] || volume["projected"] || volume["downwardAPI"];
+  if (outer["subPath"] || (!has_data && !(volume["emptyDir"] && *outer["readOnly"] == true))) return;
+  const auto resolved = [](const std::string& path) { return path.substr(path.starts_with("var/run/") ? 4 : 0); };
+  const std::string above = plain_volume_path(outer["mountPath"].text()) + "/";
+  std::vector<std::string> paths;
+  for (const Part& mount : container["volumeMounts"].items())
+    paths.push_back(plain_volume_path(mount["mountPath"].text()));
+  const Part account = pass.lookup("serviceaccounts", spec["serviceAccountName"]);
+  const Part automount = (spec["automountServiceAccountToken"] ? spec : account)["automountServiceAccountToken"];
+  if (*automount != false) paths.emplace_back("var/run/secrets/kubernetes.io/serviceaccount");
+  for (const std::string& path : paths) {
+    if (!resolved(path).starts_with(resolved(above)) || (has_data && path.starts_with(above))) continue;
+    return pass.found.push_back(
+        {Rule::kPodSetup,
+         fmt::format("the runtime cannot make the mount point /{} in the read-only volume at {}", path,
+                     outer["mountPath"].text()),
+         "mount this volume elsewhere",
+         {outer["mountPath"]}});
+  }
+}
+
 void check_claim_template(Pass& pass, const Part& spec) {
   const Part name = spec["storageClassName"];
   // A class needs no object if PVs carry its name.
@@ -126,6 +151,7 @@ void check_pod_volumes(Pass& pass, const Part& spec) {
       const std::string& name = mount["name"].text();
       if (std::ranges::count(claimed, name) > 0) continue;
       mounted.insert(name);
+      check_nested_mounts(pass, spec, container, mount);
       if (const Part volume = spec["volumes"].find("name", name)) check_sub_path(pass, mount, volume);
     }
   }

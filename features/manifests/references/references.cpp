@@ -118,10 +118,19 @@ std::vector<RootCause> check_references(Evidence& evidence, const Part& object, 
 }
 
 void add_wrong_references(Evidence& evidence, const Part& object, ObjectDiagnosis& out) {
+  const Part scaled = object["spec"]["scaleTargetRef"];
+  const auto is_scaled = [&scaled](const Part& custom) {
+    return api::is_custom_group(api::group_of(custom["apiVersion"].text())) && custom.kind() == scaled["kind"].text() &&
+           custom.name() == scaled["name"].text();
+  };
+  for (RootCause& cause : out.causes) {
+    if (cause.rule == Rule::kHpaCannotScale && std::ranges::any_of(evidence.inert(), is_scaled))
+      cause = {.rule = Rule::kNotChecked, .text = "it scales a custom resource", .is_warning = true};
+  }
   // After a note, the pod may not have come as far as the reference.
   const bool works_anyway = out.is_ready() && std::ranges::none_of(out.causes, &RootCause::is_note);
   for (RootCause& cause : check_references(evidence, object, Knowledge::kWholeCluster)) {
-    cause.is_warning = cause.is_warning || works_anyway;
+    cause.is_warning = cause.is_warning || (works_anyway && cause.rule != Rule::kPodSetup);
     add_once(std::move(cause), out.causes);
   }
 }

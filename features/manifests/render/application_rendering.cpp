@@ -1,22 +1,23 @@
-// A deployer's patches become a kustomization on top of the application, and its values become files. All of these
-// stay in memory: a temporary directory has only a link. The repository is never written to.
+// A deployer's settings are written into a copy of the kustomization, and its values become files. All of these stay in
+// memory: a temporary directory has only links.
 #include "features/manifests/render/application_rendering.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/find/deployers.hpp"
+#include "features/manifests/render/linked_copy.hpp"
 #include "features/manifests/render/memory_files.hpp"
 #include "features/manifests/render/unknown_values.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/base/noted_texts.hpp"
 #include "libs/base/text.hpp"
+#include "libs/base/whole_files.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -24,54 +25,48 @@ namespace {
 namespace fs = std::filesystem;
 using nlohmann::json;
 
-constexpr std::string_view kRenderingDirectoryName = "kubeloop-render-XXXXXX";
-
-// Drops what differs between two runs: the name of the temporary directory, and the header of kubectl's log lines,
-// as in "E0104 23:19:23.831248 5036 run.go:72]".
+// Drops what differs between two runs: the headers of log lines, as in "E0104 23:19:23.831248 5036 run.go:72]".
 std::string repeatable_errors(const std::string& printed) {
   std::string text;
   for (const auto line : split(printed, '\n')) {
     const bool is_log = line.size() > 12 && parse_number<int>(line.substr(1, 4)) && line[5] == ' ' && line[8] == ':';
     text.append(is_log ? line.substr(line.find(']') + 1) : line).push_back('\n');
   }
-  const auto prefix = kRenderingDirectoryName.substr(0, kRenderingDirectoryName.find('X'));
-  for (auto at = text.find(prefix); at != std::string::npos; at = text.find(prefix, at + 1))
-    text.replace(at, kRenderingDirectoryName.size(), kRenderingDirectoryName);
   return text;
 }
 
-// Only its owner can read it. It is made when it is first needed.
-class RenderingDirectory {
- public:
-  RenderingDirectory() = default;
-  RenderingDirectory(const RenderingDirectory&) = delete;
-  RenderingDirectory& operator=(const RenderingDirectory&) = delete;
-  ~RenderingDirectory() {
-    if (std::error_code ignored; !path_.empty()) fs::remove_all(path_, ignored);
+// As Flux and `kustomize edit` do it: an entry with the same name is changed, and other lists grow.
+void edit_kustomization(json& kustomization, const json& edits, bool is_flux) {
+  for (const auto& [key, edit] : edits.items()) {
+    json& member = kustomization[key];
+    if (!edit.is_array() || !member.is_array() || key == "buildMetadata") {
+      member.merge_patch(edit);
+      continue;
+    }
+    for (const json& entry : edit) {
+      const auto same = std::find_if(member.begin(), member.end(), [&entry](const json& old) {
+        return entry.contains("name") && api::member_of(old, "name") == entry["name"];
+      });
+      if (same == member.end()) {
+        member.push_back(entry);
+        continue;
+      }
+      if (!is_flux || entry.contains("newTag") || entry.contains("digest"))
+        same->merge_patch({{"newTag", nullptr}, {"digest", nullptr}});
+      same->merge_patch(entry);
+    }
   }
+}
 
-  Result<std::string> path() {
-    if (!path_.empty()) return path_;
-    std::error_code ignored;
-    std::string pattern = fs::weakly_canonical(fs::temp_directory_path(ignored), ignored) / kRenderingDirectoryName;
-    if (::mkdtemp(pattern.data()) == nullptr) return failure(500, "InternalError", pattern + ": cannot be created");
-    return path_ = pattern;
-  }
-
-  // Returns the path of the link.
-  Result<std::string> link(const std::string& name, const std::string& target) {
-    const auto directory = path();
-    if (!directory) return directory;
-    std::string file = *directory + "/" + name;
-    std::error_code error;
-    fs::create_symlink(target, file, error);
-    if (error) return failure(500, "InternalError", file + ": " + error.message());
-    return file;
-  }
-
- private:
-  std::string path_;
-};
+// Whether Kustomize would pass these objects on as they are.
+bool is_plain_for_kustomize(const Manifests& manifests) {
+  std::set<std::string> names;
+  return std::ranges::all_of(manifests, [&names](const auto& manifest) {
+    const json& object = manifest->document.value;
+    return at(object, {"metadata", "name"}) != nullptr && names.insert(deployer_name(object)).second &&
+           at(object, {"metadata", "annotations", "config.kubernetes.io/local-config"}) == nullptr;
+  });
+}
 
 class SourceRendering {
  public:
@@ -83,30 +78,43 @@ class SourceRendering {
     if (const auto& deployer = application_.deployer)
       request_.deployed_from = {shown_path(deployer->file), deployer->line};
     if (source_.kind == PathKind::kChart) return render_chart(target);
-    // Flux always allows this, and Argo CD is often set up so. inspect_inputs() has kept it within the repository.
+    // Flux always allows this. For Argo CD, inspect_inputs() has applied the restriction.
     auto& options = request_.manifests.kustomize_options;
     if (application_.deployer) options.insert(options.begin(), "--load-restrictor=LoadRestrictionsNone");
-    const auto is_directory = [](const std::string& path) { return package_at(path).has_value(); };
-    if (!source_.overlay.is_null() || std::ranges::any_of(source_.resources, is_directory)) return render_overlay();
-    if (const auto package = package_at(shown_path(source_.path)); source_.kind == PathKind::kKustomization && package)
-      return render_manifests(*package, request_, {}, warn_);
+    if (!source_.overlay.is_null() || std::ranges::any_of(source_.resources, has_kustomization_file))
+      return render_edited();
+    if (source_.kind == PathKind::kKustomization) {
+      const auto package = package_at(shown_path(source_.path));
+      return package && !is_chart(source_.path) ? render_manifests(*package, request_, {}, warn_) : render_edited();
+    }
     Manifests all;
+    bool is_doubtful = false;
+    const auto warn = [&](FileFinding found) {
+      is_doubtful = true;
+      warn_(std::move(found));
+    };
     for (const auto& file : source_.resources) {
-      const auto manifests = read_manifests(shown_path(file), warn_);
+      const auto manifests = read_manifests(shown_path(file), warn);
       if (!manifests) return manifests;
       std::ranges::transform(*manifests, std::back_inserter(all), without_chart);
     }
-    return all;
+    // Flux gives all files to Kustomize, which costs too much where it would change nothing.
+    const bool needs_kustomize = is_flux() && (is_doubtful || !is_plain_for_kustomize(all));
+    return needs_kustomize ? render_edited() : all;
   }
 
  private:
+  [[nodiscard]] bool is_flux() const { return application_.is_deployed_by("Kustomization"); }
+
   // Output of Helm that is kept in a repository is applied like any other file, and not by Helm.
   static std::shared_ptr<const Manifest> without_chart(const std::shared_ptr<const Manifest>& manifest) {
     if (manifest->helm_template.empty()) return manifest;
     return std::make_shared<Manifest>(manifest->path, manifest->document);
   }
 
-  Result<Manifests> render_chart(const ChartTarget& target) {
+  Result<Manifests> render_chart(ChartTarget target) {
+    target.drops_default_values = source_.drops_default_values;
+    target.can_look_up = !application_.is_deployed_by("Application");
     ManifestOptions& options = request_.manifests;
     std::vector<std::string> files;
     std::ranges::transform(source_.values_files, std::back_inserter(files), shown_path);
@@ -124,31 +132,39 @@ class SourceRendering {
     return render_manifests(*package_at(path), request_, target, warn_);
   }
 
-  Result<Manifests> render_overlay() {
-    const auto top = directory_.path();
-    if (!top) return failure(top.error());
-    const auto from_top = [&top](const std::string& path) { return fs::path(path).lexically_relative(*top).string(); };
-    json kustomization = source_.overlay;
-    for (const auto& path : source_.kind == PathKind::kKustomization ? std::vector{source_.path} : source_.resources) {
-      kustomization["resources"].push_back(from_top(path));
+  Result<Manifests> render_edited() {
+    std::string marker = source_.path + "/kustomization.yaml";
+    json kustomization = {{"resources", json::array()}};
+    if (source_.kind == PathKind::kKustomization) {
+      for (const char* name : {"/kustomization.yml", "/Kustomization"})
+        marker = path_exists(marker) ? marker : source_.path + name;
+      const auto reading = api::read_documents(text_of_repository_file(marker), api::YamlDialect::kGo);
+      if (!reading.documents.empty() && reading.documents[0].value.is_object())
+        kustomization = reading.documents[0].value;
+      request_.deployed_from.resources = {shown_path(source_.path)};
+    }
+    for (const auto& path : source_.resources) {
+      kustomization["resources"].push_back("./" + fs::path(path).lexically_relative(source_.path).string());
       request_.deployed_from.resources.push_back(shown_path(path));
     }
-    if (!kustomization.contains("resources")) return Manifests();
-    const auto rebase = [&](json& name) {
-      if (name.is_string() && !name.get<std::string>().contains("://"))
-        name = from_top(normal_path(fs::path(source_.path) / name.get<std::string>()));
-    };
-    for (auto& [key, list] : kustomization.items()) {
-      for (json& entry : list) {
-        if (key == "components") rebase(entry);
-        if (key == "patches" && entry.contains("path")) rebase(entry["path"]);
-      }
+    if (request_.deployed_from.resources.empty()) return Manifests();
+    edit_kustomization(kustomization, source_.overlay, is_flux());
+    std::string top = source_.path;
+    for (const std::string& input : application_.inputs) {
+      while (!is_at_or_below(input, top)) top = directory_above(top);
     }
+    LinkedCopy links(repository_around({top}).root);  // a path may go further up, and down again
     const auto file = files_.add(api::to_yaml(kustomization));
-    const auto marker = file ? directory_.link("kustomization.yaml", *file) : file;
-    if (!marker) return failure(marker.error());
-    const Package package{PathKind::kKustomization, shown_path(source_.path), *marker};
-    return render_manifests(package, request_, {}, warn_);
+    if (const auto done = file ? links.replace(marker, *file) : failure(file.error()); !done)
+      return failure(done.error());
+    CheckRequest request = request_;
+    request.run_program = [&](const ProgramCall& call) {
+      auto end = request_.run_program(call);
+      if (end) end->err = links.with_original_paths(end->err);
+      return end;
+    };
+    const Package package{PathKind::kKustomization, shown_path(source_.path), links.path_of(marker)};
+    return render_manifests(package, request, {}, warn_);
   }
 
   const Application& application_;
@@ -156,7 +172,6 @@ class SourceRendering {
   CheckRequest request_;
   const ManifestWarning& warn_;
   MemoryFiles files_;
-  RenderingDirectory directory_;
 };
 
 }  // namespace
@@ -182,6 +197,13 @@ Result<RenderedApplication> render_application(const Application& application, c
   });
   replace_encrypted_objects(rendered.manifests);
   fill_in_values(application.variables, rendered);
+  const json* common = application.deployer ? at(application.deployer->value, {"spec", "commonMetadata"}) : nullptr;
+  for (auto& manifest : rendered.manifests) {
+    if (common == nullptr || !common->is_object() || !manifest->document.value.contains("metadata")) continue;
+    auto changed = std::make_shared<Manifest>(*manifest);
+    changed->document.value["metadata"].merge_patch(*common);
+    manifest = std::move(changed);
+  }
   return rendered;
 }
 

@@ -10,11 +10,16 @@
 #include <utility>
 #include <vector>
 
+#include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/find/repository.hpp"
+#include "features/manifests/provided/references.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/json_text.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/os/archive/gzip.hpp"
 #include "libs/os/archive/tar_header.hpp"
+#include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -56,19 +61,92 @@ bool chart_may_exceed(const std::string& path, std::size_t bytes) {
   return static_cast<bool>(error);
 }
 
+// What `lookup` returns, by API version, kind, namespace and name, for the kinds that `text` mentions.
+nlohmann::json objects_to_look_up(const std::vector<nlohmann::json>& objects, std::string_view text) {
+  nlohmann::json all = nlohmann::json::object();
+  for (nlohmann::json object : with_namespaces(objects)) {
+    const std::string kind = api::text_at(object, "kind");
+    if (!text.contains(kind)) continue;
+    const nlohmann::json plain = api::member_of(object, "stringData");
+    for (const auto& entry : plain.items()) {
+      if (entry.value().is_string())
+        object["data"][entry.key()] = crypto::base64_encode(entry.value().get<std::string>());
+    }
+    object.erase("stringData");
+    auto& of_kind = all[api::text_at(object, "apiVersion")][kind];
+    const std::string space = text_at(object, {"metadata", "namespace"});
+    of_kind[space][text_at(object, {"metadata", "name"})] = object;
+    of_kind[space][""]["items"].push_back(object);
+    if (!space.empty()) of_kind[""][""]["items"].push_back(object);
+  }
+  return all;
+}
+
+// Turns each `lookup A B C D` into `dig A B C D (dict) OBJECTS`, since `helm template` asks no cluster.
+std::string with_answered_lookups(std::string text, const std::vector<nlohmann::json>& objects) {
+  constexpr std::string_view kCall = "lookup ";
+  for (auto at = text.find(kCall); at != std::string::npos; at = text.find(kCall, at + 1)) {
+    const std::size_t open = text.rfind("{{", at);
+    if (open == std::string::npos || text.find("}}", open) < at || !std::string_view("{( =").contains(text[at - 1]) ||
+        !std::string_view("\"$.(").contains(text[at + kCall.size()]))
+      continue;
+    std::size_t end = at;
+    bool is_quoted = false;
+    for (int depth = 0; end < text.size(); ++end) {
+      is_quoted = is_quoted != (text[end] == '"');
+      if (is_quoted) continue;
+      if (depth == 0 && (std::string_view(")|}").contains(text[end]) || text.compare(end, 3, " -}") == 0)) break;
+      depth += static_cast<int>(text[end] == '(') - static_cast<int>(text[end] == ')');
+    }
+    const std::string found = crypto::base64_encode(api::json_text(objects_to_look_up(objects, text)));
+    text.insert(end, fmt::format(R"( (dict) (b64dec "{}" | fromJson))", found)).replace(at, kCall.size(), "dig ");
+  }
+  return text;
+}
+
+// The templates of a chart share one context, all charts share .Release, and Helm renders the deepest path first. So
+// one more template can change them for all others.
+constexpr const char* kClusterTemplate = R"({{- define "kubeloop.capabilities" }}
+{{- $all := .Capabilities.APIVersions }}{{ $kube := .Capabilities.KubeVersion }}{{ $version := $kube.Version }}
+{{- $kube = dict "Version" $version "GitVersion" $version "Major" $kube.Major "Minor" $kube.Minor }}
+{{- $served := dict "KubeVersion" $kube "HelmVersion" .Capabilities.HelmVersion }}
+{{- range $i, $one := $all }}{{ if eq $one "FIRST" }}{{ $_ := set $served "APIVersions" (slice $all $i) }}{{ end }}
+{{- end }}{{ $_ := set . "Capabilities" $served }}
+{{- range .Subcharts }}{{ include "kubeloop.capabilities" . }}{{ end }}{{ end }}
+{{- include "kubeloop.capabilities" . }}{{ $_ := set .Release "Revision" REVISION -}})";
+
 }  // namespace
 
-// All templates of a chart and its subcharts share one map .Release, and Helm renders the deepest path first. So one
-// more template can set the revision for all others. A gzip file may have several members, which saves unpacking.
-Result<std::string> chart_at_revision(const std::string& path, int revision, const CheckRequest& request) {
+bool chart_may_look_up(const std::string& path) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  for (fs::recursive_directory_iterator entry(path, fs::directory_options::follow_directory_symlink, error), end;
+       !error && entry != end; entry.increment(error)) {
+    const std::string file = entry->path();
+    if (file.ends_with(".tgz") || (file.contains("/templates/") && text_of_repository_file(file).contains("lookup ")))
+      return true;
+  }
+  return static_cast<bool>(error);
+}
+
+Result<std::string> chart_for_cluster(const std::string& path, const ChartTarget& target, const CheckRequest& request) {
   constexpr int kDepth = 36;
-  const auto chart = packaged_chart(path, request);
-  if (!chart) return chart;
+  const auto packed = packaged_chart(path, request);
+  const auto tar = packed ? archive::gunzip(*packed, kMaxChartBytes) : packed;
+  if (!tar) return tar;
+  const auto entries = kubelet_sim::tar_entries(*tar);
+  if (!entries) return failure(400, "BadRequest", std::string(entries.error()));
   std::string name = "c/templates/";
   for (int level = 0; level < kDepth; ++level) name += "z/";
-  const std::string text = fmt::format(R"({{{{- $_ := set .Release "Revision" {} -}}}})", revision);
-  const std::string entry = kubelet_sim::tar_entry_bytes({.name = name + "revision.yaml"}, text);
-  return archive::gzip(entry) + *chart;
+  const std::string text = kubelet_sim::replace_all(kClusterTemplate, "REVISION", std::to_string(target.revision));
+  std::string changed = kubelet_sim::tar_entry_bytes({.name = name + "cluster.yaml"},
+                                                     kubelet_sim::replace_all(text, "FIRST", kFirstServedVersion));
+  for (const auto& [header, data] : *entries) {
+    const bool may_look_up = target.can_look_up && header.name.contains("/templates/");
+    changed += kubelet_sim::tar_entry_bytes(
+        header, may_look_up ? with_answered_lookups(std::string(data), target.objects) : std::string(data));
+  }
+  return archive::gzip(changed + std::string(2 * kubelet_sim::kTarBlock, '\0'));
 }
 
 // The Secret has the release as JSON, compressed and in base64. The release has the manifests, and the chart's files

@@ -8,12 +8,16 @@
 
 #include "clusters/flow/confidential_inputs.hpp"
 #include "clusters/launcher/process.hpp"
+#include "features/manifests/find/application_inputs.hpp"
 #include "features/manifests/render/helm_release.hpp"
+#include "features/manifests/render/linked_copy.hpp"
 #include "features/manifests/render/memory_files.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/api/schema/schema.hpp"
 #include "libs/base/text.hpp"
 #include "scenario-runner/language/confidential_files.hpp"
+#include "scenario-runner/language/host_access.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -60,6 +64,7 @@ std::vector<std::string> helm_command(const std::string& path, const CheckReques
   const ManifestOptions& options = request.manifests;
   std::vector<std::string> words = {"helm", "template", "--include-crds", "--kube-version=" + target.release.version(),
                                     "--namespace=" + (options.namespace_.empty() ? "default" : options.namespace_)};
+  words.push_back(concatenated({"--api-versions=", kFirstServedVersion}));
   const auto serve = [&](const std::string& version, const std::string& kind) {
     words.push_back(fmt::format("--api-versions={0},{0}/{1}", version, kind));
   };
@@ -98,8 +103,11 @@ Result<std::string> rendered_text(const std::string& path, const CheckRequest& r
   if (!end) return failure(end.error());
   if (end->is_timed_out) return failed(fmt::format("has not finished in {} minutes", kRenderingTimeout.count()));
   if (end->exit_code != 0) {
+    std::string errors;
+    for (const auto line : split(end->err, '\n'))
+      errors += line.contains("found symbolic link") ? "" : concatenated({line, "\n"});
     return failure(400, kRendererFailed,
-                   fmt::format("{}: `{} {}` has failed:\n{}", path, words[0], words[1], trim(end->err)));
+                   fmt::format("{}: `{} {}` has failed:\n{}", path, words[0], words[1], trim(errors)));
   }
   if (end->bytes_dropped > 0) return failed(fmt::format("prints more than {} MiB", api::kMaxManifestBytes >> 20));
   return std::move(end->out);
@@ -114,6 +122,36 @@ std::string with_valid_kustomize_version(std::string text) {
   return text;
 }
 
+// As `helm dependency update` does for the repositories "file://". `chart` is the real one that `place` stands for.
+Result<void> add_local_dependencies(const std::string& chart, const std::string& place, const CheckRequest& request,
+                                    LinkedCopy& links) {
+  constexpr std::size_t kLongestPlace = 2000;
+  if (place.size() > kLongestPlace) return failure(400, "BadRequest", shown_path(chart) + ": it depends on itself");
+  for (const auto& [name, path, is_present] : dependencies_of_chart(chart)) {
+    if (is_present || path.empty() || !is_chart(path)) continue;
+    if (!request.allows_host_access && (!repository_around({chart}).contains(path) || outward_chart_link(path)))
+      return failure(
+          host_access_refusal(shown_path(chart) + ": its dependency " + name + " leads out of the repository"));
+    const std::string inner = fmt::format("{}/charts/local-{:x}", place, fnv1a(path));
+    auto done = links.replace(inner, path);
+    if (done) done = add_local_dependencies(path, inner, request, links);
+    if (!done) return done;
+  }
+  return {};
+}
+
+// Whether Helm's output has a built-in kind in a version that the cluster does not serve.
+bool has_unserved_version(const std::string& text, const ChartTarget& target) {
+  const auto& kinds = api::Schema::of(target.release)->kinds();
+  return std::ranges::any_of(split(text, '\n'), [&kinds](std::string_view line) {
+    constexpr std::string_view kKey = "apiVersion:";
+    if (!line.starts_with(kKey)) return false;
+    const std::string version(trim(line.substr(kKey.size()), " \r\"'"));
+    return !api::is_custom_group(api::group_of(version)) &&
+           std::ranges::none_of(kinds, [&](const auto& kind) { return kind->api_version() == version; });
+  });
+}
+
 // Helm does not get our standard input, and a pipe would be empty for a second chart. So it gets copies.
 Result<std::string> rendered_chart(const std::string& path, const CheckRequest& request, const ChartTarget& target) {
   std::vector<std::string> values = values_files(request);
@@ -126,13 +164,25 @@ Result<std::string> rendered_chart(const std::string& path, const CheckRequest& 
     if (!copy) return copy;
     name = *copy;
   }
-  std::string chart = path;
-  if (target.revision > 1) {
-    const auto archive = chart_at_revision(path, target.revision, request);
-    if (archive) chart = copies.add(*archive).value_or(path);
-    if (chart == path) request.print_line("note: " + path + " cannot be packaged, so .Release.Revision stays 1");
+  const std::string top = normal_path(path);
+  LinkedCopy links(top);
+  auto done = add_local_dependencies(top, top, request, links);
+  if (done && target.drops_default_values) done = links.replace(top + "/values.yaml", "");
+  if (!done) return failure(done.error());
+  const std::string chart = links.path_of(top) == top ? path : links.path_of(top);
+  const auto render = [&](const std::string& input) {
+    auto text = rendered_text(path, request, helm_command(input, request, target, values));
+    if (!text) text.error().message() = links.with_original_paths(text.error().message());
+    return text;
+  };
+  // Packaging costs as much as rendering, so it is done only where the cluster makes a difference.
+  if (target.revision == 1 && (!target.can_look_up || target.objects.empty() || !chart_may_look_up(chart))) {
+    auto text = render(chart);
+    if (!text || !has_unserved_version(*text, target)) return text;
   }
-  return rendered_text(path, request, helm_command(chart, request, target, values));
+  const auto archive = chart_for_cluster(chart, target, request);
+  if (!archive) request.print_line("note: " + path + " cannot be packaged, so it sees revision 1, and no cluster");
+  return render(archive ? copies.add(*archive).value_or(chart) : chart);
 }
 
 // With --debug, Helm prints what it has rendered even if that is no valid YAML.

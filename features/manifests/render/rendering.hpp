@@ -13,8 +13,10 @@ namespace kubeloop::simulator {
 // What a chart may ask about the cluster.
 struct ChartTarget {
   KubernetesRelease release;
-  std::vector<nlohmann::json> objects;  // only their CRDs matter
+  std::vector<nlohmann::json> objects;  // that exist; a later one replaces an earlier one
   int revision = 1;                     // of the release; above 1, it is an upgrade
+  bool can_look_up = true;              // not with Argo CD and kubectl, which get the output of `helm template`
+  bool drops_default_values = false;
 };
 
 // Reads the values of --values that come through a pipe, so that each chart of the command gets them. Fails if they

@@ -1,9 +1,7 @@
 // Works on parsed objects, so that each value keeps its line.
 #include "features/manifests/render/unknown_values.hpp"
 
-#include <algorithm>
 #include <array>
-#include <optional>
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
@@ -116,7 +114,7 @@ constexpr auto kMadeUpForms = std::to_array<std::pair<std::string_view, std::str
     {"ranges", "192.0.2.0/24"},
     {"timezone", "Etc/UTC"},
     {"schedule", "0 0 * * *"},
-    {"path", "/kubeloop-unknown"},
+    {"path", "/kubeloop-placeholder"},
     {"storageclassname", "standard"},
 });
 

@@ -1,4 +1,4 @@
-// The report of all applications of a repository, and its formats. Failures come first, and each cause once. Pure.
+// The report of all applications of a repository, and its formats. The verdict comes first, and each cause once. Pure.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -17,7 +17,8 @@ struct ApplicationReport {
   RunReport run;  // `scenario` is the name of the application; it has no story
   bool is_checked = true;
   std::string deployed_by{};               // "Kustomization flux-system/shop"
-  std::vector<std::string> assumptions{};  // made-up values, and the objects of other applications
+  std::vector<std::string> assumptions{};  // such as made-up values
+  std::string cluster{};                   // "" if it was checked alone
 
   [[nodiscard]] ApplicationOutcome outcome() const;
 };
@@ -25,22 +26,20 @@ struct ApplicationReport {
 struct RepositoryReport {
   std::string name;
   std::vector<ApplicationReport> applications;
-  std::vector<SkippedFile> skipped;  // with the paths as they are shown
-  bool fails_on_warnings = false;
-  Needs needs{};  // of the applications that have failed; with --declare, of all
+  std::vector<SkippedFile> skipped;  // which are no manifests, or are excluded; with the paths as they are shown
+  std::vector<LeftOut> unread;       // the other files that were not checked
+  Needs needs{};                     // of the clusters that have failed; with --declare, of all
 
-  // With `fails_on_warnings`, it also fails if no workload ran in any application.
-  [[nodiscard]] Verdict verdict() const;
-  // For the formats of scenarios. A last run has the skipped files, as notes.
+  // Its summary is like "12 applications: 1 failed, 9 ready, 2 not checked".
+  [[nodiscard]] Judgement judgement() const;
+  // For the formats of scenarios. A last run has the files that were not checked.
   [[nodiscard]] std::vector<RunReport> runs() const;
 };
 
-// "12 applications: 1 failed, 9 ready, 2 not checked; 3 files skipped"
-std::string counts_line(const RepositoryReport& report);
 // Long lists are cut unless `is_verbose`.
 std::string repository_text(const RepositoryReport& report, bool is_verbose);
-// Only the applications that cannot be rendered.
-std::string unrendered_text(const RepositoryReport& report);
+// Only the applications that cannot be rendered, by their messages.
+std::string errors_text(const RepositoryReport& report, bool is_verbose);
 // That of to_json_text(), with the keys `applications` and `skippedFiles`.
 std::string repository_json(const RepositoryReport& report);
 std::string repository_html(const RepositoryReport& report);

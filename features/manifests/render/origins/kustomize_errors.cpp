@@ -43,13 +43,9 @@ std::string cause_of_kustomize_error(std::string_view printed) {
   }
   text = innermost_kustomize_attempt(text);
   std::error_code ignored;
-  const std::filesystem::path here = std::filesystem::current_path(ignored);
-  // A deployer's settings are applied from a temporary directory.
-  const auto from_overlay = here.lexically_relative(std::filesystem::temp_directory_path(ignored) / "overlay");
-  for (const std::string& prefix : {from_overlay.string() + "/", here.string() + "/"}) {
-    for (auto at = text.find(prefix); at != std::string::npos; at = text.find(prefix, at + 1)) {
-      if (at > 0 && (text[at - 1] == ' ' || text[at - 1] == '\'') && prefix != "../") text.erase(at, prefix.size());
-    }
+  const std::string prefix = std::filesystem::current_path(ignored).string() + "/";
+  for (auto at = text.find(prefix); at != std::string::npos; at = text.find(prefix, at + 1)) {
+    if (at > 0 && (text[at - 1] == ' ' || text[at - 1] == '\'')) text.erase(at, prefix.size());
   }
   return std::string(trim(text));
 }

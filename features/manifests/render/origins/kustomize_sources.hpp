@@ -2,7 +2,6 @@
 // generators, its patches and its other changes, in the order in which Kustomize applies them.
 // Remote bases are not read.
 #pragma once
-#include <optional>
 #include <string>
 #include <vector>
 
