@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "libs/base/text.hpp"
 #include "libs/http/message_encoding.hpp"
 #include "libs/http/request_decoder.hpp"
 #include "libs/http/response_decoder.hpp"
@@ -19,6 +20,15 @@ namespace {
 constexpr Duration kKeepAlive = 65s;
 constexpr Duration kUsualRequestWork = 500us;
 constexpr std::size_t kMaxResponseBytes = 60 << 20;  // a client holds it whole, within kMaxMemoryBytes
+constexpr const char* kWeightHeader = "Kubeloop-Stands-For";
+
+// A busy loop is slowed down after kCpuBurst, so each of its requests stands for those that it would have sent in the
+// pauses. Its container counts the pauses as busy time.
+int weight_of_request(const Process& client) {
+  if (client.session->credit > kTimeSlice) return 1;
+  const std::int64_t paused = std::clamp<std::int64_t>(client.container().millicores(), 0, 1000) - 1000 / kBusyShare;
+  return static_cast<int>(1000 / (1000 - std::max<std::int64_t>(paused, 0)));
+}
 
 std::string content_type_of(std::string_view path) {
   static constexpr std::pair<std::string_view, std::string_view> kTypes[] = {{".html", "text/html"},
@@ -70,14 +80,16 @@ void answer_requests(Process& process, Connection& connection, const WebHandler&
       if (int code = decoder.failure_code()) return send_response(process, connection, error_page(code), true);
     }
     is_open = decoder.keeps_alive();
-    const http::Request request = decoder.take();
+    http::Request request = decoder.take();
+    const int weight = std::clamp(leading_number<int>(request.headers.get(kWeightHeader)), 1, kBusyShare);
+    request.headers.erase(kWeightHeader);
     const auto url = http::parse_url(request.target);
     std::string path;
     for (const auto& segment : url.segments) path += "/" + segment;
     path = absolute_path("/", path);
     if (url.path.ends_with('/') && path != "/") path += '/';
     process.work(kForkCost);
-    process.container().pretend_work(kUsualRequestWork);
+    process.container().pretend_work(kUsualRequestWork * weight);
     const WebRequest web{process, connection, request, path};
     send_response(process, connection, handler(web), request.method != "HEAD");
     if (!web.is_answer_stateless) note_unrepeatable();
@@ -95,6 +107,8 @@ std::expected<http::Response, std::string> exchange_http(Process& process, Conne
                                                          Instant deadline) {
   std::string bytes;
   http::append_request_head(bytes, request, host);
+  if (const int weight = weight_of_request(process); weight > 1)
+    http::append_field(bytes, kWeightHeader, std::to_string(weight));
   if (!request.body.empty()) http::append_field(bytes, "Content-Length", std::to_string(request.body.size()));
   process.write(*connection.out, bytes + "Connection: close\r\n\r\n" + request.body);
   http::ResponseDecoder decoder(request.method == "HEAD", 0);

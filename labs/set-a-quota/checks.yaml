@@ -5,11 +5,14 @@ checks:
   say: There is no ResourceQuota budget that allows {{pods}} pods.
   points: 3
   object: resourcequota/{{ns}}/budget
-  expr: "['pods', 'count/pods'].exists(key, self.spec.hard[?key].orValue('') == '{{pods}}')"
+  expr: >-
+    ['pods', 'count/pods'].exists(key, quantity(self.spec.hard[?key].orValue('0')).compareTo(quantity('{{pods}}')) == 0)
   also:
   - say: The quota does not limit the requests of CPU to {{cpus}}.
     object: resourcequota/{{ns}}/budget
-    expr: "['cpu', 'requests.cpu'].exists(key, self.spec.hard[?key].orValue('') == '{{cpus}}')"
+    expr: >-
+      ['cpu', 'requests.cpu'].exists(key,
+      quantity(self.spec.hard[?key].orValue('0')).compareTo(quantity('{{cpus}}')) == 0)
   - say: The quota does not limit the requests of memory to {{memory}}Gi.
     object: resourcequota/{{ns}}/budget
     expr: >-

@@ -14,6 +14,15 @@ checks:
   - say: The pods of the Deployment are not all up to date and ready.
     object: deployment/{{ns}}/{{app}}
     rolledOut: true
+  - say: The container shipper has stopped printing, although main keeps writing.
+    onNode:
+      node: node-1
+      run: |
+        shipper=$(crictl ps -q --name '^shipper$' --namespace {{ns}} | head -n 1)
+        newest() { crictl logs --tail 50 "$shipper" 2>&1 | grep -o 'order [0-9]*' | tail -n 1; }
+        before=$(newest)
+        for _ in $(seq 30); do sleep 0.2; [ "$(newest)" = "$before" ] || exit 0; done
+        exit 1
   - say: The container shipper ends, and does not follow the file.
     objects: pods
     namespace: {{ns}}

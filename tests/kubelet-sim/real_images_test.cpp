@@ -171,6 +171,17 @@ TEST_CASE("requests make load") {
   CHECK(bench.run_for(1min).record().inside->millicores() > 800);
 }
 
+TEST_CASE("the load of a busy loop stays when the simulation slows the loop down") {
+  for (const std::string pause : {"", "sleep 0.002; "}) {
+    PodBench bench(pod_of("{image: busybox, command: [sh, -c, 'while true; do wget -qO /dev/null localhost; " + pause +
+                          "done']}, {image: nginx}"));
+    const auto at_first = bench.run_for(10s).record().inside->millicores();
+    const auto later = bench.run_for(3min).record().inside->millicores();
+    CHECK(later > at_first / 2);
+    CHECK(later < at_first * 2);
+  }
+}
+
 TEST_CASE("scratch space is measured against its limits, also above what the simulation stores") {
   auto excess = [](const std::string& limits, const std::string& volume, const std::string& script) {
     PodBench bench(pod_of(

@@ -45,7 +45,10 @@ TEST_CASE("falco compares fields with each operator") {
       {"k8s.pod.name exists", false},
       {"k8s.pod.name != x", false},
       {"fd.name glob '/srv/*/b/*'", true},
-      {"fd.name glob /srv/*", false},
+      {"fd.name glob /srv/*", true},
+      {"fd.name glob '*.txt'", true},
+      {"fd.name glob '*/note.txt'", false},
+      {"fd.name iglob '*/note.TXT'", true},
       {"fd.name pmatch (/etc, /srv/*)", true},
       {"fd.name pmatch (/srv/a/b/No)", false},
       {"fd.name regex '/srv/(a|c)/.*'", true},
@@ -99,6 +102,26 @@ TEST_CASE("a later file of falco appends to, replaces and disables what an earli
   CHECK(falco_alerts(node, {first}, script, "-o priority=notice") == "");
   CHECK(falco_alerts(node, {first}, "wc /etc/hosts", "-o 'append_output[].extra_output=in %toupper(container.id)'") ==
         "Informational wc in HOST\n");
+}
+
+TEST_CASE("an event fires only the first rule of falco that it matches") {
+  NodeShell node;
+  const std::string own = falco_rule("open_read and fd.name = /etc/sudoers", "own");
+  const std::string defaults = "-r /etc/falco/falco_rules.yaml";
+  CHECK(falco_alerts(node, {own}, "wc /etc/sudoers", defaults) == Contains("Sensitive file was read"));
+  CHECK(node.run("grep -c 'Informational own' /tmp/out") == "0\n");
+  CHECK(node.run("cat /tmp/log") == Contains("the rule 'r' matches too"));
+  CHECK(falco_alerts(node, {own}, "wc /etc/sudoers", defaults + " -o rule_matching=all") ==
+        Contains("Informational own"));
+}
+
+TEST_CASE("falco prints nothing for %container.info, and refuses the modifiers of lists") {
+  NodeShell node;
+  const std::string rule = falco_rule("evt.type = execve and proc.name = wc", "<%container.info>");
+  CHECK(falco_alerts(node, {rule}, "wc /etc/hosts") == "Informational <>\n");
+  CHECK(node.run("cat /tmp/log") == Contains("%container.info is deprecated"));
+  CHECK(falco_alerts(node, {falco_rule("proc.name contains anyof (a, b)")}, "true") ==
+        Contains("the modifier anyof is not simulated"));
 }
 
 // The lab change-an-alert keeps this checksum on its node, and would blame the learner for a change after an upgrade.

@@ -21,6 +21,47 @@ TEST_CASE("kube-bench follows the running kubelet and the modes of files") {
   CHECK(node.run("kube-bench run --targets policies") == Contains("is unknown or not simulated"));
 }
 
+TEST_CASE("kube-bench refuses the options that choose other checks") {
+  NodeShell node;
+  for (const std::string option : {"--benchmark cis-1.20", "--version 1.20", "-D /opt/cfg", "--config /opt/c.yaml"})
+    CHECK(node.run("kube-bench " + option + " || echo refused") == Contains("find the check by its text\nrefused\n"));
+  CHECK(node.run("kube-bench --benchmark cis-1.11 --check 4.2.1") == Contains("[PASS] 4.2.1"));
+}
+
+TEST_CASE("every saved report says that it is simulated") {
+  NodeShell node;
+  for (const std::string report :
+       {"trivy image -s CRITICAL nginx", "trivy image -f json nginx", "trivy image -f cyclonedx nginx",
+        "trivy image -f spdx nginx", "bom generate -i nginx", "kube-bench", "kube-bench --json",
+        "kube-bench --noresults --noremediations"})
+    CHECK_MESSAGE(node.run(report + " > r 2> /dev/null; grep -c kubeloop r") == "1\n", report);
+}
+
+TEST_CASE("an image whose packages are only guessed is not scanned") {
+  NodeShell node;
+  for (const std::string image : {"solr:8.11.0", "elasticsearch:7.10.1", "wordpress:4.7", "openjdk:8", "fedora:20"}) {
+    INFO(image);
+    CHECK(node.run("trivy image -o r " + image) == Contains("are not simulated"));
+    CHECK(node.run("bom generate -o r -i " + image + " 2> /dev/null; echo $?; ls") == "1\n");
+  }
+  for (const std::string image : {"openjdk:8-buster", "mysql:5.7", "registry.k8s.io/kube-apiserver:v1.18.0"})
+    CHECK(node.run("trivy image " + image) == Contains("invented: "));
+}
+
+TEST_CASE("programs have no checksum, and are not compared") {
+  NodeShell node;
+  for (const std::string line : {"sha512sum /usr/bin/kubelet", "md5sum /bin/ls", "cmp /usr/bin/kubelet /usr/bin/crictl",
+                                 "cp /usr/bin/kubelet k; echo 0 k | sha256sum -c"})
+    CHECK(node.run(line + "; echo $?") == Contains("none of the real one's bytes\n2\n"));
+}
+
+TEST_CASE("docker run does not wait for the result of a program that is not simulated") {
+  NodeShell node;
+  CHECK(node.run("docker run -i tools/scanner:2 scan /dev/stdin < /etc/hosts || echo refused") ==
+        Contains("taken for a server\nrefused\n"));
+  CHECK(node.run("docker run -d tools/server:2 > /dev/null 2>&1; docker ps -q | wc -l") == "1\n");
+}
+
 TEST_CASE("trivy finds invented flaws by the age of an image") {
   NodeShell node;
   const auto critical = [&](const std::string& image) {

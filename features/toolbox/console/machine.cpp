@@ -80,6 +80,9 @@ void Machine::boot(WallTime at, std::optional<WallTime> kubelet_stopped_at, void
   add_node_files(root, node, runtime);
   has_security_files_ = saved.is_null() || saved.value("hasSecurityFiles", false);
   if (has_security_files_) add_security_files(root);
+  has_first_rule_matching_ = saved.is_null() || saved.value("hasFirstRuleMatching", false);
+  if (const auto file = system->files->find("/etc/falco/falco.yaml"); file && !has_first_rule_matching_)
+    file->restore_text(replace_all(file->text(), "rule_matching: first", "rule_matching: all"), file->modified);
   add_programs(root, *this);
   root.add(KubeletSetup().static_pod_path, File::Kind::kFolder);
   add_system_log(root, *this, at);

@@ -129,6 +129,7 @@ class Machine final : public Waiter, public NodeMachine, public std::enable_shar
   bool does_containerd_serve_cri_ = true;
   // A node of an earlier release does not get them, since a lab in progress may forbid new files.
   bool has_security_files_ = true;
+  bool has_first_rule_matching_ = true;  // nor does its falco.yaml change
   api::StringMap copied_manifests_;
   std::string downloaded_manifest_;
   std::optional<TimerId> timer_;

@@ -90,6 +90,7 @@ nlohmann::json Machine::saved(bool with_services) const {
   nlohmann::json out = {{"sysctls", system->network->sysctls},
                         {"hasEveryProgram", system->has_every_program},
                         {"hasSecurityFiles", has_security_files_},
+                        {"hasFirstRuleMatching", has_first_rule_matching_},
                         {"knownPaths", system->known_paths}};
   const ProcWithoutProcesses lasting(*runtime.machine(node.name));
   out["root"] = saved_file(*runtime.machine(node.name));

@@ -101,6 +101,22 @@ LocalPointer new_local_container(Engine& engine) {
   return all.emplace_back(std::move(container));
 }
 
+// Prints the log until the container ends. A program that is not simulated is taken for a server, which never ends. So
+// it is refused if somebody waits for its result.
+void follow_foreground(Engine& engine, const LocalContainer& container) {
+  Process& self = engine.shell.process();
+  Container& inside = *container.inside;
+  const bool awaits_result = container.ports.empty() && !self.ignored[SIGINT] && (container.has_input || !inside.image);
+  const Instant began = self.now();
+  for (std::size_t position = 0;;) {
+    while (const auto piece = inside.log.next(position)) engine.shell.write(piece->is_error ? 2 : 1, piece->text);
+    if (inside.has_ended()) return;
+    if (awaits_result && inside.runs_unknown_program)
+      engine.give_up("the program of " + container.image + " is not simulated; with -d, it is taken for a server");
+    self.wait(inside.log.changed, awaits_result ? self.now() + kDetachTime + (self.now() - began) : Instant::max());
+  }
+}
+
 // A Container runs only once. This one has the files, the settings and the log of `ended`.
 std::shared_ptr<Container> renewed_container(Container& ended) {
   auto inside = std::make_shared<Container>(ended.kernel, Rng(ended.rng.next()));
@@ -254,7 +270,7 @@ int run_container(Engine& engine) {
     self.handled.set(SIGINT);
     self.on_signal = [inside](int number) { inside->signal(*inside->main()->session, number); };
   }
-  follow_log(engine.shell, *inside, 0, Instant::max());
+  follow_foreground(engine, *container);
   self.join(*watcher);
   return first.exit_code().value_or(1);
 }

@@ -162,7 +162,7 @@ PROGRAM("falco", none, run_falco,
         "~-v ~--pidfile=")
 PROGRAM("kube-bench", none, run_kube_bench,
         "--targets,-s= --check,-c= --skip= --json --outputfile= --exit-code=NUMBER --noresults --noremediations "
-        "--nosummary ~--benchmark=cis-1.* ~--version= ~-D,--config-dir= ~--config= ~--include-test-output")
+        "--nosummary --benchmark= --version= --config-dir,-D= --config= ~--include-test-output")
 PROGRAM("trivy", none, run_trivy,
         "-s,--severity= -f,--format=table|json|cyclonedx|spdx|spdx-json -o,--output= --input= --ignore-unfixed "
         "--exit-code=NUMBER --download-db-only ~-q,--quiet ~--no-progress ~--scanners=vuln "

@@ -16,6 +16,10 @@
 namespace kubeloop::kubelet_sim::benchmark {
 namespace {
 
+constexpr const char* kBenchmark = "cis-1.11";
+constexpr const char* kBenchmarkNotice =
+    "Simulated by kubeloop: a part of the benchmark, in other words, and with the numbers of CIS 1.11";
+
 // A section is "ID TARGET TITLE". A check is "ID SUBJECT SETTING TEST [VALUE]", and begins with "?" if it only warns.
 // Tests: is, is-not, set, unset, has, lacks (an item of a list), at-least, and for files at-most. After "|" comes the
 // value that counts if the setting is absent. Several settings, joined by "+", must all pass.
@@ -285,9 +289,9 @@ struct Report {
       const nlohmann::json totals = {
           {"total_pass", counts.at("PASS")}, {"total_fail", counts.at("FAIL")}, {"total_warn", counts.at("WARN")}};
       const nlohmann::json controls = nlohmann::json::array({nlohmann::json::object({{"tests", sections}})});
-      return nlohmann::json({{"Controls", controls}, {"Totals", totals}}).dump() + "\n";
+      return nlohmann::json({{"Comment", kBenchmarkNotice}, {"Controls", controls}, {"Totals", totals}}).dump() + "\n";
     }
-    std::string all = options.has("noresults") ? "" : results + "\n";
+    std::string all = fmt::format("[INFO] {}\n", kBenchmarkNotice) + (options.has("noresults") ? "" : results + "\n");
     if (!remedies.empty() && !options.has("noremediations")) all += "== Remediations ==\n" + remedies;
     if (options.has("nosummary")) return all;
     return all + fmt::format("== Summary total ==\n{} checks PASS\n{} checks FAIL\n{} checks WARN\n", counts.at("PASS"),
@@ -295,7 +299,19 @@ struct Report {
   }
 };
 
+// These options choose the checks and their numbers.
+void refuse_other_benchmark(Shell& shell, const CommandLine& options) {
+  for (const std::string option : {"benchmark", "version", "config", "config-dir"}) {
+    if (!options.has(option) || (option == "benchmark" && options.value(option) == kBenchmark)) continue;
+    shell.process().exit(
+        shell.fail(fmt::format("kube-bench: --{} {} is not simulated; only {} is, and other benchmarks number their "
+                               "checks differently. Leave the option out, and find the check by its text",
+                               option, options.value(option), kBenchmark)));
+  }
+}
+
 Report inspect(Machine& machine, Shell& shell, const CommandLine& options) {
+  refuse_other_benchmark(shell, options);
   const Words targets = chosen_targets(machine, shell, options);
   const Words wanted = listed(options, "check");
   const Words skipped = listed(options, "skip");
@@ -334,7 +350,7 @@ int run_kube_bench(Machine& machine, Shell& shell, const Words& line) {
     return 0;
   }
   const auto report = benchmark::inspect(machine, shell, options);
-  shell.fail("kubeloop: this is a part of the benchmark, in other words, and with the numbers of CIS 1.11");
+  shell.fail(benchmark::kBenchmarkNotice);
   if (!options.has("outputfile")) shell.print(report.text(options));
   if (options.has("outputfile") && !shell.write_file(options.value("outputfile"), report.text(options))) return 1;
   return report.counts.at("FAIL") > 0 ? leading_number<int>(options.value("exit-code")) : 0;

@@ -26,9 +26,9 @@ std::string text_of_sbom_input(Shell& shell, const std::string& path) {
 
 Sbom sbom_by_base(Shell& shell, const std::string& name, const std::string& base) {
   const auto release = base == "scratch" ? ImageRelease() : release_of_image(base);
-  if (!release) {
-    reject_sbom_input(shell, fmt::format("the packages of {} are not simulated; kubeloop has lists for the images that "
-                                         "it knows, such as alpine, debian, nginx and registry.k8s.io/kube-apiserver",
+  if (!release || release->is_guessed) {
+    reject_sbom_input(shell, fmt::format("the packages of {} are not simulated; kubeloop has lists for common images, "
+                                         "such as alpine, debian, nginx and registry.k8s.io/kube-apiserver",
                                          base));
   }
   if (normalized_image(name) != normalized_image(base))

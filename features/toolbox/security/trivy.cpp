@@ -95,7 +95,8 @@ std::string table_report(const Sbom& sbom, const std::vector<Finding>& findings,
                     fmt::format("invented: {}", flaw.title)});
   }
   const std::string target = target_of(sbom);
-  return fmt::format("\n{}\n{}\nTotal: {} ({})\n\n{}", target, std::string(target.size(), '='), findings.size(), counts,
+  return fmt::format("Simulated by kubeloop: this report is invented.\n\n{}\n{}\nTotal: {} ({})\n\n{}", target,
+                     std::string(target.size(), '='), findings.size(), counts,
                      findings.empty() ? "" : aligned_rows(rows));
 }
 

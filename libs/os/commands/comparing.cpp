@@ -26,6 +26,14 @@ int compare_bytes(Shell& shell, const CommandLine& options, Stream& first, Strea
   }
 }
 
+// Nobody knows the bytes of a program, so all programs would count as equal.
+void refuse_program_file(Shell& shell, const std::string& path) {
+  const auto file = shell.find_file(path);
+  if (!file || file->kind != File::Kind::kProgram) return;
+  shell.fail(fmt::format("kubeloop: {} is a simulated program, and has none of the real one's bytes", path));
+  shell.process().exit(shell.container().is_machine ? 2 : not_simulated(shell));
+}
+
 }  // namespace
 
 int play_checksum(Shell& shell, const Words& line) {
@@ -36,6 +44,7 @@ int play_checksum(Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
   int status = 0;
   auto sum_of = [&](const std::string& path) {
+    refuse_program_file(shell, path);
     std::string sum;
     status |= for_each_input(shell, line, {path}, [&](Stream& stream) {
       sum = crypto::checksum_hex(kKinds.at(base_name(line[0])), [&] {
@@ -70,6 +79,7 @@ int play_cmp(Shell& shell, const Words& line) {
   if (paths.size() < 2) return shell.fail(fmt::format("{}: missing operand", line[0]), 2);
   std::array<StreamPointer, 2> streams;
   for (std::size_t i = 0; i < 2; ++i) {
+    refuse_program_file(shell, paths[i]);
     streams[i] = paths[i] == "-" ? shell.input() : shell.open(paths[i]).value_or(nullptr);
     if (!streams[i]) return report_missing(shell, line, paths[i]), 2;
   }

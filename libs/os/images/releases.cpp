@@ -74,6 +74,7 @@ constexpr std::pair<std::string_view, std::string_view> kApplicationYears[] = {
     {"mariadb", "10.5=2019 11=2022"},
     {"memcached", "1.6=2019 1.6.21=2022"},
     {"mongo", "4.4=2018 6=2020 7=2022"},
+    {"mysql", "8=2019"},
     {"nginx", "1.13=2016 1.17=2018 1.21=2020 1.25=2022 1.27=2023 1.28=2024"},
     {"node", "12=2018 16=2020 20=2022 22=2023"},
     {"php", "7.3=2018 8=2020 8.2=2022"},
@@ -115,6 +116,15 @@ const SystemRelease* find_system_release(std::string_view system, std::string_vi
     if (found == nullptr || fits) found = &row;
   }
   return found;
+}
+
+// Whether the name or the tag settles what an image contains.
+bool is_dated_image(const KnownImage& image, std::string_view name, std::string_view tag, const ImageRelease& release) {
+  if (name == "alpine" || name == "debian" || name == "ubuntu") return true;
+  if (name == "amazonlinux" || name == "busybox" || name == "centos") return true;
+  if (std::string_view(image.name).starts_with("registry.k8s.io/") && release.system.empty()) return true;
+  if (tag.contains("alpine3.") || (!release.code_name.empty() && tag.contains(release.code_name))) return true;
+  return std::ranges::any_of(kApplicationYears, [name](const auto& row) { return row.first == name; });
 }
 
 }  // namespace
@@ -161,6 +171,7 @@ std::optional<ImageRelease> release_of_image(std::string_view image) {
     release.system = system;
     release.version = leading_version(tag);
   }
+  release.is_guessed = !is_dated_image(*known, name, tag, release);
   std::ranges::sort(release.packages, {}, &ImagePackage::name);
   return release;
 }

@@ -18,6 +18,7 @@ struct ImageRelease {
   std::string version;  // "3.16.1", "12", "24.04"
   std::string code_name;
   std::vector<ImagePackage> packages;  // also the image's own program
+  bool is_guessed = false;             // neither the name nor the tag says how old its packages are
 
   std::string os_release() const;  // the text of /etc/os-release
 };

@@ -17,7 +17,8 @@ constexpr std::size_t kMaxTerms = 10'000;  // in one condition, with its macros 
 constexpr std::string_view kTransformers = "tolower toupper basename len val";
 constexpr std::string_view kListOperators = "in intersects pmatch";
 constexpr std::string_view kSigns = "== != <= >= = < >";
-constexpr std::string_view kWordOperators = "contains icontains startswith endswith glob regex exists";
+constexpr std::string_view kWordOperators = "contains icontains startswith endswith glob iglob regex exists";
+constexpr std::string_view kListModifiers = "oneof anyof allof";
 
 struct SyntaxError {
   std::string message;
@@ -131,6 +132,8 @@ class ConditionParser {
     }
     if (test.operation.empty()) expected(fmt::format("a simulated operator after {}", test.field.name));
     rest_ = trim(rest_);
+    if (const auto word = trim(rest_.substr(0, rest_.find('('))); rest_.contains('(') && is_word_of(word, kListModifiers))
+      throw SyntaxError{fmt::format("the modifier {} is not simulated; join comparisons with 'and' or 'or'", word)};
     if (is_word_of(test.operation, kListOperators)) {
       test.values = list();
     } else if (rest_.contains('(') && is_word_of(rest_.substr(0, rest_.find('(')), kTransformers)) {
@@ -198,12 +201,12 @@ class ConditionParser {
   std::size_t& terms_;
 };
 
-// A wildcard does not match a slash. With `is_prefix`, the path may go on below the pattern.
-bool matches_path_pattern(std::string_view pattern, std::string_view path, bool is_prefix, Process& payer) {
-  if (is_prefix && pattern.ends_with('/')) pattern.remove_suffix(1);
+// A wildcard does not match a slash, and the path may go on below the pattern.
+bool matches_path_prefix(std::string_view pattern, std::string_view path, Process& payer) {
+  if (pattern.ends_with('/')) pattern.remove_suffix(1);
   const auto wanted = split(pattern, '/');
   const auto parts = split(path, '/');
-  if (is_prefix ? parts.size() < wanted.size() : parts.size() != wanted.size()) return false;
+  if (parts.size() < wanted.size()) return false;
   return std::equal(wanted.begin(), wanted.end(), parts.begin(),
                     [&](auto one, auto part) { return matches_pattern(one, part, &payer); });
 }
@@ -215,8 +218,9 @@ bool compares(const std::string& operation, const std::string& left, const std::
   if (operation == "icontains") return to_lower(left).contains(to_lower(right));
   if (operation == "startswith") return left.starts_with(right);
   if (operation == "endswith") return left.ends_with(right);
-  if (operation == "glob" || operation == "pmatch")
-    return matches_path_pattern(right, left, operation == "pmatch", payer);
+  if (operation == "glob") return matches_pattern(right, left, &payer);
+  if (operation == "iglob") return matches_pattern(to_lower(right), to_lower(left), &payer);
+  if (operation == "pmatch") return matches_path_prefix(right, left, payer);
   if (operation == "regex") {
     const auto whole = RegularExpression::parse("^(" + right + ")$", true, false, &payer);
     return whole && whole->matches(left);
@@ -286,8 +290,7 @@ std::string AlertFormat::text_for(const Event& event) const {
 }
 
 Parsed<AlertFormat> parse_output(std::string_view text) {
-  const std::string whole = replace_all(std::string(trim(text)), "%container.info",
-                                        "container_id=%container.id container_name=%container.name");
+  const std::string whole = replace_all(std::string(trim(text)), "%container.info", "");
   AlertFormat format;
   try {
     for (std::string_view rest = whole; !rest.empty();) {

@@ -105,16 +105,27 @@ class Monitor {
 
   void judge(const Event& event) {
     self_.work(kCommandCost);
+    const Rule* winner = nullptr;
     for (const Rule& rule : setup_.rules) {
       if (!rule.condition.matches(event, self_)) continue;
+      if (winner) {
+        note_hidden(rule, *winner);
+        continue;
+      }
       ++counts_[rule.name];
       const char* time = setup_.setting("time_format_iso_8601") == true ? "evt.time.iso8601" : "evt.time";
       std::string text =
           fmt::format("{}: {} {}", event.at(time), kPriorities[rule.priority], rule.output.text_for(event));
       if (setup_.setting("json_output") == true) text = alert_as_json(setup_, rule, event, text);
       send(text);
-      if (setup_.setting("rule_matching") != "all") return;
+      if (setup_.setting("rule_matching") != "all") winner = &rule;
     }
+  }
+
+  void note_hidden(const Rule& rule, const Rule& winner) {
+    if (!hidden_.insert(rule.name).second) return;
+    log(fmt::format("kubeloop: the rule '{}' matches too, but only the first one fires, which is '{}' (rule_matching)",
+                    rule.name, winner.name));
   }
 
   void send(const std::string& alert) {
@@ -148,6 +159,7 @@ class Monitor {
   Words paths_;
   std::uint64_t loaded_version_ = 0;
   std::map<std::string, std::size_t> counts_;
+  std::set<std::string> hidden_;  // the rules of which that has been said
 };
 
 // As in Falco, only the given files are loaded, so macros of the default file need `-V` for that file too.

@@ -298,6 +298,8 @@ class RulesReader {
     if (!priority) rule.reject(fmt::format("the priority must be one of {}", fmt::join(kPriorities, ", ")));
     auto output = parse_output(text_at(rule.keys, "output"));
     if (!output) rule.reject("in its output, " + output.error());
+    if (text_at(rule.keys, "output").contains("%container.info"))
+      warn(rule.said("%container.info is deprecated, and prints nothing; use %container.id and %container.name"));
     return {.name = rule.name,
             .description = std::string(trim(text_at(rule.keys, "desc"))),
             .condition = compiled_condition(rule, condition_with_exceptions(rule)),

@@ -107,10 +107,10 @@ Parsed<void> append_output(Rule& rule, const Setup& setup, Words added) {
     if (entry.contains("extra_output")) added.push_back(api::text_at(entry, "extra_output"));
     if (api::member_of(entry, "suggested_output") == true) added.emplace_back("k");
   }
+  const std::string container = "container_id=%container.id container_name=%container.name";
   for (std::string& text : added) {
-    if (text == "c" || text == "container") text = "%container.info";
-    if (text == "k" || text == "kubernetes")
-      text = "%container.info k8s_pod_name=%k8s.pod.name k8s_ns_name=%k8s.ns.name";
+    if (text == "c" || text == "container") text = container;
+    if (text == "k" || text == "kubernetes") text = container + " k8s_pod_name=%k8s.pod.name k8s_ns_name=%k8s.ns.name";
     const auto format = parse_output(text);
     if (!format) return std::unexpected("in the output to append, " + format.error());
     rule.output.parts.push_back({.text = " "});
