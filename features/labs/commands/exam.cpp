@@ -6,6 +6,7 @@
 
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/moved_state.hpp"
+#include "features/labs/commands/exam-machine/exam_machine.hpp"
 #include "features/labs/commands/exam_tasks.hpp"
 #include "features/labs/commands/lab_commands.hpp"
 #include "features/labs/commands/lab_history.hpp"
@@ -126,14 +127,13 @@ awaitable<Result<void>> end_exam_clusters(LabCall& call) {
     if (!ended) co_return ended;
     point_to_own_files(call, cluster);
   }
+  std::error_code ignored;
+  std::filesystem::remove_all(home_of_exam_machine(), ignored);
   co_return Result<void>();
 }
 
 awaitable<Result<void>> end_exam(LabCall& call) {
-  if (lab::attempt_in_environment().starts_with(lab::kExamPrefix)) {
-    const std::string way_back = std::getenv(kLabShellVariable) ? "exit" : "unset KUBECONFIG";
-    call.terminal.line("Run `" + way_back + "` to use your own clusters again.");
-  }
+  if (lab::attempt_in_environment().starts_with(lab::kExamPrefix)) print_way_back(call);
   // The exam ends before its clusters do. Otherwise an interruption would leave one whose solved tasks are gone.
   std::fflush(stdout);
   std::filesystem::remove(exam_file());
@@ -285,9 +285,9 @@ awaitable<Result<int>> exam_task(LabCall& call) {
   attempt->lab.title += fmt::format(" of {}", exam->tasks.size());
   print_task(*attempt);
   const std::string next = number < std::ssize(exam->tasks) ? fmt::format("task {}", number + 1) : "finish";
-  co_return enter(
-      call, *attempt,
-      fmt::format("{} Each task has its own cluster. Next: kubeloop exam {}", time_left(call, *exam), next));
+  const std::string advice =
+      fmt::format("{} Each task has its own cluster. Next: kubeloop exam {}", time_left(call, *exam), next);
+  co_return co_await enter(call, *attempt, advice);
 }
 
 awaitable<Result<int>> exam_flag(LabCall& call) {

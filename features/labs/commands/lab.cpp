@@ -336,7 +336,7 @@ awaitable<Result<int>> lab_task(LabCall& call, Attempt& attempt) {
   }
   point_to_own_files(call, attempt.directory.name());
   print_task(attempt);
-  co_return enter(call, attempt, next_steps(attempt));
+  co_return co_await enter(call, attempt, next_steps(attempt));
 }
 
 awaitable<Result<int>> lab_hint(LabCall& /*call*/, Attempt& attempt) {
@@ -462,8 +462,7 @@ awaitable<Result<int>> lab_stop(LabCall& call) {
     call.terminal.done();
     point_to_own_files(call, cluster);
   }
-  const std::string way_back = std::getenv(kLabShellVariable) ? "exit" : "unset KUBECONFIG";
-  if (was_in_use) call.terminal.line("Run `" + way_back + "` to use your own clusters again.");
+  if (was_in_use) print_way_back(call);
   co_return 0;
 }
 

@@ -11,6 +11,7 @@ namespace kubeloop::cli {
 
 inline constexpr int kNotPassed = 4;
 inline constexpr const char* kLabShellVariable = "KUBELOOP_LAB_SHELL";  // set in the shell that enter() opens
+inline constexpr std::string_view kOnExamMachine = "machine";           // its value if that shell is simulated
 
 // The options of all verbs of `lab`, `exam` and `quiz`.
 struct LabCommand {
@@ -88,8 +89,10 @@ std::string task_text(const lab::Attempt& attempt, bool has_intro = true);
 // Prints that under its heading.
 void print_task(const lab::Attempt& attempt);
 // Prints how to use the attempt's cluster, and then `next`. With --shell, or if the learner accepts the offer,
-// this process becomes a shell that uses it.
-Result<int> enter(LabCall& call, const lab::Attempt& attempt, const std::string& next);
+// opens a shell that uses it: on a simulated machine for an exam, or for a lab that works on nodes.
+awaitable<Result<int>> enter(LabCall& call, const lab::Attempt& attempt, std::string next);
+// For a learner whose shell uses a cluster that has ended.
+void print_way_back(LabCall& call);
 // Adds the learner, the release and the time.
 void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t started);
 const ReportFormats& lab_report_formats();

@@ -8,6 +8,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "features/labs/commands/exam-machine/exam_machine.hpp"
 #include "features/labs/commands/exam_shell.hpp"
 #include "features/labs/commands/lab_commands.hpp"
 #include "libs/base/shell_word.hpp"
@@ -59,9 +60,9 @@ Result<int> become_lab_shell(const LabCall& call, const lab::Attempt& attempt) {
   if (auto written = write_exam_programs(programs); !written) return failure(written.error());
   if (is_bash) {
     const auto written = write_file(
-        rcfile, fmt::format("[ -f ~/.bashrc ] && . ~/.bashrc\n{}\nPATH={}:{}:$PATH\nPS1=\"({}) $PS1\"\n{}",
+        rcfile, fmt::format("[ -f ~/.bashrc ] && . ~/.bashrc\n{}\nPATH={}:{}:$PATH\nPS1=\"(lab) $PS1\"\n{}",
                             export_line(attempt), shell_word(programs), shell_word(call.host.bin_dir),
-                            attempt.is_in_exam() ? "exam" : "lab", exam_completion_script()));
+                            exam_completion_script()));
     if (!written) return failure(written.error());
   } else {
     print_text("If your shell's startup files set KUBECONFIG, run: " + export_line(attempt) + "\n");
@@ -75,23 +76,49 @@ Result<int> become_lab_shell(const LabCall& call, const lab::Attempt& attempt) {
   return failure(500, "InternalError", "cannot start " + shell + ": " + std::strerror(errno));
 }
 
+// There, a command that is meant for a node would do harm on the learner's computer.
+bool gets_simulated_machine(const lab::Attempt& attempt) {
+  const lab::Lab& lab = attempt.lab;
+  return attempt.is_in_exam() || lab.is_kubeadm || lab.is_killercoda || !lab.nodes.empty() ||
+         lab.solution.contains("kubeloop ssh") || lab.task.contains("ssh ");
+}
+
+bool is_called_from_exam_machine() {
+  return environment_value(kLabShellVariable, "") == kOnExamMachine;
+}
+
 }  // namespace
 
-Result<int> enter(LabCall& call, const lab::Attempt& attempt, const std::string& next) {
+awaitable<Result<int>> enter(LabCall& call, const lab::Attempt& attempt, std::string next) {
   if (const std::string loss = lab::describe_loss(attempt); !loss.empty()) print_text("\nWarning: " + loss + "\n");
+  if (is_called_from_exam_machine()) {
+    print_text("\n" + next + "\n");
+    co_return 0;
+  }
+  const bool opens_shell = call.command.opens_shell || (call.offers_shell && accepts_shell_offer());
+  const std::string habits = "As in the exam, `k` is kubectl, and `ssh NODE` enters a node.\n" + next + "\n";
+  if (opens_shell && gets_simulated_machine(attempt)) {
+    print_text("\nThis shell runs on a simulated machine, not on your computer; `exit` leaves it.\n" + habits);
+    co_return co_await run_exam_machine(call.host, attempt.directory.name());
+  }
   if (!lab::is_in_path("kubectl") && !attempt.lab.is_killercoda)
     call.terminal.line(
         "\nkubectl is not in your PATH; https://kubernetes.io/docs/tasks/tools/ says how to install it.");
-  if (call.command.opens_shell || (call.offers_shell && accepts_shell_offer())) {
-    print_text("\nThis shell uses the cluster and the working directory of this task; `exit` leaves it.\n"
-               "As in the exam, `k` is kubectl, and `ssh NODE` enters a node.\n" + next + "\n");
-    return become_lab_shell(call, attempt);
+  if (opens_shell) {
+    print_text("\nThis shell uses the cluster and the working directory of this task; `exit` leaves it.\n" + habits);
+    co_return become_lab_shell(call, attempt);
   }
   fmt::print(
       "\nTo use the cluster and the working directory of this task, run:\n\n  {}\n\n"
       "Or add --shell, for a shell with the exam's `k` and `ssh NODE`.\n{}\n",
       export_line(attempt), next);
-  return 0;
+  co_return 0;
+}
+
+void print_way_back(LabCall& call) {
+  if (is_called_from_exam_machine()) return;
+  const std::string way_back = std::getenv(kLabShellVariable) ? "exit" : "unset KUBECONFIG";
+  call.terminal.line("Run `" + way_back + "` to use your own clusters again.");
 }
 
 }  // namespace kubeloop::cli

@@ -53,8 +53,7 @@ void take_all(kubelet_sim::Stream& stream, std::string& text) {
 
 }  // namespace
 
-LearnerMachine::LearnerMachine(const Env& env, const std::string& directory, http::Transport& hub, TaskGroup& tasks,
-                               FindNode find_node, std::function<bool()> is_api_up)
+LearnerMachine::LearnerMachine(const Env& env, const std::string& directory, FindNode find_node)
     : env_(env),
       profile_{.name = "learner", .address = "192.168.0.2"},
       runtime_(env.clock, kubelet_sim::kAllPrograms, env.rng.fork("learner"), kubelet_sim::Timings()),
@@ -73,10 +72,15 @@ LearnerMachine::LearnerMachine(const Env& env, const std::string& directory, htt
   auto variables = own.variables.unpacked();
   variables["KUBECONFIG"] = directory + "/kubeconfig";
   own.variables = kubelet_sim::PackedVariables(variables);
+}
+
+void LearnerMachine::serve_api(int port, http::Transport& hub, TaskGroup& tasks, std::function<bool()> is_api_up) {
+  kubelet_sim::Container& own = *system();
+  std::erase_if(own.network->listeners, [port](const kubelet_sim::Listener& one) { return one.port == port; });
   own.network->listen(
-      {.port = kVirtualApiPort,
+      {.port = port,
        .is_loopback_only = true,
-       .accept = kubelet_sim::serve_http(*own.main(), kubelet_sim::traffic::api_gateway(env, hub, tasks)),
+       .accept = kubelet_sim::serve_http(*own.main(), kubelet_sim::traffic::api_gateway(env_, hub, tasks)),
        .is_open = std::move(is_api_up)});
 }
 

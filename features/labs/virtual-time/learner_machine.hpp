@@ -1,6 +1,5 @@
-// The learner's own machine in virtual time: a simulated Linux with bash, kubectl and the usual tools, on whose
-// 127.0.0.1 the API server answers. It is no node, and outlives every component of the cluster. Nothing of it reaches
-// the host.
+// The learner's own machine: a simulated Linux with bash, kubectl and the usual tools, on whose 127.0.0.1 the API
+// server answers. It is no node, and outlives every component of the cluster. Nothing of it reaches the host.
 #pragma once
 #include <functional>
 #include <memory>
@@ -20,11 +19,13 @@ class LearnerMachine {
   // Null when there is no such node, or kubelet-sim does not run.
   using FindNode = std::function<kubelet_sim::Machine*(const std::string& name)>;
 
-  // The shell begins in `directory`/work, and KUBECONFIG names `directory`/kubeconfig. `hub` gets requests as they are
-  // described in libs/api/container_requests.hpp. `env`, `hub` and `tasks` must outlive this. The port
-  // refuses connections unless `is_api_up`.
-  LearnerMachine(const Env& env, const std::string& directory, http::Transport& hub, TaskGroup& tasks,
-                 FindNode find_node, std::function<bool()> is_api_up);
+  // The shell begins in `directory`/work, and KUBECONFIG names `directory`/kubeconfig. `env` must outlive this.
+  LearnerMachine(const Env& env, const std::string& directory, FindNode find_node);
+
+  // Opens a port, which refuses connections unless `is_api_up`. `hub` gets requests as they are described in
+  // libs/api/container_requests.hpp. It and `tasks` must outlive this.
+  void serve_api(int port, http::Transport& hub, TaskGroup& tasks, std::function<bool()> is_api_up);
+  void reach_pods_by(kubelet_sim::DistantPods pods) { machine_->distant_pods = std::move(pods); }
 
   // With it, callers start processes: see run_simulated().
   const std::shared_ptr<kubelet_sim::Container>& system() const { return machine_->system; }

@@ -89,12 +89,10 @@ VirtualLab::VirtualLab(simulator::SimLoop& loop, Env env, const LabStart& start)
       tasks_(env_),
       cluster_(loop, env_.child("cluster"), cluster_options()),
       link_(make_learner_link(cluster_.admin())),
-      machine_(
-          env_, directory(), *link_, tasks_,
-          [this](const std::string& node) {
-            return cluster_.kubelet_sim() ? kubelet_sim::as_machine(cluster_.kubelet_sim()->machine(node)) : nullptr;
-          },
-          [this] { return cluster_.is_alive("apiserver"); }) {
+      machine_(env_, directory(), [this](const std::string& node) {
+        return cluster_.kubelet_sim() ? kubelet_sim::as_machine(cluster_.kubelet_sim()->machine(node)) : nullptr;
+      }) {
+  machine_.serve_api(kVirtualApiPort, *link_, tasks_, [this] { return cluster_.is_alive("apiserver"); });
   machine_.add_program("kubeloop", std::bind_front(run_kubeloop_program, std::ref(*this)));
   machine_.write_file(directory() + "/kubeconfig", {virtual_kubeconfig(name(), ca_of_cluster(cluster_))});
   for (const auto& [path, file] : start.lab.files) machine_.write_file(work_folder() + "/" + path, file);

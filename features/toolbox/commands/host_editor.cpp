@@ -1,14 +1,13 @@
 // Finds an editor, runs it on a copy at the user's terminal, and reads the copy again.
 #include "features/toolbox/commands/host_editor.hpp"
 
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <csignal>
 #include <filesystem>
 #include <fstream>
 
+#include "features/toolbox/commands/host_terminal.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::cli {
@@ -46,33 +45,6 @@ std::vector<std::string> editor_command(const fs::path& editor, const fs::path& 
   if (editor.filename() == "nano") return {editor, copy};
   // This vi may not know Vim's flags, or be a Vim nevertheless.
   return {"/usr/bin/env", "VIMINIT=set nocompatible nomodeline", editor, copy};
-}
-
-// Returns false if it cannot be started.
-bool run_at_terminal(std::vector<std::string> command) {
-  constexpr int kCannotRun = 127, kMostOpenFiles = 1024;
-  std::vector<char*> arguments;
-  arguments.reserve(command.size() + 1);
-  for (auto& word : command) arguments.push_back(word.data());
-  arguments.push_back(nullptr);
-  // Ctrl-C is meant for the editor, and must not end the session.
-  struct sigaction ignore{};
-  struct sigaction before{};
-  ignore.sa_handler = SIG_IGN;
-  sigaction(SIGINT, &ignore, &before);
-  const pid_t child = fork();
-  if (child == 0) {
-    for (int descriptor = STDERR_FILENO + 1; descriptor < kMostOpenFiles; ++descriptor) close(descriptor);
-    std::signal(SIGINT, SIG_DFL);
-    std::signal(SIGPIPE, SIG_DFL);
-    execv(arguments[0], arguments.data());
-    _exit(kCannotRun);
-  }
-  int status = 0;
-  while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) {
-  }
-  sigaction(SIGINT, &before, nullptr);
-  return child > 0 && !(WIFEXITED(status) && WEXITSTATUS(status) == kCannotRun);
 }
 
 kubelet_sim::EditMessage refused_edit(std::string why) {

@@ -57,6 +57,15 @@ struct LocalContainer {
   std::shared_ptr<Container> inside;
 };
 
+// How kubectl reaches the pods of a cluster that another process simulates. Both assume that the user may do so.
+struct DistantPods {
+  // Joins the streams of the shell with those of `target`, which is "POD_PATH/exec?..." or "POD_PATH/attach?...".
+  // Returns the exit code.
+  std::function<int(Shell& shell, const std::string& target, bool has_input, bool has_terminal)> join;
+  // The connection ends at once if nobody listens there.
+  std::function<Connection(const std::string& pod_path, std::int64_t port)> connect;
+};
+
 class Machine final : public Waiter, public NodeMachine, public std::enable_shared_from_this<Machine> {
  public:
   // The arguments are those of NodeMachines::make.
@@ -100,6 +109,7 @@ class Machine final : public Waiter, public NodeMachine, public std::enable_shar
 
   std::function<Machine*(const std::string& name_or_address)> find_machine;  // among all nodes; null: there is none
   KubeletServer* kubelet_server = nullptr;                                   // must be set before boot()
+  std::optional<DistantPods> distant_pods;                                   // nothing: its nodes have the pods
   Runtime& runtime;
   std::array<SystemService, 2> services;
   std::map<std::string, SystemService> other_services;  // other_units.hpp

@@ -83,6 +83,11 @@ void as_tar_in_pod(Invocation& run, const std::string& place, const Words& comma
 
 void copy_files(Invocation& run, const Words& words) {
   require_node(run);
+  if (run.machine->distant_pods) {
+    give_up(
+        "kubeloop: cp is not simulated on this machine; use `kubectl exec POD -- cat PATH > FILE`, or "
+        "`kubectl exec -i POD -- tee PATH < FILE`");
+  }
   if (words.size() != 2) give_up("source and destination are required");
   const std::string &source = words[0], &destination = words[1];
   if (source.contains(':') == destination.contains(':')) {

@@ -170,6 +170,7 @@ class PortForwarder {
   void connect(ForwardedConnection& connection) {
     const auto [local, remote] = connection.ports;
     run_.shell.print(fmt::format("Handling connection for {}\n", local));
+    if (const auto& distant = run_.machine->distant_pods) connection.server = distant->connect(pod_.path(), remote);
     const auto network = pod_network();
     if (network) connection.server = network->connect(remote, "127.0.0.1", process_.now());
     if (connection.server) return;
@@ -213,8 +214,11 @@ void forward_ports(Invocation& run, const Words& words) {
   if (const std::string phase = text_at(pod.manifest, "status.phase"); phase != "Running")
     give_up("unable to forward port because pod is not running. Current status=" + phase);
   const Words addresses = listening_addresses(run);
-  if (const auto refusal = refusal_of([&] { node_for_stream(run, pod, "portforward"); }))
-    give_up("error upgrading connection: " + refusal->message);
+  const auto refusal = refusal_of([&] {
+    if (run.machine->distant_pods) return ask_for_stream(run, pod, "portforward");
+    node_for_stream(run, pod, "portforward");
+  });
+  if (refusal) give_up("error upgrading connection: " + refusal->message);
   PortForwarder forwarder(run, pod);
   std::string failed;
   bool listens = false;

@@ -12,15 +12,6 @@
 namespace kubeloop::kubelet_sim::kubectl {
 namespace {
 
-bool does_log_go_on(const Json& pod, const std::string& name) {
-  for (const char* list : {"status.containerStatuses", "status.initContainerStatuses"}) {
-    for (const Json& status : json_at(pod, list)) {
-      if (text_at(status, "name") == name) return json_at(status, "state").contains("running");
-    }
-  }
-  return false;
-}
-
 void print_container_log(Invocation& run, const Target& pod, const std::string& container) {
   std::string path = pod.path() + "/log?container=" + http::url_encode(container);
   for (const std::string flag : {"previous", "timestamps"}) path += run.flags.is_on(flag) ? "&" + flag + "=true" : "";
@@ -45,7 +36,7 @@ void print_container_log(Invocation& run, const Target& pod, const std::string& 
   if (!limits.empty()) print(run.api.send("GET", path + limits));
   for (;; run.shell.process().sleep(1s)) {
     run.shell.set_memory(0);
-    const bool goes_on = does_log_go_on(run.api.get(pod.path()), container);
+    const bool goes_on = is_container_running(run.api.get(pod.path()), container);
     const std::string log = run.api.send("GET", path);
     if (log.size() < shown) return;  // it is that of the next container
     print(std::string_view(log).substr(std::exchange(shown, log.size())));
@@ -60,6 +51,15 @@ std::tuple<bool, bool, bool> fitness_of_pod(const Json& pod) {
 }
 
 }  // namespace
+
+bool is_container_running(const Json& pod, const std::string& name) {
+  for (const char* list : {"containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"}) {
+    for (const Json& status : json_at(json_at(pod, "status"), list)) {
+      if (text_at(status, "name") == name) return json_at(status, "state").contains("running");
+    }
+  }
+  return false;
+}
 
 Target pod_of(Invocation& run, const Target& owner, bool says_which) {
   if (owner.kind.name == "Pod") return owner;

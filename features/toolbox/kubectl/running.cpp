@@ -1,10 +1,11 @@
 // kubectl run, exec and attach. No connection of a simulated program can be upgraded, so on a node the API server only
-// decides whether the request may be made, and the streams are then joined within the simulation.
+// decides whether the request may be made, and the streams are then joined within the simulation, or by DistantPods.
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "features/toolbox/console/tools.hpp"
+#include "features/toolbox/kubectl/verbs.hpp"
 #include "features/toolbox/kubectl/writing.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"
@@ -146,6 +147,50 @@ void join_streams(Invocation& run, const std::shared_ptr<Container>& inside, std
   }
 }
 
+// The same for a pod of another process. An attached client gets no earlier output, so that comes from the log.
+void join_distant_streams(Invocation& run, const Target& pod, const std::string& name, bool is_from_start) {
+  const std::string container = "container=" + http::url_encode(name);
+  ask_for_stream(run, pod, "attach?stdout=true&" + container);
+  const auto whole_log = [&] { return run.api.send("GET", pod.path() + "/log?" + container); };
+  std::size_t shown = is_from_start ? 0 : whole_log().size();
+  InputCopier copier;
+  if (run.flags.is_on("stdin")) {
+    const std::string target = pod.path() + "/attach?stdout=true&" + container;
+    copier.process = run.shell.fork([target, join = run.machine->distant_pods->join](Shell& own) {
+      own.process().streams[1] = own.process().streams[2] = std::make_shared<Stream>();
+      return join(own, target, true, false);
+    });
+  }
+  for (bool goes_on = true; goes_on; run.shell.process().sleep(kPodStartPoll)) {
+    run.shell.set_memory(0);
+    goes_on = is_container_running(run.api.get(pod.path()), name);
+    const std::string log = whole_log();
+    if (log.size() < shown) return;  // it is that of the next container
+    run.shell.print(std::string_view(log).substr(std::exchange(shown, log.size())));
+  }
+}
+
+std::string container_for_command(Invocation& run, const Target& pod) {
+  if (const auto phase = text_at(pod.manifest, "status.phase"); phase == "Succeeded" || phase == "Failed")
+    give_up("cannot exec into a container in a completed pod; current phase is " + phase);
+  return containers_of(run, pod.manifest, run.flags.value("container")).at(0);
+}
+
+std::string exec_query(const Words& command) {
+  std::string request = "exec?stderr=true";
+  for (const auto& word : command) request += "&command=" + http::url_encode(word);
+  return request;
+}
+
+int exec_in_distant_pod(Invocation& run, const Target& pod) {
+  const std::string request =
+      exec_query(run.flags.command) + "&stdout=true&container=" + http::url_encode(container_for_command(run, pod));
+  ask_for_stream(run, pod, request);
+  const bool has_input = run.flags.is_on("stdin");
+  return run.machine->distant_pods->join(run.shell, pod.path() + "/" + request, has_input,
+                                         has_input && run.flags.is_on("tty"));
+}
+
 void remove_created(Invocation& run, const Target& made) {
   run.api.write("DELETE", made.path(), Json::object());
   if (run.flags.is_on("quiet")) return;
@@ -158,10 +203,14 @@ void require_node(const Invocation& run) {
   if (!run.machine) give_up("kubeloop: exec and attach from a container are not simulated; run them outside the pod");
 }
 
-const Machine& node_for_stream(Invocation& run, const Target& pod, const std::string& request) {
+void ask_for_stream(Invocation& run, const Target& pod, const std::string& request) {
   const auto refusal = refusal_of([&] { run.api.send("POST", pod.path() + "/" + request); });
   if (!refusal) give_up("unable to upgrade connection");
   if (refusal->message != "Upgrade request required") throw Refusal(*refusal);
+}
+
+const Machine& node_for_stream(Invocation& run, const Target& pod, const std::string& request) {
+  ask_for_stream(run, pod, request);
   const std::string node = text_at(pod.manifest, "spec.nodeName");
   const Machine* machine = run.machine->find_machine(node);
   if (!machine || !machine->does_kubelet_work())
@@ -174,12 +223,8 @@ Target pod_named(Invocation& run, const std::string& word) {
 }
 
 std::shared_ptr<Container> enter_for_command(Invocation& run, const Target& pod, const Words& command) {
-  if (const auto phase = text_at(pod.manifest, "status.phase"); phase == "Succeeded" || phase == "Failed")
-    give_up("cannot exec into a container in a completed pod; current phase is " + phase);
-  const std::string name = containers_of(run, pod.manifest, run.flags.value("container")).at(0);
-  std::string request = "exec?stderr=true";
-  for (const auto& word : command) request += "&command=" + http::url_encode(word);
-  auto inside = enter_container(run, pod, name, request);
+  const std::string name = container_for_command(run, pod);
+  auto inside = enter_container(run, pod, name, exec_query(command));
   if (inside->has_ended() || !inside->main())
     give_up(fmt::format("Internal error occurred: unable to upgrade connection: container not found (\"{}\")", name));
   if (const auto error = exec_error(*inside, command[0]); !error.empty())
@@ -189,6 +234,7 @@ std::shared_ptr<Container> enter_for_command(Invocation& run, const Target& pod,
 
 void attach_from_start(Invocation& run, Target pod, const std::string& container) {
   wait_for_pod(run, pod, [&container](const Json& now) { return has_container_started(now, container); });
+  if (run.machine->distant_pods) return join_distant_streams(run, pod, container, true);
   join_streams(run, enter_container(run, pod, container, "attach?stderr=true"), 0);
 }
 
@@ -231,9 +277,11 @@ void exec_in_pod(Invocation& run, const Words& words) {
   if (words.empty()) give_up("pod, type/name or --filename must be specified");
   if (words.size() > 1) give_up("exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead");
   if (run.flags.command.empty()) give_up("you must specify at least one command for the container");
-  const auto inside = enter_for_command(run, pod_named(run, words[0]), run.flags.command);
+  const Target pod = pod_named(run, words[0]);
   if (!run.flags.is_on("stdin")) run.shell.process().streams[0] = std::make_shared<Stream>();
-  run.exit_code = run_in_container(run.shell, inside, command_body(run.flags.command));
+  run.exit_code = run.machine->distant_pods ? exec_in_distant_pod(run, pod)
+                                            : run_in_container(run.shell, enter_for_command(run, pod, run.flags.command),
+                                                               command_body(run.flags.command));
   if (run.exit_code != 0) run.shell.fail(fmt::format("command terminated with exit code {}", run.exit_code));
 }
 
@@ -245,6 +293,7 @@ void attach_to_pod(Invocation& run, const Words& words) {
   if (const auto phase = text_at(pod.manifest, "status.phase"); phase == "Succeeded" || phase == "Failed")
     give_up("cannot attach a container in a completed pod; current phase is " + phase);
   const std::string name = containers_of(run, pod.manifest, run.flags.value("container")).at(0);
+  if (run.machine->distant_pods) return join_distant_streams(run, pod, name, false);
   const auto inside = enter_container(run, pod, name, "attach?stderr=true");
   if (!run.flags.is_on("quiet")) run.shell.fail("If you don't see a command prompt, try pressing enter.");
   std::size_t position = 0;

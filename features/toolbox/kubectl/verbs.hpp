@@ -52,4 +52,7 @@ Verb patch_objects, label_objects, annotate_objects, scale_objects, cordon_nodes
 // waiting.cpp
 Verb delete_objects, wait_for_objects, follow_rollouts;
 
+// logs.cpp
+bool is_container_running(const Json& pod, const std::string& name);
+
 }  // namespace kubeloop::kubelet_sim::kubectl

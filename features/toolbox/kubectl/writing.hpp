@@ -81,8 +81,10 @@ void delete_for_replacement(Invocation& run, const std::vector<Target>& targets,
 void require_node(const Invocation& run);
 // "POD" or "TYPE/NAME", as the server has it.
 Target pod_named(Invocation& run, const std::string& word);
-// The pod's node, if the API server allows the request: "exec?...", "attach?..." or "portforward". That passes
+// Gives up unless the API server allows the request: "exec?...", "attach?..." or "portforward". That passes
 // authorization, admission and the audit log.
+void ask_for_stream(Invocation& run, const Target& pod, const std::string& request);
+// The pod's node, after that.
 const Machine& node_for_stream(Invocation& run, const Target& pod, const std::string& request);
 // The running container, if the API server lets the user run that command in it.
 std::shared_ptr<Container> enter_for_command(Invocation& run, const Target& pod, const Words& command);

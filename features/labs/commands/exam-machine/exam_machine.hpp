@@ -1,0 +1,17 @@
+// The shell of an exam, or of a lab that works on nodes. It runs on a LearnerMachine in this process, and reaches the
+// host in four ways only: the daemons of the open task, the mirrors of two directories (folder_mirror.hpp), the
+// commands of host_commands.hpp, and the editor of features/toolbox/commands/host_editor.hpp.
+#pragma once
+#include <string>
+
+#include "features/labs/attempt.hpp"
+
+namespace kubeloop::cli {
+
+// Joins the shell with stdin and stdout until it ends, or the attempt does. Returns its exit code.
+awaitable<Result<int>> run_exam_machine(lab::Host host, std::string cluster);
+
+// Where the home directory of that machine is kept during an exam. That of a lab lies with its attempt.
+std::string home_of_exam_machine();
+
+}  // namespace kubeloop::cli
