@@ -26,7 +26,7 @@ checks:
       template:
         spec:
           initContainers: [{name: prepare}]
-          containers: [{name: main, resources: {requests: {cpu: 250m, memory: {{memory}}}}}]
+          containers: [{name: main, resources: {requests: {cpu: 250m, memory: {$gte: "{{memory}}", $lte: "{{memory}}"}}}}]
   brokenBy: kubectl -n {{ns}} set resources deployment database -c main --requests=cpu=100m
 - name: The other Deployments are unchanged
   say: Another Deployment than database was changed.

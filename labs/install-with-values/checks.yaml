@@ -9,7 +9,7 @@ checks:
   also:
   - say: The pods lack the memory limit of company.yaml.
     object: "deployment/{{ns}}/{{release}}"
-    matches: {spec: {template: {spec: {containers: [{resources: {limits: {memory: 128Mi}}}]}}}}
+    matches: {spec: {template: {spec: {containers: [{resources: {limits: {memory: {$gte: 128Mi, $lte: 128Mi}}}}]}}}}
 - name: It runs {{replicas}} pods
   say: The Deployment {{release}} has not rolled out exactly {{replicas}} pods.
   object: "deployment/{{ns}}/{{release}}"

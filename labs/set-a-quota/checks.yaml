@@ -28,7 +28,7 @@ checks:
   points: 2
   objects: limitranges
   namespace: {{ns}}
-  matches: {spec: {limits: [{type: Container, defaultRequest: {cpu: 100m, memory: 64Mi}}]}}
+  matches: {spec: {limits: [{type: Container, defaultRequest: {cpu: 100m, memory: {$gte: 64Mi, $lte: 64Mi}}}]}}
   count: {$gte: 1}
 - name: The Deployment is unchanged
   say: The Deployment wiki was changed.

@@ -132,7 +132,8 @@ class ConditionParser {
     }
     if (test.operation.empty()) expected(fmt::format("a simulated operator after {}", test.field.name));
     rest_ = trim(rest_);
-    if (const auto word = trim(rest_.substr(0, rest_.find('('))); rest_.contains('(') && is_word_of(word, kListModifiers))
+    const auto word = trim(rest_.substr(0, rest_.find('(')));
+    if (rest_.contains('(') && is_word_of(word, kListModifiers))
       throw SyntaxError{fmt::format("the modifier {} is not simulated; join comparisons with 'and' or 'or'", word)};
     if (is_word_of(test.operation, kListOperators)) {
       test.values = list();
