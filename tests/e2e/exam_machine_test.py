@@ -59,7 +59,7 @@ class Scripts(Case):
     def test_commands_for_a_node_do_not_reach_the_host(self):
         self.start_exam()
         script = "\n".join(NODE_COMMANDS + [f"mkdir -p {self.root}/user; echo x > {self.root}/user/new; exit 7"])
-        self.assertIn("swapoff", self.in_task(script, code=7))
+        self.assertEqual(self.in_task(script, code=7).count("this machine is no node"), len(NODE_COMMANDS))
         self.assert_host_is_unchanged()
 
     def test_a_lab_with_nodes_gets_the_machine_and_is_solved_there(self):
@@ -133,7 +133,7 @@ class Terminal(Case):
         self.addCleanup(os.close, self.terminal)
         first, second, node = "(task 1) learner$ ", "(task 2) learner$ ", "root@node-1:~# "
         self.read_until(first)
-        self.assertIn("The nodes have it", self.type("systemctl restart kubelet", first))
+        self.assertIn("this machine is no node", self.type("systemctl restart kubelet", first))
         self.assertIn("# Task 2 of 2", self.type("kubeloop exam task 2", second))
         self.type("ssh node-1", node)
         self.type("vi /tmp/a", node)

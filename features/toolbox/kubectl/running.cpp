@@ -279,9 +279,10 @@ void exec_in_pod(Invocation& run, const Words& words) {
   if (run.flags.command.empty()) give_up("you must specify at least one command for the container");
   const Target pod = pod_named(run, words[0]);
   if (!run.flags.is_on("stdin")) run.shell.process().streams[0] = std::make_shared<Stream>();
-  run.exit_code = run.machine->distant_pods ? exec_in_distant_pod(run, pod)
-                                            : run_in_container(run.shell, enter_for_command(run, pod, run.flags.command),
-                                                               command_body(run.flags.command));
+  const Words& command = run.flags.command;
+  run.exit_code = run.machine->distant_pods
+                      ? exec_in_distant_pod(run, pod)
+                      : run_in_container(run.shell, enter_for_command(run, pod, command), command_body(command));
   if (run.exit_code != 0) run.shell.fail(fmt::format("command terminated with exit code {}", run.exit_code));
 }
 

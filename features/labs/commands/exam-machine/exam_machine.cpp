@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <boost/asio/ip/tcp.hpp>
-
 #include <cstdio>
 #include <list>
 
@@ -38,6 +36,15 @@ constexpr Duration kMirrorPeriod = 250ms, kLongestHostCommand = 30min;
 constexpr const char* kMachineHome = "/root";
 constexpr const char* kMachineKubeconfig = "/root/.kube/config";  // a link to that of the open task
 constexpr const char* kLoginProgram = "kubeloop-login";
+// What is typed here after a forgotten `ssh`.
+constexpr std::string_view kProgramsOfNodes =
+    "apt apt-get apt-mark crictl docker dpkg journalctl kubeadm modprobe podman swapoff swapon sysctl systemctl";
+
+int send_to_node(Shell& shell, const Words& line) {
+  return shell.fail(fmt::format("kubeloop: this machine is no node, so {} does nothing here. `kubectl get nodes` lists "
+                                "the nodes, and `ssh NODE` enters one.",
+                                kubelet_sim::base_name(line[0])));
+}
 
 // Connects anew after a failure, since a task may be to replace the certificates.
 class TaskLink final : public http::Transport {
@@ -63,11 +70,9 @@ class TaskLink final : public http::Transport {
   bool is_stale_ = true;
 };
 
-bool is_own_port_open(asio::io_context& context, int port) {
-  asio::ip::tcp::socket socket(context);
-  boost::system::error_code error;
-  socket.connect({asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(port)}, error);
-  return !error;
+bool does_api_server_run(const simulator::ClusterDirectory& directory) {
+  auto record = directory.read();
+  return record && is_alive(record->daemons["apiserver"].process);
 }
 
 // Shared by the process and the coroutine, since the process may be killed first.
@@ -90,6 +95,7 @@ class ExamMachine {
     machine_.add_program(kLoginProgram, std::bind_front(&ExamMachine::log_in, this));
     machine_.add_program("kubeloop", std::bind_front(&ExamMachine::run_kubeloop, this));
     machine_.add_program("ssh", std::bind_front(&ExamMachine::run_ssh_program, this));
+    for (const auto name : split(kProgramsOfNodes, ' ')) machine_.add_program(std::string(name), send_to_node);
     machine_.write_file("/usr/bin/ll", {"#!/bin/bash\nls -al \"$@\"\n", true});
     machine_.reach_pods_by(
         {std::bind_front(&ExamMachine::join_pod, this), [this](const std::string& pod, std::int64_t port) {
@@ -105,8 +111,7 @@ class ExamMachine {
     if (auto copied = copy_kubeconfig(*attempt); !copied) return copied;
     auto& link = links_[cluster];
     if (!link) link = std::make_shared<TaskLink>(host_, cluster);
-    machine_.serve_api(record->port, *link, tasks_,
-                       [this, port = record->port] { return is_own_port_open(host_.context, port); });
+    machine_.serve_api(record->port, *link, tasks_, std::bind_front(does_api_server_run, attempt->directory));
     work_ = attempt->work_folder();
     mirrors_.try_emplace(cluster, work_, work_);
     synchronize();
@@ -237,8 +242,8 @@ class ExamMachine {
     has_terminal = has_terminal && UserTerminal::of(shell.input());
     if (has_input) target += "&stdin=true";
     if (has_terminal) target = kubelet_sim::replace_all(target, "?stderr=true", "?tty=true");
-    const auto code = relay_session(host_.env, tasks_, shell,
-                                    {links_.at(cluster_), simulator::exec_request(target, {}), has_input, has_terminal});
+    RelayedSession session{links_.at(cluster_), simulator::exec_request(target, {}), has_input, has_terminal};
+    const auto code = relay_session(host_.env, tasks_, shell, std::move(session));
     if (!code) shell.process().exit(shell.fail("error: " + code.error().message()));
     return *code;
   }
@@ -292,9 +297,9 @@ class ExamMachine {
     shell.write(2, end.err);
     // In a pipeline, the rest must get the output first; then the shell stays.
     if (!lab::is_attempt(cluster_) && run->gets_terminal) {
+      shell.fail("The simulated machine is switched off; you are back on your own computer.");
       exit_code_ = end.exit_code;
       has_attempt_ended_ = true;
-      shell.fail("The simulated machine is switched off; you are back on your own computer.");
       shell.process().sleep(kMirrorPeriod * 2);
     }
     return end.exit_code;

@@ -128,9 +128,9 @@ std::vector<std::string> FolderMirror::synchronize(File& root, WallTime now) {
   }
   for (const auto& [path, is_to_host] : changes) {
     const auto file = files.find("/" + path, false);
-    const std::string problem = is_to_host            ? (file && simulated.contains(path) ? copy_to_host(path, *file) : "")
-                                : real.contains(path) ? copy_to_machine(path, folder, now)
-                                                      : "";
+    std::string problem;
+    if (is_to_host && file && simulated.contains(path)) problem = copy_to_host(path, *file);
+    if (!is_to_host && real.contains(path)) problem = copy_to_machine(path, folder, now);
     if (problem.empty()) continue;
     problems.push_back(simulated_ + "/" + path + (is_to_host ? " is not saved: " : " is not loaded: ") + problem);
   }
