@@ -88,7 +88,7 @@ WITH_LAB = [
     ("exam start --track kcna predict-a-start", PRINTS, WRITES), ("exam task 1", PRINTS, WRITES),
     ("exam answer 1 a", PRINTS, WRITES), ("exam flag 1", PRINTS, WRITES), (f"exam finish {REPORTS}", PRINTS, WRITES),
     ("exam status", PRINTS),  # the exam is still open, because its result was lost
-    ("exam stop --force", SILENT),
+    ("exam stop --force", SILENT), (f"exam review {REPORTS}", SILENT, WRITES), ("exam review", PRINTS),
 ]
 WITHOUT_RESULT = {"balance"}  # a daemon, which only logs on stderr
 

@@ -39,6 +39,7 @@ WRITES = {
     "sched diff": ("s.yaml", {"--report": "--report=json={}"}),
     "lab check": ("", {"--report": "--report=json={}"}),
     "exam finish": ("", {"--report": "--report=json={}"}),
+    "exam review": ("", {"--report": "--report=json={}"}),
     "quiz exam": ("", {"--report": "--report=json={}"}),
 }
 # These have a test of their own below.

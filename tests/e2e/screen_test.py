@@ -107,10 +107,13 @@ class ScreenTest(unittest.TestCase):
             self.assertEqual(self.paged(), "")
         self.on_terminal("help commands", PAGER="true")  # one that reads nothing
 
-    def test_the_result_of_an_exam_begins_and_ends_with_its_verdict(self):
+    def test_the_result_of_an_exam_is_one_screen_and_its_review_is_paged(self):
         self.in_pipe("exam start --track ckad --count 3 --seed 1")
-        self.on_terminal("exam finish", code=4)
-        rows = self.paged().splitlines()
+        shown = self.on_terminal("exam finish", code=4)
+        self.assertRegex(shown, r"(?s)^0 % in .*\nTASK .*\nDOMAIN .*kubeloop exam review")
+        self.assertLess(shown.count("\n"), ROWS)
+        self.on_terminal("exam review")
+        rows = self.paged().splitlines()[2:]
         self.assertRegex(rows[0], r"^0 % in .*: not passed")
         self.assertEqual(rows[0], rows[-1])
         self.assertTrue(any(row.startswith("DOMAIN") for row in rows[:ROWS]))

@@ -332,6 +332,7 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
   }
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
   if (auto kept = remember_exam(call, outcome); !kept) co_return failure(kept.error());
+  call.terminal.line("`kubeloop exam review [N]` shows what was wrong, and the solutions, now and later.");
   call.terminal.line("Practice a task with `kubeloop lab start ID`. `kubeloop exam standing` shows your progress.");
   const auto ended = co_await end_exam(call);
   if (!ended) co_return failure(ended.error());

@@ -60,15 +60,6 @@ std::string prose_for_screen(const std::string& markdown, std::size_t indent = 0
   return screen ? fitted_prose(markdown, screen->columns - indent) : markdown;
 }
 
-std::string exam_result_text(lab::Outcome outcome, bool has_color) {
-  constexpr std::size_t kQuoteIndent = 4;
-  for (auto& task : outcome.tasks) {
-    task.task = prose_for_screen(task.task, kQuoteIndent);
-    task.debrief = prose_for_screen(task.debrief, kQuoteIndent);
-  }
-  return lab::to_text(outcome, has_color);
-}
-
 void print_debrief(const Attempt& attempt) {
   print_text(fmt::format("\n{}\n", prose_for_screen(paragraph(attempt.lab.debrief))));
   if (attempt.lab.objectives.empty()) return;
@@ -220,6 +211,15 @@ void print_task(const Attempt& attempt) {
   if (!lab.questions().empty()) fmt::print("\nAnswer with `kubeloop lab answer NUMBER LETTER`.\n");
 }
 
+lab::Outcome fitted_to_screen(lab::Outcome outcome) {
+  constexpr std::size_t kQuoteIndent = 4;
+  for (auto& task : outcome.tasks) {
+    task.task = prose_for_screen(task.task, kQuoteIndent);
+    task.debrief = prose_for_screen(task.debrief, kQuoteIndent);
+  }
+  return outcome;
+}
+
 void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t started) {
   const WallTime now = call.host.env.clock.wall();
   outcome.learner = call.command.learner.empty() ? environment_value("USER", "anonymous") : call.command.learner;
@@ -230,10 +230,11 @@ void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t start
 
 Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started) {
   sign_outcome(call, outcome, started);
+  if (auto kept = outcome.pass_percent > 0 ? keep_review(outcome) : Result<void>(); !kept) return kept;
   if (call.command.output == "json") {
     fmt::print("{}", to_json_text(outcome));
   } else if (outcome.pass_percent > 0) {
-    fmt::print("{}", exam_result_text(outcome, call.has_color));
+    fmt::print("{}", isatty(STDOUT_FILENO) == 1 ? lab::summary_text(outcome) : lab::to_text(outcome, call.has_color));
   }
   if (auto written = write_outcome_reports(call, outcome); !written) return written;
   if (auto printed = check_stdout(); !printed) return printed;  // an exam does not end with its result lost

@@ -27,6 +27,7 @@ struct LabCommand {
   bool opens_shell = false, is_watching = false, is_for_all = false, is_static = false, is_verbose = false;
   bool shows_coverage = false, declines_shell = false, omits_built_in = false, hides_solutions = false;
   bool is_forced = false;
+  int exams_ago = 0;
   std::string objective;
   std::vector<std::string> questions;        // directories
   std::optional<KubernetesRelease> release;  // for the labs that name none
@@ -45,7 +46,7 @@ using LabVerb = awaitable<Result<int>>(LabCall& call);
 LabVerb lab_list, lab_start, lab_status, lab_stop;
 LabVerb lab_new, lab_lint, lab_results;
 LabVerb lab_next, lab_pack;
-LabVerb exam_start, exam_task, exam_flag, exam_status, exam_finish, exam_stop, exam_standing;
+LabVerb exam_start, exam_task, exam_flag, exam_status, exam_finish, exam_stop, exam_standing, exam_review;
 
 // These block while they wait for input.
 using QuizVerb = Result<int>(LabCall& call);
@@ -93,6 +94,10 @@ void print_task(const lab::Attempt& attempt);
 awaitable<Result<int>> enter(LabCall& call, const lab::Attempt& attempt, std::string next);
 // For a learner whose shell uses a cluster that has ended.
 void print_way_back(LabCall& call);
+// With its texts broken for the width of the terminal, if stdout is one.
+lab::Outcome fitted_to_screen(lab::Outcome outcome);
+// Stores the signed result of an exam for `exam review`. That of a repeated hand-in replaces the earlier one.
+Result<void> keep_review(const lab::Outcome& exam);
 // Adds the learner, the release and the time.
 void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t started);
 const ReportFormats& lab_report_formats();
@@ -100,7 +105,7 @@ const ReportFormats& lab_report_formats();
 std::expected<Reports, int> open_outcome_reports(const LabCommand& command);
 // Writes them.
 Result<void> write_outcome_reports(LabCall& call, const lab::Outcome& outcome);
-// Does both, prints the result of an exam, and keeps the result if it is the best so far.
+// Does both, prints and stores the result of an exam, and keeps any result if it is the best so far.
 Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started);
 
 }  // namespace kubeloop::cli

@@ -80,6 +80,8 @@ constexpr VerbRow kLabVerbs[] = {
     {"exam", "status", "--output", "show the tasks and the time that is left", exam_status},
     {"exam", "finish", "--report --output", "grade all tasks and end the exam (exit code 4 if not passed)",
      exam_finish},
+    {"exam", "review", "[TASK] --ago --page --output", "show what was wrong in a finished exam, and the solutions",
+     exam_review, "3"},
     {"exam", "stop", "--force", "end the exam without grading it", exam_stop},
     {"exam", "standing", "--track? --labs --output", "show your grades by domain, past exams, and what to practice",
      exam_standing, "--track cka"},
@@ -148,6 +150,10 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
     verb.add("--mutate", to.tries_mutants, "also run mutation tests, in virtual time where possible");
     verb.add("-v,--verbose", to.is_verbose, "print what each check says when it fails");
   }
+  if (name == "[TASK]") verb.add("N", to.number, "only this task").in_range(1, 50);
+  if (name == "--ago")
+    verb.add("--ago", to.exams_ago, "an earlier exam: 1 is the one before the last").in_range(0, 1000);
+  if (name == "--page") add_report_option(verb, to.reports, lab_report_formats());
   if (name == "--minutes") {
     verb.add("--minutes", to.minutes, "the time for all tasks (default: 60; with --full 120)").in_range(1, 600);
     verb.add("--count", to.tasks, "how many tasks (default: up to 8, with --full up to 17)").in_range(1, 50);

@@ -116,7 +116,7 @@ void register_labs_commands(CommandFeatures& features) {
   features.commands.push_back({"export", define_learning_commands});
   features.output_rules.push_back({.command = "lab solution", .is_verbatim = true, .is_data = true});
   for (const char* command :
-       {"lab list", "lab results", "lab play", "exam standing", "exam finish", "quiz status", "quiz play"})
+       {"lab list", "lab results", "lab play", "exam standing", "exam review", "quiz status", "quiz play"})
     features.output_rules.push_back({.command = command, .is_paged = true});
   features.completions.push_back(complete_lab_value);
   features.labs = LabSupport{.is_lab = lab::is_attempt,

@@ -94,6 +94,7 @@ progress { width: 100%; height: 1.5rem; accent-color: var(--good) } ul { padding
 .pending::marker { content: "?  "; color: var(--quiet) } summary { cursor: pointer; margin-top: .5rem }
 pre { white-space: pre-wrap; font-size: .85rem } li p { margin: 0 } code { background: #8882; font-size: .85rem }
 details h3 { font-size: 1rem; margin: .75rem 0 0 } details > p { margin: .5rem 0 }
+table { margin: 1rem 0 } th, td { text-align: left; padding-right: 1.5rem } th { color: var(--quiet) }
 )";
 
 std::string dump_safely(const nlohmann::json& value, int indent) {
@@ -127,6 +128,18 @@ std::string painted(std::string_view text, int color, bool has_color) {
 
 std::string html_details(std::string_view heading, const std::string& html) {
   return fmt::format("<details open><summary>{}</summary>{}</details>\n", heading, html);
+}
+
+// The first row is the heading.
+std::string html_of_table(const Table& table) {
+  std::string html = "<table>";
+  for (const auto& row : table) {
+    html += "<tr>";
+    for (const auto& cell : row)
+      html += fmt::format("<{0}>{1}</{0}>", &row == table.data() ? "th" : "td", html_text(cell));
+    html += "</tr>\n";
+  }
+  return html + "</table>\n";
 }
 
 // What follows the checks of a task.
@@ -313,14 +326,21 @@ std::string to_text(const TaskResult& task, bool has_color) {
 std::string to_text(const Outcome& outcome, bool has_color) {
   if (outcome.pass_percent == 0) return to_text(outcome.tasks.at(0), has_color);
   // The review fills many screens. A pager shows its start and a terminal its end, so both have the verdict.
-  std::string text = fmt::format("{}\n\n{}\n{}\n", verdict_line(outcome), table_text(table_of_tasks(outcome)),
-                                 table_text(table_of_domains(outcome)));
-  int number = 0;
-  for (const auto& task : outcome.tasks) {
-    text += fmt::format("Task {}: {} ({})\n{}{}{}", ++number, printable_line(task.title), printable_line(task.id),
-                        quoted_block(task.task), to_text(task, has_color), text_review(task));
-  }
+  std::string text = summary_text(outcome);
+  for (std::size_t number = 1; number <= outcome.tasks.size(); ++number)
+    text += review_text(outcome, number, has_color);
   return text + verdict_line(outcome) + "\n";
+}
+
+std::string summary_text(const Outcome& exam) {
+  return fmt::format("{}\n\n{}\n{}\n", verdict_line(exam), table_text(table_of_tasks(exam)),
+                     table_text(table_of_domains(exam)));
+}
+
+std::string review_text(const Outcome& exam, std::size_t number, bool has_color) {
+  const TaskResult& task = exam.tasks.at(number - 1);
+  return fmt::format("Task {}: {} ({})\n{}{}{}", number, printable_line(task.title), printable_line(task.id),
+                     quoted_block(task.task), to_text(task, has_color), text_review(task));
 }
 
 std::string to_html(const Outcome& outcome) {
@@ -331,9 +351,12 @@ std::string to_html(const Outcome& outcome) {
       "max=\"100\" value=\"{6}\"></progress></p>\n",
       html_text(outcome.title), kResultStyle, html_text(outcome.learner), html_text(outcome.finished), outcome.seed,
       verdict_line(outcome), outcome.percent());
-  for (const auto& task : outcome.tasks) {
+  const bool is_exam = outcome.pass_percent > 0;
+  if (is_exam) page += html_of_table(table_of_domains(outcome)) + html_of_table(table_of_tasks(outcome));
+  for (int number = 0; const auto& task : outcome.tasks) {
     const std::string time = time_of_task(task);
-    page += fmt::format("<section><h2>{}</h2><small>{}{}{}</small>{}<ul>\n", html_text(task.title), html_text(task.id),
+    page += fmt::format("<section><h2>{}</h2><small>{}{}{}{}</small>{}<ul>\n", html_text(task.title),
+                        is_exam ? fmt::format("Task {}: ", ++number) : "", html_text(task.id),
                         task.domain.empty() ? "" : ", " + html_text(task.domain), time.empty() ? "" : ", " + time,
                         task.task.empty() ? "" : html_details("Task", prose_html(task.task)));
     for (const auto& check : task.checks) {

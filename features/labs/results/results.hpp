@@ -67,7 +67,10 @@ std::string hints_text(const std::vector<Hint>& hints, int taken);
 // A line for each check, and one with the points. While a check fails, the constraints that hold share a line.
 std::string to_text(const TaskResult& task, bool has_color);
 std::string to_text(const Outcome& outcome, bool has_color);
-// A self-contained page.
+// Parts of that text of an exam: the verdict with the points by task and domain, and one task. `number` counts from 1.
+std::string summary_text(const Outcome& exam);
+std::string review_text(const Outcome& exam, std::size_t number, bool has_color);
+// A self-contained page. That of an exam begins with the summary.
 std::string to_html(const Outcome& outcome);
 std::string to_json_text(const Outcome& outcome);
 // 400 when the text is no result, or its checksum is wrong.
