@@ -53,7 +53,8 @@ TEST_CASE("an exam names what it does not cover, gives no hints, and ends with a
       "an exam has no checks[^]*opened\n.*new, flagged\n");
   learner.run(R"(kill -9 $(grep -o '"pid": *[0-9]*' state/exam-1/cluster.json | tr -cd '0-9\n'))");  // a reboot
   learner.expect("mkdir class; kubeloop exam finish --learner ada --report json=class/ada.json; echo code $?; ls state",
-                 "50 % in .*: not passed[^]*code 4\nbest-results\nbuilt-in.\\w+\nlab.history\npast-exams.json\n$");
+                 "50 % in .*: not passed[^]*code 4\nbest-results\nbuilt-in.\\w+\nexam.reviews\nlab.history\n"
+                 "past-exams.json\n$");
   learner.expect("sed s/ada/bob/ class/ada.json > class/bob.json; kubeloop lab results class",
                  "bob.json is left out: its checksum is wrong[^]*ada +50%");
 }
