@@ -52,6 +52,19 @@ TEST_CASE("a decision holds from its first statement until it is over") {
   CHECK(world.held("&over=true").size() == 3);
 }
 
+TEST_CASE("a failed attempt of the scheduler holds until one succeeds") {
+  PresentDecisions decisions;
+  const auto attempt = [&decisions](const std::string& note) {
+    decisions.take({.data = std::make_shared<const std::string>(note)});
+    return decisions.lines_about("pods/default/a", false, [](auto, auto) { return true; });
+  };
+  CHECK(attempt(R"({"attempt":1,"pod":"default/a","selected":"n","uid":"u"})").empty());
+  const Json held = Json::parse(attempt(R"({"attempt":1,"pod":"default/a","reason":{"rule":"r"},"verdict":"no"})"));
+  CHECK(held["outcome"] == "waits");
+  CHECK(held["reason"]["why"]["rule"] == "r");
+  CHECK(attempt(R"({"attempt":2,"pod":"default/a","selected":"n"})").empty());
+}
+
 TEST_CASE("the decisions about a deleted object are not those of its successor, and are freed") {
   DecisionsWorld world;
   const std::string uid = world.create();
