@@ -25,8 +25,7 @@ void LiveStory::tell(WallTime until) {
   has_ended = until == WallTime::max();
   const auto first = std::ranges::find_if(flow.events(), [this](const FlowEvent& one) { return one.time >= since; });
   if (!options.print_story || first == flow.events().end()) return;
-  StoryFrame frame = frame_of(report.steps, scenario, store, objects);
-  frame.end = end;
+  const StoryFrame frame = frame_of(report.steps, scenario, store, objects);
   const PlainStory news = teller.tell({first, flow.events().end()}, frame, until);
   std::vector<Paragraph> paragraphs = paragraphs_of(news, options.story_width, kClockWidth);
   if (paragraphs.empty() && !has_ended) return;

@@ -17,7 +17,6 @@ struct LiveStory {
   WallTime since;  // earlier events do not belong to the run
   StoryTeller teller;
   bool has_ended = false;
-  WallTime end = WallTime::max();  // of the story, once the steps have passed
 
   // Runs until it is cancelled, or the story has ended.
   awaitable<void> follow();

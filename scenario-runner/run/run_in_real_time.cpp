@@ -164,7 +164,6 @@ awaitable<void> run_on_daemons(const Env& env, boost::asio::io_context& context,
     }
     readers.spawn("story", live.follow());
     auto outcome = co_await run_cancellable(env.executor, run_steps(context, scenario, on_step), cluster.crash_gate());
-    if (outcome.verdict == Verdict::kPassed) live.end = env.clock.wall() + kRealSettle;
     const RealRunView view{cluster, flow, objects};
     if (options.after_steps && outcome.verdict == Verdict::kPassed) co_await options.after_steps(view);
     co_await sleep_for(env, kRealSettle);
@@ -181,7 +180,6 @@ awaitable<void> run_on_daemons(const Env& env, boost::asio::io_context& context,
   live.tell(WallTime::max());
   StoryFrame frame = frame_of(report.steps, scenario, cluster.store_name(), objects);
   frame.level = options.story_level;
-  frame.end = live.end;
   if (options.fault && !cluster.faults().empty() &&
       cluster.faults().begin()->second.status.began)  // no step tells of it
     frame.outside.push_back(
