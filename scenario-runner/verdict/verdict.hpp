@@ -1,12 +1,6 @@
 // The one rule of all commands that judge: a result is PASS only if nothing failed and nothing was left out. Pure.
-//
-//   Judgement judgement{.name = "shop", .found = Verdict::kPassed, .summary = "3 applications are ready"};
-//   judgement.left_out.push_back({.stage = LeftOut::Stage::kNotRead, .subject = "apps/web.yaml", .cause = "template",
-//                                 .text = "it has {{, so it is no YAML", .file = "apps/web.yaml", .line = 7});
-//   accept_left_out(judgement.left_out, accepted);  // from the user's file: language/accepted_entries.hpp
-//   print(judgement.headline() + "\n" + left_out_text(judgement.left_out));
-//   return judgement.exit_code();                   // JUnit, SARIF, annotations and JSON: views/report/formats.hpp
-//
+// A command fills a Judgement, calls accept_left_out() with the user's entries (language/accepted_entries.hpp), and
+// takes its first line and exit code from it. views/report/formats.hpp has JUnit, SARIF, annotations and JSON.
 // A RunReport has its own entries: fill `left_out`, and call settle_verdict(). judgement_of() joins several runs.
 #pragma once
 #include <cstddef>

@@ -38,11 +38,6 @@ void add_plugin_traits(const std::string& profile, const nlohmann::json& argumen
   for (const auto& constraint : member_of(arguments, "defaultConstraints")) {
     if (api::text_at(constraint, "whenUnsatisfiable") == "DoNotSchedule") traits.with_default_spread.insert(profile);
   }
-  for (const char* key : {"ignoredResources", "ignoredResourceGroups"}) {
-    for (const auto& name : member_of(arguments, key)) {
-      if (name.is_string()) traits.ignored_resources.insert(name.get<std::string>());
-    }
-  }
 }
 
 }  // namespace
@@ -56,12 +51,7 @@ SchedulerTraits traits_of(const nlohmann::json& configuration, std::set<std::str
       add_plugin_traits(name.empty() ? "default-scheduler" : name, api::member_of(plugin, "args"), traits);
     }
   }
-  for (const auto& extender : api::member_of(configuration, "extenders")) {
-    for (const auto& resource : api::member_of(extender, "managedResources")) {
-      if (api::member_of(resource, "ignoredByScheduler") == true)
-        traits.ignored_resources.insert(api::text_at(resource, "name"));
-    }
-  }
+  traits.ignored_resources = ignored_resources_of(configuration);
   return traits;
 }
 

@@ -14,6 +14,7 @@ using nlohmann::json;
 
 constexpr int kProgramReplays = 3;
 constexpr std::size_t kMaxUnrepeated = 3;
+constexpr std::int64_t kCasesForOneRace = 100;
 constexpr Duration kShrinkingPatience = 150ms;
 constexpr Duration kLongestShrinking = 60s;  // with a program, for each of the two attempts
 
@@ -116,9 +117,12 @@ class RuleSearcher {
     found.steps.erase(found.steps.begin() + static_cast<std::ptrdiff_t>(played->steps), found.steps.end());
     found.size = size_of_history(found.steps);
     auto done = replay(found, true);
-    // kube-scheduler's cache and queue miss a change now and then, and the trace of that outlasts its history.
+    // kube-scheduler's cache and queue miss a change now and then, and the trace of that outlasts its history. What
+    // happens more often is a plugin's, such as state that it keeps from earlier histories.
+    const auto races = result_.known_bugs.find(kRaceOfKubeScheduler);
+    const bool is_rare = races == result_.known_bugs.end() || races->second <= result_.cases / kCasesForOneRace;
     const bool is_about_room = found.violation.rule == kNothingWaits || found.violation.rule == kJustifiedPreemption;
-    if (done && found.failed_replays == 0 && excuses_races_ && is_about_room) {
+    if (done && found.failed_replays == 0 && excuses_races_ && is_about_room && is_rare) {
       ++result_.known_bugs[kRaceOfKubeScheduler];
       return {};
     }

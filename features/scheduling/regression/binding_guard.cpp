@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "features/scheduling/rules/legal_binding.hpp"
-#include "libs/api/codec/json_member.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -26,22 +25,7 @@ void copy_views(const scheduler::ObjectTable<View>& from, HeldObjects::Views<Vie
 }  // namespace
 
 void BindingGuard::note_configuration(const nlohmann::json& configuration) {
-  using api::member_of;
-  for (const auto& profile : member_of(configuration, "profiles")) {
-    for (const auto& plugin : member_of(profile, "pluginConfig")) {
-      for (const char* list : {"ignoredResources", "ignoredResourceGroups"}) {
-        for (const auto& name : member_of(member_of(plugin, "args"), list)) {
-          if (name.is_string()) held_.ignored_resources.insert(name.get<std::string>());
-        }
-      }
-    }
-  }
-  for (const auto& extender : member_of(configuration, "extenders")) {
-    for (const auto& resource : member_of(extender, "managedResources")) {
-      if (member_of(resource, "ignoredByScheduler") == true)
-        held_.ignored_resources.insert(api::text_at(resource, "name"));
-    }
-  }
+  held_.ignored_resources.merge(ignored_resources_of(configuration));
 }
 
 void BindingGuard::copy_node(const std::string& name, const scheduler::NodeInfo* node) {

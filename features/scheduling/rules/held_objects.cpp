@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "libs/api/codec/json_member.hpp"
 #include "libs/api/volume_rules.hpp"
 
 namespace kubeloop::simulator {
@@ -130,6 +131,26 @@ const std::vector<api::PodAffinityTerm>& required_affinity(const api::Pod& pod) 
 const std::vector<api::PodAffinityTerm>& required_anti_affinity(const api::Pod& pod) {
   if (!pod.spec.affinity) return kNoAffinityTerms;
   return pod.spec.affinity->podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution;
+}
+
+std::set<std::string, std::less<>> ignored_resources_of(const nlohmann::json& configuration) {
+  using api::member_of;
+  std::set<std::string, std::less<>> ignored;
+  for (const auto& profile : member_of(configuration, "profiles")) {
+    for (const auto& plugin : member_of(profile, "pluginConfig")) {
+      for (const char* list : {"ignoredResources", "ignoredResourceGroups"}) {
+        for (const auto& name : member_of(member_of(plugin, "args"), list)) {
+          if (name.is_string()) ignored.insert(name.get<std::string>());
+        }
+      }
+    }
+  }
+  for (const auto& extender : member_of(configuration, "extenders")) {
+    for (const auto& resource : member_of(extender, "managedResources")) {
+      if (member_of(resource, "ignoredByScheduler") == true) ignored.insert(api::text_at(resource, "name"));
+    }
+  }
+  return ignored;
 }
 
 HeldPod::HeldPod(std::shared_ptr<const api::Pod> view, std::string node_name)

@@ -37,6 +37,9 @@ struct HeldPod {
 };
 using HeldPodPtr = std::shared_ptr<const HeldPod>;
 
+// The extended resources, and groups of them, that a KubeSchedulerConfiguration leaves to somebody else.
+std::set<std::string, std::less<>> ignored_resources_of(const nlohmann::json& configuration);
+
 class HeldObjects {
  public:
   template <class View>
