@@ -357,6 +357,8 @@ class Repositories(RepositoryCase):
         self.assertIn("Deployment web has 1 of 1", self.told("app"))
         self.write({"app/web.yaml": needing("login", "passwort")})
         self.assertIn("passwort", self.told("app", code=4))
+        self.write(overlay("other", deployment()))
+        self.assertEqual(self.outcomes(".", code=4), {"app": "failed", "other": "ready"})
 
     def test_ready_needs_a_workload_that_ran(self):
         self.write({"off/Chart.yaml": CHART, "off/templates/web.yaml": "{{ if .Values.enabled }}a{{ end }}",

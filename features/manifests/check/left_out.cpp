@@ -37,6 +37,7 @@ bool may_make_pods(const nlohmann::json& object) {
 bool rests_on_made_up_value(const RenderedApplication& rendered, const ObjectDiagnosis& object,
                             const RootCause& cause) {
   if (cause.text.contains(kMadeUpValue)) return true;
+  if (cause.rule == FindingRule::kMissingKey || cause.rule == FindingRule::kMissingSubPath) return false;
   if (cause.fields.empty()) return rendered.made_up.contains(object.kind + " " + object.name);
   return std::ranges::any_of(cause.fields, [&rendered](const FaultyField& field) {
     const auto found = rendered.made_up.find(field.kind + " " + field.name);

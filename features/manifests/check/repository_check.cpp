@@ -141,7 +141,6 @@ std::map<std::size_t, Diagnosis> diagnoses_of_applications(const Scenario& scena
   std::map<std::size_t, Diagnosis> parts;
   for (const ObjectDiagnosis& object : whole.objects) {
     const auto known = owners.find(qualified_name(object.kind, object.namespace_, object.name));
-    // What no application has is a finding all the same.
     if (known != owners.end()) parts[known->second].objects.push_back(object);
     if (known == owners.end() && !object.is_ready()) parts[all.front().index].objects.push_back(object);
   }
