@@ -265,6 +265,8 @@ class Repositories(RepositoryCase):
         self.write({"k8s/dev/app/web.yaml": deployment(imagePulPolicy="Always"), "k8s/prod/app/web.yaml": needing("login"),
                     "k8s/prod/data/login.yaml": manifest("v1", "Secret", "login", **SOPS)})
         self.assertEqual(self.outcomes("k8s", code=4), {"k8s/dev": "failed", "k8s/prod": "ready"})
+        self.write({"k8s/dev/app/web.yaml": needing("login")})
+        self.assertEqual(self.outcomes("k8s", code=4), {"k8s/dev": "failed", "k8s/prod": "ready"})
 
     def test_a_mount_point_cannot_be_made_in_a_read_only_volume(self):
         for path, automount, code in ("/run/secrets", True, 4), ("/run/secrets", False, 0), ("/var/run/secrets", True, 0):

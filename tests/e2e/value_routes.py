@@ -29,6 +29,7 @@ OTHERS = {
         --workers --cases --first-case --patience --skip""",
     "field": """
         $in absent actor admits allFilters allow allowMultipleAllocations also always answer api apiVersion
+        accept cause in paths subject
         apiserver apiservers arrives as ask assert at atCall atTurn atWrite attributes background barrier
         behaviours behind bindingConditions bindingFailureConditions bindsToNode blocked bootTime brokenBy by can
         canOnly cannot capacity carriedOut checks cluster coldStart compare component components condition config
@@ -57,6 +58,8 @@ OTHERS = {
         digest directories directory exclude fileParameters forceString generators git helm
         ignoreMissingValueFiles ignoreMissingValuesFiles images include includeSelectors kind kustomize
         labelWithoutSelector labels list matrix metadata name namePrefix nameSuffix namespace newName newTag
+        buildMetadata configMapRef crds disableHooks disableSchemaValidation goTemplate ignore ignoreMissingComponents
+        install kubeConfig secretRef skipCRDs skipCrds skipSchemaValidation strategy substituteStrategy type
         optional pairs path plugin postBuild postRenderers recurse ref releaseName replicas semver server source
         sourceRef sources spec tag targetNamespace targetRevision template templatePatch valuesKey version""",
 }

@@ -232,8 +232,7 @@ class ApplicationSearch {
     for (const auto& file : repository_.manifest_files) directories.insert(directory_above(file));
     const auto has_used_below = [this](const std::string& directory) {
       const auto next = used_.lower_bound(directory + "/");
-      return repository_.with_variants.contains(directory) ||
-             (next != used_.end() && is_at_or_below(*next, directory)) ||
+      return (next != used_.end() && is_at_or_below(*next, directory)) ||
              std::ranges::any_of(repository_.packages,
                                  [&](const Package& package) { return is_at_or_below(package.path, directory); });
     };
@@ -246,8 +245,9 @@ class ApplicationSearch {
           is_inside && !repository_.is_named_or_below(directory_above(file)) ? file : directory_above(file);
       for (std::string above = top; above != "/" && !has_used_below(above); above = directory_above(above)) {
         if (is_inside ? !repository_.is_named_or_below(above) : !is_at_or_below(above, repository_.root)) break;
+        if (repository_.with_variants.contains(above)) break;
         if (directories.contains(above) || std::ranges::count(repository_.named, above) > 0 ||
-            repository_.with_variants.contains(directory_above(above)))
+            (repository_.with_variants.contains(directory_above(above)) && !has_used_below(directory_above(above))))
           top = above;
       }
       groups[top].push_back(file);

@@ -176,12 +176,12 @@ bool has_any_manifest(const Repository& repository, const std::string& hidden, b
   return has_one;
 }
 
-// The first file that has each object, and a hash of the object, by its kind, namespace and name.
+// The first file that has each object, by its kind, namespace and name. Equal settings have the same hash.
 using FirstVersions = std::map<std::string, std::pair<std::string, std::size_t>>;
 
 void note_variants(Repository& repository, const std::string& path, const json& object, FirstVersions& versions) {
   if (!object.contains("kind") || !api::member_of(object, "metadata").contains("name")) return;
-  const std::size_t hash = std::hash<json>()(object);
+  const std::size_t hash = object.contains("spec") ? fnv1a(path) : std::hash<json>()(object);
   const auto& [other, other_hash] = versions.try_emplace(deployer_name(object), path, hash).first->second;
   if (other_hash == hash || directory_above(other) == directory_above(path) || object["kind"] == "Namespace") return;
   std::string common = directory_above(path);
