@@ -203,7 +203,7 @@ class BareClient {
 };
 
 Result<std::optional<RuleViolation>> judge_at_rest(BareCluster& cluster, BareClient& client, RuleJudge& judge,
-                                                   const RuleChoice& choice, const PlayOptions& options) {
+                                                   const RuleChoice& choice, const HistoryPacing& options) {
   const std::int64_t evictions = judge.reach().evictions;
   const auto evicts_without_end = [&] { return judge.reach().evictions - evictions > kMaxEvictionsToRest; };
   for (int round = 0; round < kMaxRoundsToRest && !evicts_without_end(); ++round) {
@@ -270,7 +270,7 @@ Result<void> HistoryPlayer::open() {
   return {};
 }
 
-Result<PlayedHistory> HistoryPlayer::play(std::span<const Step> steps, const PlayOptions& options) {
+Result<PlayedHistory> HistoryPlayer::play(std::span<const Step> steps, const HistoryPacing& options) {
   if (const auto opened = open(); !opened) return failure(opened.error());
   PlayedHistory played;
   RuleJudge judge(cluster_->traits());
@@ -284,7 +284,7 @@ Result<PlayedHistory> HistoryPlayer::play(std::span<const Step> steps, const Pla
     while (played.steps < steps.size() && !played.violation && !played.refusal && !ending) {
       const Step& step = steps[played.steps++];
       if (const RuleChoice* choice = rule_choice_of(step)) {
-        const PlayOptions now{options.patience, options.waits_at_end && played.steps == steps.size()};
+        const HistoryPacing now{options.patience, options.waits_at_end && played.steps == steps.size()};
         auto found = judge_at_rest(*cluster_, client, judge, *choice, now);
         if (found) played.violation = std::move(*found);
         if (!found) ending = found.error();

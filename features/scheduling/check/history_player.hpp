@@ -18,7 +18,7 @@ struct PlayedHistory {
   RuleReach reach;
 };
 
-struct PlayOptions {
+struct HistoryPacing {
   std::optional<Duration> patience;  // instead of that of the steps
   bool waits_at_end = false;         // in full, also if the scheduler has nothing to do
 };
@@ -38,7 +38,7 @@ class HistoryPlayer {
   [[nodiscard]] bool has_program() const { return !setup_.scheduler.program.line.empty(); }
 
   // Fails if the scheduler does not start, and at an interruption.
-  Result<PlayedHistory> play(std::span<const Step> steps, const PlayOptions& options = {});
+  Result<PlayedHistory> play(std::span<const Step> steps, const HistoryPacing& options = {});
 
  private:
   BareSetup setup_;

@@ -78,7 +78,7 @@ class RuleSearcher {
     return options_.fields.empty() ? failure(400, "BadRequest", "--without leaves no field") : Result<void>();
   }
 
-  Result<PlayedHistory> play(const json& steps, const PlayOptions& options = {}) {
+  Result<PlayedHistory> play(const json& steps, const HistoryPacing& options = {}) {
     if (has_quit()) return failure(500, "Interrupted", "interrupted");
     const api::YamlDocument document{.value = {{"spec", {{"steps", steps}}}}};
     Source source("", document);
@@ -159,7 +159,7 @@ class RuleSearcher {
     for (const bool is_hasty : {true, false}) {
       if (is_hasty ? !is_program : found.failed_replays == 0) continue;
       const Duration end = monotonic_time() + kLongestShrinking;
-      const PlayOptions options{.patience = is_hasty ? std::optional(kShrinkingPatience) : std::nullopt};
+      const HistoryPacing options{.patience = is_hasty ? std::optional(kShrinkingPatience) : std::nullopt};
       auto steps = shrink_history(found.steps, [&](const json& trial) -> Result<bool> {
         if (is_program && monotonic_time() > end) return false;
         show(fmt::format("case {} fails; shrinking it, {} steps are left", found.number, trial.size()));
@@ -179,7 +179,7 @@ class RuleSearcher {
   }
 
   // With a program twice, so that luck with a tie is seldom kept.
-  Result<bool> fails_alike(const json& steps, const RuleViolation& violation, const PlayOptions& options) {
+  Result<bool> fails_alike(const json& steps, const RuleViolation& violation, const HistoryPacing& options) {
     for (int i = 0; i < (player_.has_program() ? 2 : 1); ++i) {
       const auto played = play(steps, options);
       if (!played) return failure(played.error());
