@@ -2,7 +2,7 @@
 #pragma once
 #include <filesystem>
 
-#include "features/labs/virtual-time/virtual_trials.hpp"
+#include "features/labs/virtual-time/virtual_lab.hpp"
 #include "tests/support/command.hpp"
 
 namespace kubeloop::lab {

@@ -147,43 +147,6 @@ openssl req -new -key key -subj '/O=a, b/O=dev/CN=jane' | openssl req -noout -su
         "subject=CN=jane,O=dev,O=a\\, b\n");
 }
 
-TEST_CASE("compare reads objects, the start of the lab and files") {
-  const SloppyLab lab;
-  lab.write("checks.yaml", R"(checks:
-- name: a
-  say: It differs.
-  compare:
-    with:
-      map: {object: configmap/default/sizes}
-      before: {objects: configmaps, namespace: default, atStart: true}
-      now: {objects: configmaps, namespace: default}
-      saved: {file: sizes.yaml}
-    expr: size(now) == size(before) + 1 && saved[0].size == map.data.size
-)");
-  const std::string create = "kubectl create configmap sizes --from-literal=size=3\n";
-  const std::string save = "echo 'size: \"3\"' > sizes.yaml\n";
-  lab.write("solution.sh", create + save);
-  lab.write("solutions/wrong-no-file.sh", "# A\n" + create);
-  lab.write("solutions/wrong-no-object.sh", "# A\n" + save);
-  lab.write("solutions/wrong-no-yaml.sh", "# A\n" + create + "echo '[' > sizes.yaml\n");
-  lab.write("solutions/wrong-size.sh", "# A\n" + create + "echo 'size: \"4\"' > sizes.yaml\n");
-  lab.write("solutions/wrong-two.sh", "# A\n" + create + save + "kubectl create configmap other\n");
-  const LabStart start = lab.start();
-  const TrialPlan plan{.solutions = solutions_to_try(start.lab, "").value(), .note = [](const std::string&) {}};
-  REQUIRE(plan.solutions.size() == 6);
-  const auto tried = try_lab_in_virtual_time(start, plan);
-  CHECK((tried ? "" : tried.error().message()) == "");
-
-  std::string output;
-  const std::string script = create + "echo '[' > sizes.yaml; kubeloop lab check";
-  REQUIRE(run_virtual_lab(start, [&](VirtualLab& one) { return collect_output(one, script, output); }));
-  CHECK_MESSAGE((output.contains("syntax error") && output.contains("sizes.yaml:")), output);
-  CHECK_FALSE(output.contains("It differs."));
-
-  lab.write("checks.yaml", "checks:\n- {name: a, say: b, compare: {with: {a: {file: a}}, expr: a == c}}\n");
-  CHECK(load_lab(lab.path(), 1).error().message().contains("undeclared reference to 'c'"));
-}
-
 TEST_CASE("a lab that protects the default bindings has them in the record of its start") {
   const SloppyLab lab;
   lab.write("checks.yaml", R"(checks:
