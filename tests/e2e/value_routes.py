@@ -16,7 +16,7 @@ CARRIERS = {
 
 OTHERS = {
     "option": """
-        --accepted --actor --add-nodes --against --apiserver-flag --apiservers --as-group --at-write
+        --accepted --actor --add-nodes --against --ago --apiserver-flag --apiservers --as-group --at-write
         --bind-address --break --build --by --cluster-config --context --count --data-dir --deployed-by --dir
         --domain --etcd-cafile --etcd-certfile --etcd-keyfile --etcd-members --etcd-prefix --events --exclude
         --explain --fail-if --fault-areas --fault-at --fault-each-write --for --image --ingress-port --jobs

@@ -193,12 +193,15 @@ void follow_references_of_deployers(const Repository& repository, const ProjectF
       const FileFinding found =
           deployer_finding(one.application.deployer.value(), named.pointer, FindingRule::kMissingObject,
                            "names the " + named.key() + ", which nothing deploys to its cluster", doubt);
-      // A source may come from `flux bootstrap`, and a setting that is written nowhere gets made-up values.
-      const bool is_borrowed =
-          named.pointer.contains("From/") && repository.settings.contains(named.kind + "/" + named.name);
+      // All sources, or one, may come from `flux bootstrap`, and a setting that is written nowhere gets made-up values.
+      const auto alike = providers.lower_bound(named.kind + " ");
+      const bool is_missed = named.pointer.ends_with("Ref/name")
+                                 ? alike != providers.end() && alike->first.starts_with(named.kind + " ") &&
+                                       named.name != "flux-system" && !one.application.obstacle
+                                 : repository.settings.contains(named.kind + "/" + named.name);
       if (!doubt.empty()) {
         one.findings.push_back(found);
-      } else if (named.is_dependency() || is_borrowed || (is_whole && named.pointer.contains("healthChecks"))) {
+      } else if (named.is_dependency() || (named.pointer.contains("healthChecks") ? is_whole : is_missed)) {
         one.left_out.push_back({LeftOut::Stage::kNotJudged, named.key(), "not-deployed", "", found.text,
                                 "correct the name, or join the directories with `groups` in .kubeloop.yaml", found.path,
                                 found.line});

@@ -58,6 +58,10 @@ constexpr std::pair<std::string_view, std::string_view> kDeployerKeys[] = {
     {"Application.spec.syncPolicy", "automated retry syncOptions"},
 };
 
+constexpr std::string_view kDeployerVersions =
+    "argoproj.io/v1alpha1 kustomize.toolkit.fluxcd.io/v1 kustomize.toolkit.fluxcd.io/v1beta2 helm.toolkit.fluxcd.io/v2 "
+    "helm.toolkit.fluxcd.io/v2beta1 helm.toolkit.fluxcd.io/v2beta2";
+
 // `row` is the path of `value` as in kDeployerKeys.
 void check_deployer_keys(const WrittenObject& deployer, const json& value, const std::string& row,
                          const json::json_pointer& pointer, Application& application) {
@@ -106,6 +110,11 @@ FileFinding deployer_finding(const WrittenObject& deployer, const std::string& p
 void check_fields_of_deployer(const WrittenObject& deployer, Application& application) {
   check_deployer_keys(deployer, deployer.value, api::text_at(deployer.value, "kind"), json::json_pointer(),
                       application);
+  const std::string& version = api::text_at(deployer.value, "apiVersion");
+  if (std::ranges::count(split(kDeployerVersions, ' '), version) == 0)
+    application.obstacle = Obstacle{"the apiVersion " + version + " is not simulated", "", false, "/apiVersion"};
+  if (application.is_deployed_by("Kustomization") && field_of_deployer(deployer, "/spec/sourceRef").is_null())
+    application.obstacle = Obstacle{"it has no sourceRef", "name its source", true, "/spec"};
 }
 
 std::vector<FileFinding> missing_decryption(const Repository& repository, const Application& application) {

@@ -113,7 +113,7 @@ Obstacle remote_chart(const std::string& url, const std::string& chart, const st
     command += shell_word(concatenated({scheme, trim(url, "/"), before_any("/", chart), chart}));
   }
   if (!version.empty()) command += " --version " + shell_word(version);
-  return {"its chart is not in this repository", command};
+  return {"its chart is not in this repository", "accept that with --declare, and check it by itself: " + command};
 }
 
 }  // namespace kubeloop::simulator

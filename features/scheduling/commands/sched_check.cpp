@@ -171,7 +171,7 @@ Judgement judge_search(const SearchResult& found, const std::vector<std::string>
     left_out.push_back({.subject = "the scheduler",
                         .cause = "no-bindings",
                         .text = "it has bound no pod",
-                        .remedy = "name the schedulerName that it serves with --scheduler-name"});
+                        .remedy = "check its configuration; --scheduler-name says which pods a program serves"});
   } else if (totals.gang_pods > 0 && totals.gang_bindings == 0) {
     left_out.push_back({.subject = kWholeGangs, .cause = "no-gangs", .text = "the scheduler has placed no gang"});
   }

@@ -24,6 +24,10 @@ bool has_estimates(const std::vector<RunDifference>& runs) {
       runs, [](const auto& run) { return std::ranges::any_of(run.changed, &PodDifference::is_estimated); });
 }
 
+bool places_any_pod(const RecordedRun& run) {
+  return std::ranges::any_of(run.pods, [](const PodDecision& one) { return !one.node.empty(); });
+}
+
 bool is_run_here(const Side& side) {
   return side.recording.empty() && side.build.empty();
 }
@@ -167,6 +171,10 @@ Result<void> Comparison::judge_limits(RunDifference& difference, const std::vect
     if (done) done = apply_limits(difference, limits);
     if (difference.worst_limit() != LimitAnswer::kUnclear || difference.without_profile > 0) break;
   }
+  // That keeps every limit on what placed pods take.
+  const bool is_idle = places_any_pod(*difference.a) && !places_any_pod(*difference.b);
+  if (is_idle && difference.problem.empty() && difference.worst_limit() != LimitAnswer::kBroken)
+    difference.problem = "B places no pod";
   return done;
 }
 

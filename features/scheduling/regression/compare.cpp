@@ -304,7 +304,7 @@ Result<void> check_comparable(const SchedRecording& a, const SchedRecording& b) 
   for (const RecordedRun& first : a) {
     const RecordedRun* second = find_run(b, first.scenario);
     if (second == nullptr || !first.outcome || !second->outcome) continue;
-    if (first.outcome->batch || second->outcome->batch) continue;
+    if (first.outcome->batch || second->outcome->batch || first.pods.empty() || second->pods.empty()) continue;
     const auto refuse = [&first](const char* what) {
       return failure(400, "BadRequest", fmt::format("{}: only one side has {}; record again", first.scenario, what));
     };
