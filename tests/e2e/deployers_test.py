@@ -49,6 +49,14 @@ class OneCluster(RepositoryCase):
         outcomes = self.outcomes(".", code=4)
         self.assertEqual((outcomes["app in clusters/prod"], outcomes["app in clusters/staging"]), ("ready", "failed"))
 
+    def test_a_deployer_without_a_source_or_of_an_unknown_version_does_not_pass(self):
+        source = manifest("source.toolkit.fluxcd.io/v1", "GitRepository", "flux-system", "flux-system", spec={"url": OWN_URL})
+        for deployer, text in ((in_shop("edge", sourceRef={"kind": "GitRepository", "name": "fleet"}), "nothing deploys"),
+                               (in_shop("edge", sourceRef=None), "it has no sourceRef"),
+                               (in_shop("edge").replace("fluxcd.io/v1", "fluxcd.io/v2"), "v2 is not simulated")):
+            self.write({"clusters/prod/all.yaml": documents(source, in_shop("app"), deployer, in_shop("platform"))})
+            self.assertIn(text, self.told(".", code=4))
+
     def test_what_they_share_can_make_one_fail(self):
         strict = json.loads(manifest("v1", "Namespace", "shop"))
         strict["metadata"]["labels"] = {"pod-security.kubernetes.io/enforce": "restricted"}

@@ -186,6 +186,13 @@ class Noise(Case):
                         "--fail-if=same-node>+0", code=4)
         self.assertEqual(len(run["brokenLimits"]), 1)
 
+    def test_a_side_that_places_no_pod_passes_no_limit(self):
+        replay = self.replay([node("a"), pod("web")])
+        term = {"matchExpressions": [{"key": "pool", "operator": "Exists"}]}
+        added = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}
+        nowhere = self.config({"pluginConfig": [{"name": "NodeAffinity", "args": {"addedAffinity": added}}]})
+        self.assertIn("B places no pod", str(self.diff(replay, "--scheduler-config", nowhere, "--fail-if=nodes>+0", code=4)))
+
     def test_a_lost_profile_passes_no_limit(self):
         replay = self.replay([node("a"), pod("web"), pod("crunch", nodeName="a", schedulerName="packer")])
         old = self.config({"schedulerName": "default-scheduler"}, {"schedulerName": "packer"})

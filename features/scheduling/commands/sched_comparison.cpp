@@ -128,6 +128,7 @@ RunAgain Comparison::again(const Side& side, const std::string& scenario, Counte
 
 Result<Comparison::Differences> Comparison::freely() {
   std::vector<OutcomeLimit> limits;
+  limits.reserve(command_.limits.size());
   for (const auto& text : command_.limits) limits.push_back(parse_outcome_limit(text).value());
   auto& [side_a, side_b] = sides_;
   if (!limits.empty()) side_a.own_queue = side_b.own_queue = 0;  // no metric comes from that run
