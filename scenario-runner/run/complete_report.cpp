@@ -70,6 +70,21 @@ void note_unrun_steps(RunReport& report, const Scenario& scenario) {
 
 void note_left_out(RunReport& report, const Scenario& scenario) {
   report.left_out = scenario.left_out;
+  // A run without --faults judges what that option skips. No run judges what the scenario's own faults do.
+  const auto leave_out = [&](const std::string& subject) {
+    if (scenario.faults.empty()) return;
+    report.left_out.push_back({.subject = subject,
+                               .cause = "under-faults",
+                               .text = "such a check is skipped under spec.faults",
+                               .remedy = "make the faults `fault` steps, or remove it"});
+  };
+  for (const StepOutcome& outcome : report.steps) {
+    const auto is_meant = [&outcome](const Step& step) {
+      return step.is_skipped_under_faults && step.text == outcome.text;
+    };
+    if (outcome.is_skipped && std::ranges::none_of(scenario.steps, is_meant)) leave_out("the step " + outcome.text);
+  }
+  for (const std::string& name : report.skipped_checks) leave_out("the check " + name);
   settle_verdict(report, scenario.accepted);
 }
 

@@ -231,6 +231,17 @@ TEST_CASE("what is left out under random faults is reported as skipped, and the 
   CHECK(to_html({report}).contains("3 steps, 2 skipped under faults"));
 }
 
+TEST_CASE("a check that the scenario's own faults always skip is no pass") {
+  const auto verdict = [](const std::string& steps) {
+    return run_standing(standing_scenario(steps, "  steps:")).verdict;
+  };
+  const std::string faults = "  faults: [{at: 1s, component: scheduler, kind: kill, for: 2s}]\n";
+  const std::string check = "assert: {objects: events, count: 1000}}\n";
+  CHECK(verdict("\n  - {" + check + faults) == Verdict::kCannotTell);
+  CHECK(verdict("\n  - {underFaults: false, " + check + faults) == Verdict::kPassed);
+  CHECK(verdict("\n  - fault: {component: scheduler, kind: kill, for: 2s}\n  - {" + check) == Verdict::kAssertion);
+}
+
 TEST_CASE("states that nobody could see are an error, but under random faults only a remark") {
   const std::string begin = R"(
   steps:
