@@ -202,6 +202,7 @@ class Released(unittest.TestCase):
         # Nothing in this cluster could change these metrics, so they are no longer measured.
         for metric in ("skew", "stranded-gpus", "wait"):
             self.assertEqual(released[0]["outcome"].pop(metric), 0)
+        self.assertEqual(released[0]["outcome"].pop("same-zone", 0), 0)  # the oldest recordings lack it
         self.assert_kept(released, today)
 
     def assert_same_grade(self, released_file, today):

@@ -111,7 +111,7 @@ void check_fields_of_deployer(const WrittenObject& deployer, Application& applic
   check_deployer_keys(deployer, deployer.value, api::text_at(deployer.value, "kind"), json::json_pointer(),
                       application);
   const std::string& version = api::text_at(deployer.value, "apiVersion");
-  if (std::ranges::count(split(kDeployerVersions, ' '), version) == 0)
+  if (!version.empty() && std::ranges::count(split(kDeployerVersions, ' '), version) == 0)
     application.obstacle = Obstacle{"the apiVersion " + version + " is not simulated", "", false, "/apiVersion"};
   if (application.is_deployed_by("Kustomization") && field_of_deployer(deployer, "/spec/sourceRef").is_null())
     application.obstacle = Obstacle{"it has no sourceRef", "name its source", true, "/spec"};

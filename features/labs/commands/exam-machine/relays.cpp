@@ -50,7 +50,7 @@ struct RelayHelpers {
   std::shared_ptr<CancelGate> gate;
   kubelet_sim::ProcessPointer reader;
 
-  ~RelayHelpers() {
+  ~RelayHelpers() {  // NOLINT(bugprone-exception-escape): only an empty executor throws
     if (reader) reader->signal(SIGKILL);
     asio::post(env.executor, [later = gate] { later->cancel(); });  // a coroutine must not unwind on a fiber's stack
   }
