@@ -115,6 +115,7 @@ Result<void> Attempt::save() const {
   file["format"] = kAttemptFormat;
   if (lab.release) file["kubernetesVersion"] = lab.release->text();
   if (!lab.steps.empty()) file["steps"] = progress.steps;
+  if (is_reopened()) file["review"] = progress.review;
   return simulator::write_file(directory.file("attempt.json"), file.dump(2) + "\n");
 }
 
@@ -166,6 +167,7 @@ Result<Progress> load_progress(const ClusterDirectory& directory) {
     auto progress = file.get<Progress>();
     progress.folder = simulator::in_present_state_directory(progress.folder);
     progress.steps = file.value("steps", StepProgress());
+    progress.review = file.value("review", std::int64_t{0});
     if (const auto release = parse_release(file.value("kubernetesVersion", ""))) progress.release = *release;
     return progress;
   } catch (const nlohmann::json::exception&) {
@@ -196,6 +198,12 @@ bool is_attempt(const std::string& cluster) {
   const auto directory = ClusterDirectory::of(cluster);
   std::error_code ignored;
   return directory && fs::exists(directory->file("attempt.json"), ignored);
+}
+
+bool is_reopened_task(const std::string& cluster) {
+  if (!cluster.starts_with(kExamPrefix) || !is_attempt(cluster)) return false;
+  const auto progress = load_progress(*ClusterDirectory::of(cluster));
+  return progress && progress->review != 0;
 }
 
 awaitable<Result<void>> begin_attempt(Host host, Attempt& attempt) {

@@ -47,6 +47,7 @@ struct Progress {
   std::map<std::string, std::string> answers;  // by the number of the question
   StepProgress steps;                          // only the files of labs with steps have it
   std::optional<KubernetesRelease> release;    // as it was read; Attempt::save() writes that of the lab
+  std::int64_t review = 0;                     // of a task that is reopened: the number of its exam's review
 };
 
 struct Attempt {
@@ -54,7 +55,9 @@ struct Attempt {
   Lab lab;
   Progress progress;
 
-  bool is_in_exam() const { return directory.name().starts_with(kExamPrefix); }
+  // A reopened task has the name that it had in its exam. It works like a lab, but its grades are not recorded.
+  bool is_reopened() const { return progress.review != 0; }
+  bool is_in_exam() const { return directory.name().starts_with(kExamPrefix) && !is_reopened(); }
   bool is_trial() const { return directory.name().starts_with("lint-"); }
   std::string kubeconfig() const { return directory.file("kubeconfig"); }
   std::string work_folder() const { return directory.file("work"); }
@@ -78,6 +81,7 @@ std::vector<std::string> attempt_names();
 // The attempt whose kubeconfig $KUBECONFIG names, which may have ended; "" if there is none.
 std::string attempt_in_environment();
 bool is_attempt(const std::string& cluster);
+bool is_reopened_task(const std::string& cluster);
 // Where the directories of all clusters lie.
 std::string state_folder();
 

@@ -1,5 +1,6 @@
 """Tests that the review of each exam stays. KUBELOOP names the program."""
 import json
+import shutil
 
 from exam_machine_test import Case, suite
 
@@ -32,9 +33,67 @@ class Reviews(Case):
         for number in range(1, 51):
             (reviews / f"{number}.json").write_text("{")
         self.sit("set-a-quota", 3)
-        self.assertEqual(sorted(int(path.stem) for path in reviews.iterdir()), list(range(2, 52)))
+        self.assertEqual(sorted(int(path.stem) for path in reviews.glob("*.json")), list(range(2, 52)))
         self.assertEqual(json.loads(self.kubeloop("exam review -o json"))["seed"], 3)
         self.assertIn("50.json: not a lab or exam result file", self.kubeloop("exam review --ago 1", code=1))
+
+
+class Reopening(Case):
+    def record(self):
+        """All that says how the learner has done."""
+        patterns = ("exam.reviews/*.json", "past-exams.json", "lab.history/*", "best-results/*")
+        return {path: path.read_text() for pattern in patterns for path in self.state.glob(pattern)}
+
+    def reopened(self, number, script, code=0):
+        text = self.kubeloop(f"exam task {number} --reopen --shell", f"{{ echo BEGIN\n{script}\n}} < /dev/null\n", code)
+        return text.split("BEGIN\n", 1)[1]
+
+    def test_a_task_is_repaired_as_it_was_left_and_the_score_stays(self):
+        self.start_exam()
+        self.in_task("k create configmap left; echo one > file; echo two > ~/note; ssh node-1 'echo three > /root/f'", 2)
+        self.kubeloop("exam finish", code=4)
+        record = self.record()
+        self.assertIn("kubeloop exam task 2 --reopen", self.kubeloop("exam review 2"))
+        look = "k get configmap left -o name; cat file ~/note; ssh node-1 cat /root/f"
+        self.assertRegex(self.reopened(2, look + "; kubeloop lab check", code=4), "^configmap/left\none\ntwo\nthree\n")
+        self.assertIn("no exam is running", self.kubeloop("exam finish", code=1))
+        self.assertIn("Solved!", self.reopened(2, "kubeloop lab solution > s; bash s; kubeloop lab check --watch"))
+        self.kubeloop("lab check")
+        self.kubeloop("lab stop")
+        self.assertIn("configmap/left", self.reopened(2, look + "; kubeloop lab check", code=4))
+        self.assertEqual([path.name for path in self.state.glob("exam-2/kept/*/*")], ["s"])
+        self.assertIn("Solved!", self.reopened(1, "kubeloop lab solution > s; bash s; kubeloop lab check --watch"))
+        self.assertIn("several tasks are reopened", self.kubeloop("lab check", code=1))
+        self.assertEqual(self.record(), record)
+        self.start_exam()
+        self.assertEqual(list(self.state.glob("exam-*/attempt.json")), [])
+
+    def test_the_tasks_of_three_exams_stay_as_far_as_there_is_room(self):
+        for seed in range(3):
+            self.kubeloop(f"exam start --track cka --seed {seed} set-a-quota")
+            self.kubeloop("exam finish", code=4)
+        self.start_exam()
+        self.kubeloop("exam task 1")
+        with (self.state / "exam-1/work/large").open("w") as file:
+            file.truncate(256 << 20)
+        self.assertIn("task 1 cannot be reopened: the tasks need more than 256 MiB", self.kubeloop("exam finish", code=4))
+        self.assertEqual(sorted(path.parent.name + path.name[-2:] for path in self.state.glob("exam.reviews/*/*")),
+                         ["2.tasks-1", "3.tasks-1", "4.tasks-2"])
+        for line in ("exam task 1 --reopen", "exam task 1 --reopen --ago 3"):
+            self.assertIn("`kubeloop lab start set-a-quota` starts its lab anew", self.kubeloop(line, code=1))
+        self.assertIn("has tasks 1 to 2", self.kubeloop("exam task 0 --reopen", code=1))
+        self.assertIn("--ago needs --reopen", self.kubeloop("exam task 1 --ago 1", code=1))
+
+    def test_a_task_outlives_the_unpacked_labs_of_its_version(self):
+        for seed in range(2):
+            self.kubeloop(f"exam start --track cka --seed {seed} set-a-quota")
+            self.kubeloop("exam finish", code=4)
+        unpacked = next(self.state.glob("built-in.*"))
+        attempt = self.state / "exam.reviews/2.tasks/exam-1/attempt.json"
+        attempt.write_text(attempt.read_text().replace(unpacked.name, "built-in.earlier"))
+        shutil.rmtree(unpacked)
+        self.assertIn("# Task 1: ", self.kubeloop("exam task 1 --reopen"))
+        self.assertIn("of another exam is reopened", self.kubeloop("exam task 1 --reopen --ago 1", code=1))
 
 
 if __name__ == "__main__":

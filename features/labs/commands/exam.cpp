@@ -120,9 +120,12 @@ std::string cluster_of_task(int number) {
   return lab::kExamPrefix + std::to_string(number);
 }
 
-awaitable<Result<void>> end_exam_clusters(LabCall& call) {
+enum class ReopenedTasks : std::uint8_t { kEnd, kStay };
+
+awaitable<Result<void>> end_exam_clusters(LabCall& call, ReopenedTasks reopened = ReopenedTasks::kEnd) {
   for (const auto& cluster : lab::attempt_names()) {
     if (!cluster.starts_with(lab::kExamPrefix)) continue;
+    if (reopened == ReopenedTasks::kStay && lab::is_reopened_task(cluster)) continue;
     const auto ended = co_await lab::end_attempt(call.host, cluster);
     if (!ended) co_return ended;
     point_to_own_files(call, cluster);
@@ -194,6 +197,19 @@ awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& ex
     result.checks.push_back({.sentence = "The task could not be graded.", .detail = graded.error().message()});
   }
   co_return result;
+}
+
+// The unsolved ones come first.
+std::vector<lab::Attempt> attempts_of_exam(const Exam& exam, const lab::Outcome& outcome) {
+  std::vector<lab::Attempt> attempts;
+  for (const bool is_solved : {false, true}) {
+    for (int number = 0; const auto& task : outcome.tasks) {
+      ++number;
+      if (task.is_solved() != is_solved) continue;
+      if (auto attempt = attempt_of_task(exam, number)) attempts.push_back(std::move(*attempt));
+    }
+  }
+  return attempts;
 }
 
 ExamTask task_of_lab(const lab::LabInfo& one, const lab::Track& track, const std::string& domain_name) {
@@ -270,6 +286,8 @@ awaitable<Result<int>> exam_status(LabCall& call) {
 }
 
 awaitable<Result<int>> exam_task(LabCall& call) {
+  if (call.command.reopens) co_return co_await reopen_exam_task(call);
+  if (call.command.exams_ago > 0) co_return failure(400, "BadRequest", "--ago needs --reopen");
   const int number = call.command.number;
   const auto exam = load_exam(number);
   if (!exam) co_return failure(exam.error());
@@ -316,7 +334,7 @@ awaitable<Result<int>> exam_stop(LabCall& call) {
 
 awaitable<Result<int>> exam_finish(LabCall& call) {
   auto exam = load_exam();
-  if (!path_exists(exam_file())) co_await end_exam_clusters(call);  // those that an interruption has left
+  if (!path_exists(exam_file())) co_await end_exam_clusters(call, ReopenedTasks::kStay);  // left by an interruption
   if (!exam) co_return failure(exam.error());
   switch_open_task(*exam, 0, seconds_now(call));
   const auto late = seconds_now(call) - exam->ends;
@@ -333,7 +351,9 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
   if (auto kept = remember_exam(call, outcome); !kept) co_return failure(kept.error());
   call.terminal.line("`kubeloop exam review [N]` shows what was wrong, and the solutions, now and later.");
-  call.terminal.line("Practice a task with `kubeloop lab start ID`. `kubeloop exam standing` shows your progress.");
+  call.terminal.line("`kubeloop exam task N --reopen` lets you repair a task. `exam standing` shows your progress.");
+  std::fflush(stdout);
+  co_await keep_tasks(call, attempts_of_exam(*exam, outcome));
   const auto ended = co_await end_exam(call);
   if (!ended) co_return failure(ended.error());
   co_return outcome.is_passed() ? 0 : kNotPassed;

@@ -1,10 +1,12 @@
-// Stores the result of each exam as exam.reviews/NUMBER.json, and has `kubeloop exam review`, which shows one.
+// Stores the result of each exam as exam.reviews/NUMBER.json, and its tasks in NUMBER.tasks/ beside that. Has
+// `kubeloop exam review` and `exam task --reopen`, which read them.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>
 
 #include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/commands/stored_tasks.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
@@ -20,6 +22,10 @@ std::string folder_of_reviews() {
 
 std::string file_of_review(std::int64_t number) {
   return fmt::format("{}/{}.json", folder_of_reviews(), number);
+}
+
+std::string folder_of_tasks(std::int64_t number) {
+  return fmt::format("{}/{}.tasks", folder_of_reviews(), number);
 }
 
 // The newest comes first.
@@ -50,6 +56,32 @@ bool is_same_sitting(const lab::Outcome& one, const lab::Outcome& other) {
          std::ranges::equal(one.tasks, other.tasks, {}, &lab::TaskResult::id, &lab::TaskResult::id);
 }
 
+simulator::ClusterDirectory stored_task(std::int64_t review, int number) {
+  const std::string name = lab::kExamPrefix + std::to_string(number);
+  return simulator::ClusterDirectory::at(name, folder_of_tasks(review) + "/" + name);
+}
+
+struct ChosenReview {
+  std::int64_t number = 0;
+  lab::Outcome exam;
+};
+
+// It has the task that the command names.
+Result<ChosenReview> chosen_review(const LabCommand& command) {
+  if (path_exists(lab::state_folder() + "/exam.json"))
+    return failure(403, "Forbidden", "an exam shows no solutions; `kubeloop exam finish` ends it");
+  const auto numbers = numbers_of_reviews();
+  if (numbers.empty()) return failure(404, "NotFound", "no review is stored yet; `kubeloop exam finish` stores one");
+  if (command.exams_ago >= std::ssize(numbers))
+    return failure(404, "NotFound", fmt::format("the oldest stored review is --ago {}", numbers.size() - 1));
+  const std::int64_t number = numbers[static_cast<std::size_t>(command.exams_ago)];
+  auto exam = read_review(number);
+  if (!exam) return failure(exam.error());
+  if (command.number < (command.reopens ? 1 : 0) || command.number > std::ssize(exam->tasks))
+    return failure(400, "BadRequest", fmt::format("that exam has tasks 1 to {}", exam->tasks.size()));
+  return ChosenReview{number, std::move(*exam)};
+}
+
 }  // namespace
 
 Result<void> keep_review(const lab::Outcome& exam) {
@@ -66,30 +98,58 @@ Result<void> keep_review(const lab::Outcome& exam) {
   return written;
 }
 
+awaitable<void> keep_tasks(LabCall& call, std::vector<lab::Attempt> tasks) {
+  auto numbers = numbers_of_reviews();
+  if (numbers.empty()) co_return;
+  numbers.resize(std::min(numbers.size(), kExamsWithStoredTasks));
+  std::vector<std::filesystem::path> outdated;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(folder_of_reviews(), ignored)) {
+    const auto number = parse_number<std::uint32_t>(entry.path().stem().string());
+    if (number && entry.path().extension() == ".tasks" && std::ranges::count(numbers, std::int64_t{*number}) == 0)
+      outdated.push_back(entry.path());
+  }
+  for (const auto& path : outdated) std::filesystem::remove_all(path, ignored);
+  for (const lab::Attempt& task : tasks) {
+    const auto stored = co_await store_task(call.host, task, folder_of_tasks(numbers.front()));
+    if (!stored) call.terminal.line("warning: " + task.lab.id + " cannot be reopened: " + stored.error().message());
+  }
+}
+
+awaitable<Result<int>> reopen_exam_task(LabCall& call) {
+  const auto review = chosen_review(call.command);
+  if (!review) co_return failure(review.error());
+  const lab::TaskResult& task = review->exam.tasks[static_cast<std::size_t>(call.command.number - 1)];
+  const auto stored = stored_task(review->number, call.command.number);
+  auto attempt = co_await restore_task(call.host, stored, task, review->number);
+  if (!attempt) co_return failure(attempt.error());
+  attempt->lab.title += ": " + task.title;
+  call.offers_shell = !call.command.declines_shell;
+  co_return co_await lab_task(call, *attempt);
+}
+
 awaitable<Result<int>> exam_review(LabCall& call) {
   const LabCommand& command = call.command;
-  if (path_exists(lab::state_folder() + "/exam.json"))
-    co_return failure(403, "Forbidden", "an exam shows no solutions; `kubeloop exam finish` ends it");
-  const auto numbers = numbers_of_reviews();
-  if (numbers.empty()) co_return failure(404, "NotFound", "no review is stored yet; `kubeloop exam finish` stores one");
-  if (command.exams_ago >= std::ssize(numbers))
-    co_return failure(404, "NotFound", fmt::format("the oldest stored review is --ago {}", numbers.size() - 1));
-  const auto exam = read_review(numbers[static_cast<std::size_t>(command.exams_ago)]);
-  if (!exam) co_return failure(exam.error());
-  if (command.number > std::ssize(exam->tasks))
-    co_return failure(400, "BadRequest", fmt::format("that exam has tasks 1 to {}", exam->tasks.size()));
+  const auto review = chosen_review(command);
+  if (!review) co_return failure(review.error());
+  const lab::Outcome& exam = review->exam;
   if (command.number > 0 && (command.output == "json" || !command.reports.empty()))
     co_return failure(400, "BadRequest", "a report or JSON has the whole exam; leave out the number of the task");
   if (command.output == "json") {
-    fmt::print("{}", to_json_text(*exam));
+    fmt::print("{}", to_json_text(exam));
   } else if (command.reports.empty()) {
-    const lab::Outcome shown = fitted_to_screen(*exam);
-    print_text(fmt::format("{} (seed {}), finished {}\n\n", exam->title, exam->seed, exam->finished));
+    const lab::Outcome shown = fitted_to_screen(exam);
+    print_text(fmt::format("{} (seed {}), finished {}\n\n", exam.title, exam.seed, exam.finished));
     fmt::print("{}", command.number > 0
                          ? lab::review_text(shown, static_cast<std::size_t>(command.number), call.has_color)
                          : lab::to_text(shown, call.has_color));
   }
-  if (auto written = write_outcome_reports(call, *exam); !written) co_return failure(written.error());
+  if (const auto stored = stored_task(review->number, command.number);
+      path_exists(stored.path()) && !lab::is_reopened_task(stored.name())) {
+    const std::string ago = command.exams_ago > 0 ? fmt::format(" --ago {}", command.exams_ago) : "";
+    print_text(fmt::format("\nRepair it as you left it: kubeloop exam task {} --reopen{}\n", command.number, ago));
+  }
+  if (auto written = write_outcome_reports(call, exam); !written) co_return failure(written.error());
   co_return 0;
 }
 

@@ -38,6 +38,8 @@ std::string best_result_file(const std::string& id) {
 
 std::string next_steps(const Attempt& attempt) {
   if (attempt.is_in_exam()) return "`kubeloop exam status` shows all tasks and the time.";
+  if (attempt.is_reopened())
+    return "`kubeloop lab check` grades your repair, and the exam's score stays. `kubeloop lab stop` ends it.";
   if (attempt.lab.is_killercoda) return killercoda_advice(attempt);
   const auto& hints = attempt.lab.hints;
   const auto next = static_cast<std::size_t>(attempt.progress.hints);
@@ -47,6 +49,14 @@ std::string next_steps(const Attempt& attempt) {
                      attempt.lab.play.empty() ? "`kubeloop lab check` grades your work, as often as you like;"
                                               : "When you have answered, `kubeloop lab play` shows what happens;",
                      hint);
+}
+
+// The clusters of the running labs, and of the reopened tasks of exams.
+std::vector<std::string> attempts_outside_exam() {
+  auto names = lab::attempt_names();
+  std::erase_if(names,
+                [](const auto& one) { return !one.starts_with(lab::kLabPrefix) && !lab::is_reopened_task(one); });
+  return names;
 }
 
 // "" if they are read with the built-in labs anyway.
@@ -177,6 +187,10 @@ Result<std::string> present_attempt(const LabCommand& command) {
   if (auto cluster = lab::attempt_in_environment(); !cluster.empty()) return cluster;
   auto names = running_labs();
   if (names.size() == 1) return names[0];
+  if (const auto reopened = attempts_outside_exam(); names.empty() && !reopened.empty()) {
+    if (reopened.size() == 1) return reopened[0];
+    return failure(400, "BadRequest", "several tasks are reopened; choose one with `kubeloop exam task N --reopen`");
+  }
   if (names.empty() &&
       std::ranges::any_of(lab::attempt_names(), [](const auto& name) { return name.starts_with(lab::kExamPrefix); }))
     return failure(404, "NotFound", "first run the `export` command that `kubeloop exam task N` prints");
@@ -228,7 +242,7 @@ void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t start
   outcome.seconds = now.time_since_epoch() / 1s - started;
 }
 
-Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started) {
+Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started, bool is_recorded) {
   sign_outcome(call, outcome, started);
   if (auto kept = outcome.pass_percent > 0 ? keep_review(outcome) : Result<void>(); !kept) return kept;
   if (call.command.output == "json") {
@@ -238,6 +252,7 @@ Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started)
   }
   if (auto written = write_outcome_reports(call, outcome); !written) return written;
   if (auto printed = check_stdout(); !printed) return printed;  // an exam does not end with its result lost
+  if (!is_recorded) return {};
   remember_grades(call, outcome);
   if (outcome.saw_solution() || outcome.percent() <= best_percent(outcome.id).value_or(-1)) return {};
   std::error_code ignored;
@@ -416,7 +431,8 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
   std::fflush(stdout);
   lab::Outcome outcome{.id = task->id, .title = task->title, .seed = attempt.progress.seed, .tasks = {*task}};
   outcome.tasks[0].digest = lab::digest_of_lab(attempt.lab.folder);
-  if (auto kept = hand_in(call, outcome, attempt.progress.started); !kept) co_return failure(kept.error());
+  const auto kept = hand_in(call, outcome, attempt.progress.started, !attempt.is_reopened());
+  if (!kept) co_return failure(kept.error());
   if (is_repeated) co_return 0;
   if (is_done && !is_finished) co_return co_await show_next_step(call, attempt, true);
   co_return task->is_solved() ? 0 : kNotPassed;
@@ -444,11 +460,11 @@ awaitable<Result<int>> lab_solution(LabCall& /*call*/, Attempt& attempt) {
 }
 
 awaitable<Result<int>> lab_stop(LabCall& call) {
-  auto clusters = running_labs();
+  auto clusters = attempts_outside_exam();
   if (!call.command.is_for_all) {
     const auto cluster = present_attempt(call.command);
     if (!cluster) co_return failure(cluster.error());
-    if (cluster->starts_with(lab::kExamPrefix))
+    if (cluster->starts_with(lab::kExamPrefix) && !lab::is_reopened_task(*cluster))
       co_return failure(403, "Forbidden", "this is a task of an exam; `kubeloop exam finish` ends that");
     if (std::ranges::count(clusters, *cluster) == 0)
       co_return failure(404, "NotFound", *cluster + " is not running; name the lab that you mean");
@@ -457,7 +473,8 @@ awaitable<Result<int>> lab_stop(LabCall& call) {
   const bool was_in_use = std::ranges::count(clusters, lab::attempt_in_environment()) > 0;
   for (const auto& cluster : clusters) {
     remember_help(call, cluster);
-    call.terminal.begin("Deleting lab " + cluster.substr(4));
+    const std::string what = cluster.starts_with(lab::kLabPrefix) ? "lab " : "the reopened task ";
+    call.terminal.begin("Deleting " + what + cluster.substr(cluster.find('-') + 1));
     const auto ended = co_await lab::end_attempt(call.host, cluster);
     if (!ended) co_return failure(ended.error());
     call.terminal.done();

@@ -26,7 +26,7 @@ struct LabCommand {
   int number = 0, minutes = 0, tasks = 0, jobs = 4;  // minutes and tasks: 0 = the default of the exam
   bool opens_shell = false, is_watching = false, is_for_all = false, is_static = false, is_verbose = false;
   bool shows_coverage = false, declines_shell = false, omits_built_in = false, hides_solutions = false;
-  bool is_forced = false;
+  bool is_forced = false, reopens = false;
   int exams_ago = 0;
   std::string objective;
   std::vector<std::string> questions;        // directories
@@ -47,6 +47,7 @@ LabVerb lab_list, lab_start, lab_status, lab_stop;
 LabVerb lab_new, lab_lint, lab_results;
 LabVerb lab_next, lab_pack;
 LabVerb exam_start, exam_task, exam_flag, exam_status, exam_finish, exam_stop, exam_standing, exam_review;
+LabVerb reopen_exam_task;  // `exam task --reopen`
 
 // These block while they wait for input.
 using QuizVerb = Result<int>(LabCall& call);
@@ -98,6 +99,9 @@ void print_way_back(LabCall& call);
 lab::Outcome fitted_to_screen(lab::Outcome outcome);
 // Stores the signed result of an exam for `exam review`. That of a repeated hand-in replaces the earlier one.
 Result<void> keep_review(const lab::Outcome& exam);
+// Stops the tasks of the exam whose review was just stored, and keeps them for `exam task --reopen`. If there is no
+// room for all, those that come first stay. A problem is only a warning.
+awaitable<void> keep_tasks(LabCall& call, std::vector<lab::Attempt> tasks);
 // Adds the learner, the release and the time.
 void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t started);
 const ReportFormats& lab_report_formats();
@@ -105,7 +109,8 @@ const ReportFormats& lab_report_formats();
 std::expected<Reports, int> open_outcome_reports(const LabCommand& command);
 // Writes them.
 Result<void> write_outcome_reports(LabCall& call, const lab::Outcome& outcome);
-// Does both, prints and stores the result of an exam, and keeps any result if it is the best so far.
-Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started);
+// Does both, prints and stores the result of an exam, and keeps any result if it is the best so far. Unless
+// `is_recorded`, the history and the best results stay as they are.
+Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started, bool is_recorded = true);
 
 }  // namespace kubeloop::cli

@@ -74,7 +74,7 @@ constexpr VerbRow kLabVerbs[] = {
      "handed-in -o csv", kForAuthors},
     {"exam", "start", "[IDS] --track! --full --minutes --seed --no-solutions --labs --kubernetes-version",
      "pick random tasks, and start the timer", exam_start, "--track ckad --full"},
-    {"exam", "task", "N --shell --no-shell", "open a task, on a cluster of its own", exam_task, "1"},
+    {"exam", "task", "N --shell --no-shell --reopen --ago", "open a task, on a cluster of its own", exam_task, "1"},
     {"exam", "answer", "N CHOICE", "answer question N of the open task", on_attempt<lab_answer, true>, "1 b"},
     {"exam", "flag", "N", "mark a task for later, or remove the mark", exam_flag, "1"},
     {"exam", "status", "--output", "show the tasks and the time that is left", exam_status},
@@ -150,10 +150,6 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
     verb.add("--mutate", to.tries_mutants, "also run mutation tests, in virtual time where possible");
     verb.add("-v,--verbose", to.is_verbose, "print what each check says when it fails");
   }
-  if (name == "[TASK]") verb.add("N", to.number, "only this task").in_range(1, 50);
-  if (name == "--ago")
-    verb.add("--ago", to.exams_ago, "an earlier exam: 1 is the one before the last").in_range(0, 1000);
-  if (name == "--page") add_report_option(verb, to.reports, lab_report_formats());
   if (name == "--minutes") {
     verb.add("--minutes", to.minutes, "the time for all tasks (default: 60; with --full 120)").in_range(1, 600);
     verb.add("--count", to.tasks, "how many tasks (default: up to 8, with --full up to 17)").in_range(1, 50);
@@ -162,6 +158,15 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
     add_report_option(verb, to.reports, lab_report_formats());
     verb.add("--learner", to.learner, "your name in the result (default: $USER)").named("NAME");
   }
+}
+
+void add_review_option(CommandLine& verb, std::string_view name, LabCommand& to) {
+  if (name == "[TASK]") verb.add("N", to.number, "only this task").in_range(1, 50);
+  if (name == "--ago")
+    verb.add("--ago", to.exams_ago, "an earlier exam: 1 is the one before the last").in_range(0, 1000);
+  if (name == "--page") add_report_option(verb, to.reports, lab_report_formats());
+  if (name == "--reopen")
+    verb.add("--reopen", to.reopens, "open a task of a finished exam as you left it; the score stays");
 }
 
 void add_quiz_option(CommandLine& verb, std::string_view name, LabCommand& to) {
@@ -212,6 +217,7 @@ void define_lab_commands(CommandLine& line, LabCommand& command) {
         fmt::format("kubeloop {} {}{}{}", row.command, row.name, before_any(" ", row.example), row.example));
     for (auto option : split(row.options, ' ')) {
       add_lab_option(verb, option, command);
+      add_review_option(verb, option, command);
       add_quiz_option(verb, option, command);
     }
   }

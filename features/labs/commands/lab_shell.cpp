@@ -79,7 +79,7 @@ Result<int> become_lab_shell(const LabCall& call, const lab::Attempt& attempt) {
 // There, a command that is meant for a node would do harm on the learner's computer.
 bool gets_simulated_machine(const lab::Attempt& attempt) {
   const lab::Lab& lab = attempt.lab;
-  return attempt.is_in_exam() || lab.is_kubeadm || lab.is_killercoda || !lab.nodes.empty() ||
+  return attempt.is_in_exam() || attempt.is_reopened() || lab.is_kubeadm || lab.is_killercoda || !lab.nodes.empty() ||
          lab.solution.contains("kubeloop ssh") || lab.task.contains("ssh ");
 }
 

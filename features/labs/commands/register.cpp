@@ -60,7 +60,7 @@ std::vector<std::string> complete_lab_value(const OpenValue& value) {
 }
 
 bool is_exam_task(const std::string& cluster) {
-  return cluster.starts_with(lab::kExamPrefix) && lab::is_attempt(cluster);
+  return cluster.starts_with(lab::kExamPrefix) && lab::is_attempt(cluster) && !lab::is_reopened_task(cluster);
 }
 
 bool is_any_lab_under_way() {

@@ -75,6 +75,11 @@ bool does_api_server_run(const simulator::ClusterDirectory& directory) {
   return record && is_alive(record->daemons["apiserver"].process);
 }
 
+std::string home_of_first_prompt(const simulator::ClusterDirectory& first) {
+  if (lab::is_reopened_task(first.name())) return first.file(kReopenedHome);
+  return first.name().starts_with(lab::kExamPrefix) ? home_of_exam_machine() : first.file("home");
+}
+
 // Shared by the process and the coroutine, since the process may be killed first.
 struct HostRun {
   Words arguments;
@@ -90,7 +95,7 @@ class ExamMachine {
       : host_(std::move(host)),
         tasks_(host_.env),
         machine_(host_.env, first.path(), [](const std::string&) { return nullptr; }),
-        home_(first.name().starts_with(lab::kExamPrefix) ? home_of_exam_machine() : first.file("home")) {
+        home_(home_of_first_prompt(first)) {
     mirrors_.try_emplace("", kMachineHome, home_, lab::state_folder());
     machine_.add_program(kLoginProgram, std::bind_front(&ExamMachine::log_in, this));
     machine_.add_program("kubeloop", std::bind_front(&ExamMachine::run_kubeloop, this));

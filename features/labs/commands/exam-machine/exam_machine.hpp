@@ -13,5 +13,7 @@ awaitable<Result<int>> run_exam_machine(lab::Host host, std::string cluster);
 
 // Where the home directory of that machine is kept during an exam. That of a lab lies with its attempt.
 std::string home_of_exam_machine();
+// Where it lies in the directory of a stored or reopened task.
+inline constexpr const char* kReopenedHome = "exam-home";
 
 }  // namespace kubeloop::cli

@@ -23,6 +23,7 @@ constexpr HostCommand kHostCommands[] = {
     {"exam flag", 1, ""},
     {"exam answer", 2, ""},
     {"exam finish", 0, "output,o= learner="},
+    {"exam review", 1, "ago="},
     {"exam stop", 0, "force"},
     {"lab task", 0, "shell"},
     {"lab hint", 0, ""},
