@@ -90,6 +90,20 @@ class Scripts(Case):
         self.kubeloop("exam stop --force")
         self.assertFalse((self.state / "exam.home").exists())
 
+    def test_each_task_names_its_host_which_has_its_cluster_and_keeps_its_files(self):
+        self.start_exam()
+        self.assertIn("on its host: ssh task-1\n", self.kubeloop("exam task 1 --shell"))
+        text = self.in_task("""echo base > ~/note; echo given > file
+            ssh task-1 'hostname; cat file; ls ~; echo one > ~/note; echo 1 > answer; k create namespace only-in-one'
+            cat answer; ssh task-2 'hostname; ls ~; k get namespace only-in-one; ssh node-1 hostname; ssh task-1'
+            ssh task-3; echo $?; cat ~/note; kubeloop lab task | tail -n 1""")
+        self.assertRegex(text, '^task-1\ngiven\nnamespace/only-in-one created\n1\ntask-2\n.*"only-in-one" not found\n'
+                               "node-1\nssh: you are on task-2; .*\n.*has tasks 1 to 2\n255\nbase\n.*: ssh task-2\n$")
+        self.assertEqual((self.state / "exam-1/work/answer").read_text(), "1\n")
+        text = self.in_task("ssh task-1 'kubeloop exam task 2 > /dev/null; cat ~/note; k get ns only-in-one -o name'", 2)
+        self.assertEqual(text, "one\nnamespace/only-in-one\n")
+        self.assert_host_is_unchanged()
+
     def test_the_working_directory_is_mirrored_but_no_link_is_followed(self):
         self.start_exam()
         self.in_task("mkdir -p a/b; echo 1 > a/b/old; echo 2 > file; ln -s /etc/hosts link")
@@ -135,14 +149,20 @@ class Terminal(Case):
         self.read_until(first)
         self.assertIn("this machine is no node", self.type("systemctl restart kubelet", first))
         self.assertIn("# Task 2 of 2", self.type("kubeloop exam task 2", second))
+        self.type("ssh task-2", "\ntask-2$ ")
+        self.type("echo $((6 * 7)); sleep 999", "42\r\n")
+        os.write(self.terminal, b"\x03")
+        self.read_until("task-2$ ")
         self.type("ssh node-1", node)
         self.type("vi /tmp/a", node)
         self.assertIn("edited", self.type("cat /tmp/a", node))
         self.type("echo $((6 * 7)); sleep 999", "42\r\n")
         os.write(self.terminal, b"\x03")
         self.read_until(node)
+        self.type("exit", "task-2$ ")
         self.type("exit", second)
         self.assertIn("systemctl restart kubelet", self.type("history", second))
+        self.type("ssh task-1", "\ntask-1$ ")
         self.assertIn("not passed", self.type("kubeloop exam finish", "your own computer."))
         self.assertEqual(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]), 4)
         self.assert_host_is_unchanged()

@@ -51,11 +51,12 @@ class Reopening(Case):
     def test_a_task_is_repaired_as_it_was_left_and_the_score_stays(self):
         self.start_exam()
         self.in_task("k create configmap left; echo one > file; echo two > ~/note; ssh node-1 'echo three > /root/f'", 2)
+        self.in_task("ssh task-2 'echo four > ~/note'", 2)
         self.kubeloop("exam finish", code=4)
         record = self.record()
         self.assertIn("kubeloop exam task 2 --reopen", self.kubeloop("exam review 2"))
-        look = "k get configmap left -o name; cat file ~/note; ssh node-1 cat /root/f"
-        self.assertRegex(self.reopened(2, look + "; kubeloop lab check", code=4), "^configmap/left\none\ntwo\nthree\n")
+        look = "k get configmap left -o name; cat file ~/note; ssh node-1 cat /root/f; ssh task-2 cat ~/note"
+        self.assertRegex(self.reopened(2, look + "; kubeloop lab check", code=4), "^configmap/left\none\ntwo\nthree\nfour\n")
         self.assertIn("no exam is running", self.kubeloop("exam finish", code=1))
         self.assertIn("Solved!", self.reopened(2, "kubeloop lab solution > s; bash s; kubeloop lab check --watch"))
         self.kubeloop("lab check")

@@ -91,14 +91,17 @@ bool is_called_from_exam_machine() {
 
 awaitable<Result<int>> enter(LabCall& call, const lab::Attempt& attempt, std::string next) {
   if (const std::string loss = lab::describe_loss(attempt); !loss.empty()) print_text("\nWarning: " + loss + "\n");
+  const bool has_host = attempt.is_in_exam() || attempt.is_reopened();
+  const std::string way_in =
+      has_host ? "Solve this task on its host: ssh " + host_of_task(attempt.directory.name()) + "\n" : "";
   if (is_called_from_exam_machine()) {
-    print_text("\n" + next + "\n");
+    print_text("\n" + next + "\n" + way_in);
     co_return 0;
   }
   const bool opens_shell = call.command.opens_shell || (call.offers_shell && accepts_shell_offer());
   const std::string habits = "As in the exam, `k` is kubectl, and `ssh NODE` enters a node.\n" + next + "\n";
   if (opens_shell && gets_simulated_machine(attempt)) {
-    print_text("\nThis shell runs on a simulated machine, not on your computer; `exit` leaves it.\n" + habits);
+    print_text("\nThis shell runs on a simulated machine, not on your computer; `exit` leaves it.\n" + habits + way_in);
     co_return co_await run_exam_machine(call.host, attempt.directory.name());
   }
   if (!lab::is_in_path("kubectl") && !attempt.lab.is_killercoda)

@@ -53,9 +53,9 @@ void take_all(kubelet_sim::Stream& stream, std::string& text) {
 
 }  // namespace
 
-LearnerMachine::LearnerMachine(const Env& env, const std::string& directory, FindNode find_node)
+LearnerMachine::LearnerMachine(const Env& env, const std::string& directory, FindNode find_node, std::string hostname)
     : env_(env),
-      profile_{.name = "learner", .address = "192.168.0.2"},
+      profile_{.name = std::move(hostname), .address = "192.168.0.2"},
       runtime_(env.clock, kubelet_sim::kAllPrograms, env.rng.fork("learner"), kubelet_sim::Timings()),
       root_(runtime_.machine(profile_.name)),
       machine_(std::make_shared<kubelet_sim::Machine>(profile_, runtime_, [] {})) {

@@ -20,7 +20,7 @@ class LearnerMachine {
   using FindNode = std::function<kubelet_sim::Machine*(const std::string& name)>;
 
   // The shell begins in `directory`/work, and KUBECONFIG names `directory`/kubeconfig. `env` must outlive this.
-  LearnerMachine(const Env& env, const std::string& directory, FindNode find_node);
+  LearnerMachine(const Env& env, const std::string& directory, FindNode find_node, std::string hostname = "learner");
 
   // Opens a port, which refuses connections unless `is_api_up`. `hub` gets requests as they are described in
   // libs/api/container_requests.hpp. It and `tasks` must outlive this.

@@ -1,20 +1,21 @@
-// Gives a LearnerMachine the programs kubeloop and ssh, points it at a task, and joins its shell with the terminal.
+// Gives the first prompt and the hosts of the tasks the programs kubeloop and ssh, and joins them with the terminal.
 #include "features/labs/commands/exam-machine/exam_machine.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cstdio>
 #include <list>
 
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/launcher/process.hpp"
-#include "features/labs/commands/exam-machine/folder_mirror.hpp"
+#include "features/labs/commands/exam-machine/exam_host.hpp"
 #include "features/labs/commands/exam-machine/host_commands.hpp"
 #include "features/labs/commands/exam-machine/relays.hpp"
 #include "features/labs/commands/lab_commands.hpp"
-#include "features/labs/virtual-time/learner_machine.hpp"
 #include "features/toolbox/commands/host_terminal.hpp"
 #include "features/toolbox/commands/ssh.hpp"
+#include "features/toolbox/console/tools.hpp"
 #include "kubelet-sim/kubelet/requests/session.hpp"
 #include "kubeloop/results/standard_streams.hpp"
 #include "libs/base/printable.hpp"
@@ -33,18 +34,8 @@ using kubelet_sim::UserTerminal;
 using kubelet_sim::Words;
 
 constexpr Duration kMirrorPeriod = 250ms, kLongestHostCommand = 30min;
-constexpr const char* kMachineHome = "/root";
-constexpr const char* kMachineKubeconfig = "/root/.kube/config";  // a link to that of the open task
 constexpr const char* kLoginProgram = "kubeloop-login";
-// What is typed here after a forgotten `ssh`.
-constexpr std::string_view kProgramsOfNodes =
-    "apt apt-get apt-mark crictl docker dpkg journalctl kubeadm modprobe podman swapoff swapon sysctl systemctl";
-
-int send_to_node(Shell& shell, const Words& line) {
-  return shell.fail(fmt::format("kubeloop: this machine is no node, so {} does nothing here. `kubectl get nodes` lists "
-                                "the nodes, and `ssh NODE` enters one.",
-                                kubelet_sim::base_name(line[0])));
-}
+constexpr std::string_view kTaskHostPrefix = "task-";
 
 // Connects anew after a failure, since a task may be to replace the certificates.
 class TaskLink final : public http::Transport {
@@ -70,11 +61,6 @@ class TaskLink final : public http::Transport {
   bool is_stale_ = true;
 };
 
-bool does_api_server_run(const simulator::ClusterDirectory& directory) {
-  auto record = directory.read();
-  return record && is_alive(record->daemons["apiserver"].process);
-}
-
 std::string home_of_first_prompt(const simulator::ClusterDirectory& first) {
   if (lab::is_reopened_task(first.name())) return first.file(kReopenedHome);
   return first.name().starts_with(lab::kExamPrefix) ? home_of_exam_machine() : first.file("home");
@@ -82,9 +68,11 @@ std::string home_of_first_prompt(const simulator::ClusterDirectory& first) {
 
 // Shared by the process and the coroutine, since the process may be killed first.
 struct HostRun {
-  Words arguments;
-  std::string folder;
+  Words arguments;  // of kubeloop; none: only the files are mirrored
   bool gets_terminal = false;
+  bool logs_in = false;                      // the host of the open task is needed afterwards
+  std::string cluster, work_folder, folder;  // of the shell in which it is typed
+  bool has_worked = false;
   std::optional<Result<simulator::ProgramEnd>> end;
   kubelet_sim::WaitList ended;
 };
@@ -94,35 +82,21 @@ class ExamMachine {
   ExamMachine(lab::Host host, const simulator::ClusterDirectory& first)
       : host_(std::move(host)),
         tasks_(host_.env),
-        machine_(host_.env, first.path(), [](const std::string&) { return nullptr; }),
-        home_(home_of_first_prompt(first)) {
-    mirrors_.try_emplace("", kMachineHome, home_, lab::state_folder());
-    machine_.add_program(kLoginProgram, std::bind_front(&ExamMachine::log_in, this));
-    machine_.add_program("kubeloop", std::bind_front(&ExamMachine::run_kubeloop, this));
-    machine_.add_program("ssh", std::bind_front(&ExamMachine::run_ssh_program, this));
-    for (const auto name : split(kProgramsOfNodes, ' ')) machine_.add_program(std::string(name), send_to_node);
-    machine_.write_file("/usr/bin/ll", {"#!/bin/bash\nls -al \"$@\"\n", true});
-    machine_.reach_pods_by(
-        {std::bind_front(&ExamMachine::join_pod, this), [this](const std::string& pod, std::int64_t port) {
-           return relay_port(host_.env, tasks_, links_.at(cluster_), pod, port);
-         }});
+        base_(host_.env, "learner", first.path(), home_of_first_prompt(first)) {
+    base_.machine().add_program(kLoginProgram, std::bind_front(&ExamMachine::log_in, this));
+    add_programs(base_);
   }
 
-  // Makes it the task of kubectl and ssh. Does only what is needed if it is that already.
+  // Makes it the task of kubectl and ssh at the first prompt. Does only what is needed if it is that already.
   Result<void> open_task(const std::string& cluster) {
     const auto attempt = lab::load_attempt(cluster);
-    const auto record = attempt ? attempt->directory.read() : failure(attempt.error());
-    if (!record) return failure(record.error());
-    if (auto copied = copy_kubeconfig(*attempt); !copied) return copied;
+    if (!attempt) return failure(attempt.error());
     auto& link = links_[cluster];
     if (!link) link = std::make_shared<TaskLink>(host_, cluster);
-    machine_.serve_api(record->port, *link, tasks_, std::bind_front(does_api_server_run, attempt->directory));
-    work_ = attempt->work_folder();
-    mirrors_.try_emplace(cluster, work_, work_);
+    const bool is_other = base_.cluster() != cluster;
+    if (auto opened = base_.open_task(*attempt, *link, tasks_); !opened) return opened;
     synchronize();
-    root().add(kMachineKubeconfig, kubelet_sim::File::Kind::kLink, fmt::format("{}/.kube/{}", kMachineHome, cluster));
-    setenv("KUBECONFIG", attempt->kubeconfig().c_str(), 1);
-    if (std::exchange(cluster_, cluster) != cluster && login_shell_) point_at_task(*login_shell_);
+    if (is_other && login_shell_) point_at_task(*login_shell_);
     return {};
   }
 
@@ -130,7 +104,7 @@ class ExamMachine {
     if (is_at_terminal()) raw_.emplace();
     const bool has_terminal = raw_.has_value();
     const kubelet_sim::ChannelRequest wanted{true, true, true, has_terminal, has_terminal, has_terminal};
-    session_ = kubelet_sim::UserSession::exec(machine_.system(), {kLoginProgram}, wanted);
+    session_ = kubelet_sim::UserSession::exec(base_.machine().system(), {kLoginProgram}, wanted);
     tasks_.spawn("keyboard", pass_keyboard());
     const auto waiter = std::make_shared<kubelet_sim::SignalWaiter>();
     for (Instant next_mirror{}; show_output() && !session_->final_status() && !has_attempt_ended_;) {
@@ -146,29 +120,44 @@ class ExamMachine {
 
   awaitable<void> switch_off() {
     synchronize();
-    machine_.system()->kill();
+    for (auto& [cluster, computer] : task_hosts_) computer.machine().system()->kill();
+    base_.machine().system()->kill();
     co_await tasks_.stop_and_join();
   }
 
  private:
-  kubelet_sim::File& root() const { return *machine_.system()->files->find("/"); }
-
-  // The learner's changes stay, until the task begins anew. They never reach the kubeconfig of the real kubectl.
-  Result<void> copy_kubeconfig(const lab::Attempt& attempt) {
-    const fs::path copy = home_ / ".kube" / attempt.directory.name();
-    std::error_code ignored;
-    fs::create_directories(copy.parent_path(), ignored);
-    if (path_exists(copy) && fs::last_write_time(copy, ignored) >= fs::last_write_time(attempt.kubeconfig(), ignored))
-      return {};
-    const auto text = read_file(attempt.kubeconfig());
-    return text ? write_file(copy, *text) : failure(text.error());
+  void add_programs(ExamHost& computer) {
+    lab::LearnerMachine& machine = computer.machine();
+    machine.add_program("kubeloop", std::bind_front(&ExamMachine::run_kubeloop, this, std::cref(computer)));
+    machine.add_program("ssh", std::bind_front(&ExamMachine::run_ssh_program, this, std::cref(computer)));
+    machine.reach_pods_by({std::bind_front(&ExamMachine::join_pod, this, std::cref(computer)),
+                           [this, &computer](const std::string& pod, std::int64_t port) {
+                             return relay_port(host_.env, tasks_, links_.at(computer.cluster()), pod, port);
+                           }});
   }
 
+  // The task must have been open at the first prompt.
+  Result<void> switch_on_task_host(const std::string& cluster) {
+    const auto attempt = lab::load_attempt(cluster);
+    if (!attempt) return failure(attempt.error());
+    const auto [entry, is_new] = task_hosts_.try_emplace(cluster, host_.env, host_of_task(cluster),
+                                                         attempt->directory.path(), attempt->directory.file("home"));
+    if (is_new) add_programs(entry->second);
+    auto opened = entry->second.open_task(*attempt, *links_.at(cluster), tasks_);
+    synchronize();
+    return opened;
+  }
+
+  // The first prompt shares the working directories with the hosts, so it has a turn before them and one after.
   void synchronize() {
-    for (auto& [cluster, mirror] : mirrors_) {
-      for (const auto& problem : mirror.synchronize(root(), host_.env.clock.wall()))
-        fmt::print(stderr, "warning: {}{}\n", printable_line(problem), raw_ ? "\r" : "");
-    }
+    synchronize(base_);
+    for (auto& [cluster, computer] : task_hosts_) synchronize(computer);
+    if (!task_hosts_.empty()) synchronize(base_);
+  }
+
+  void synchronize(ExamHost& computer) {
+    for (const auto& problem : computer.synchronize(host_.env.clock.wall()))
+      fmt::print(stderr, "warning: {}{}\n", printable_line(problem), raw_ ? "\r" : "");
   }
 
   // Returns false when nobody reads it any more.
@@ -199,14 +188,12 @@ class ExamMachine {
   }
 
   void point_at_task(Shell& shell) const {
-    const bool is_in_exam = cluster_.starts_with(lab::kExamPrefix);
-    const std::string task = is_in_exam ? "task " + cluster_.substr(cluster_.find('-') + 1) : "lab";
-    auto& variables = shell.scope().variables;
-    variables["PS1"] = kubelet_sim::ShellVariable{fmt::format("({}) learner$ ", task), true};
-    variables["KUBECONFIG"] = kubelet_sim::ShellVariable{kMachineKubeconfig, true};
-    variables["PWD"] = kubelet_sim::ShellVariable{work_, true};
-    shell.scope().folder = work_;
+    const std::string& cluster = base_.cluster();
+    const std::string task = is_at_task() ? "task " + cluster.substr(cluster.find('-') + 1) : "lab";
+    base_.point_at_task(shell, fmt::format("({}) learner$ ", task));
   }
+
+  bool is_at_task() const { return base_.cluster().starts_with(lab::kExamPrefix); }
 
   // The first process becomes the shell, so that a change of the task can move it.
   int log_in(Shell& shell, const Words& /*line*/) {
@@ -220,9 +207,12 @@ class ExamMachine {
     return shell.exec_shell("bash", std::nullopt, {"bash"}, "");
   }
 
-  int enter_node(Shell& shell, const std::string& node, Words command) {
+  int enter_node(const ExamHost& from, Shell& shell, const std::string& node, Words command) {
+    const int task = node.starts_with(kTaskHostPrefix) ? leading_number<int>(node.substr(kTaskHostPrefix.size())) : 0;
+    if (is_at_task() && task > 0 && node == host_of_task(lab::kExamPrefix + std::to_string(task)))
+      return enter_task_host(from, shell, std::to_string(task), command);
     const bool has_terminal = UserTerminal::of(shell.input()) && UserTerminal::of(shell.process().streams[1]);
-    auto console = find_console(host_.env, host_.context, {cluster_, node, std::move(command)}, has_terminal);
+    auto console = find_console(host_.env, host_.context, {from.cluster(), node, std::move(command)}, has_terminal);
     const auto code =
         console ? relay_session(host_.env, tasks_, shell,
                                 {std::move(console->transport), std::move(console->request), true, has_terminal})
@@ -230,7 +220,7 @@ class ExamMachine {
     return code ? *code : shell.fail("ssh: " + code.error().message(), kSshFailed);
   }
 
-  int run_ssh_program(Shell& shell, const Words& line) {
+  int run_ssh_program(const ExamHost& from, Shell& shell, const Words& line) {
     const Words rest = kubelet_sim::CommandLine(shell, line).operands;
     if (rest.empty()) return shell.fail("usage: ssh NODE [COMMAND]; `kubectl get nodes` lists the nodes", kSshFailed);
     Words without_node = line;  // options may also follow it
@@ -240,14 +230,14 @@ class ExamMachine {
     const std::string user = at == std::string::npos ? options.value('l', "root") : rest[0].substr(0, at);
     if (user != "root") shell.fail(fmt::format("ssh: you are root on a simulated node; `su - {}` changes that", user));
     if (options.has('n')) shell.process().streams[0] = std::make_shared<kubelet_sim::Stream>();
-    return enter_node(shell, rest[0].substr(at + 1), options.operands);
+    return enter_node(from, shell, rest[0].substr(at + 1), options.operands);
   }
 
-  int join_pod(Shell& shell, std::string target, bool has_input, bool has_terminal) {
+  int join_pod(const ExamHost& from, Shell& shell, std::string target, bool has_input, bool has_terminal) {
     has_terminal = has_terminal && UserTerminal::of(shell.input());
     if (has_input) target += "&stdin=true";
     if (has_terminal) target = kubelet_sim::replace_all(target, "?stderr=true", "?tty=true");
-    RelayedSession session{links_.at(cluster_), simulator::exec_request(target, {}), has_input, has_terminal};
+    RelayedSession session{links_.at(from.cluster()), simulator::exec_request(target, {}), has_input, has_terminal};
     const auto code = relay_session(host_.env, tasks_, shell, std::move(session));
     if (!code) shell.process().exit(shell.fail("error: " + code.error().message()));
     return *code;
@@ -257,7 +247,11 @@ class ExamMachine {
     simulator::ProgramCall call;
     call.command = run.arguments;
     call.command.insert(call.command.begin(), host_.bin_dir + "/kubeloop");
-    call.folder = run.folder;
+    std::error_code ignored;
+    call.folder = fs::is_directory(run.work_folder, ignored) ? run.work_folder : "/";
+    if (kubelet_sim::is_within(run.folder, run.work_folder) && fs::is_directory(run.folder, ignored))
+      call.folder = run.folder;
+    setenv("KUBECONFIG", simulator::ClusterDirectory::of(run.cluster)->file("kubeconfig").c_str(), 1);
     call.within = kLongestHostCommand;
     if (!run.gets_terminal) co_return co_await simulator::run_program(host_.env, call);
     show_output();
@@ -270,38 +264,72 @@ class ExamMachine {
 
   awaitable<void> run_on_host(std::shared_ptr<HostRun> run) {
     synchronize();
-    if (std::error_code ignored; !kubelet_sim::is_within(run->folder, work_) || !fs::is_directory(run->folder, ignored))
-      run->folder = fs::is_directory(work_, ignored) ? work_ : "/";
-    auto end = co_await call_host(*run);
+    Result<simulator::ProgramEnd> end = simulator::ProgramEnd();
     const Words& words = run->arguments;
-    const bool switches = end && end->exit_code == 0 && words.size() > 2 && words[0] == "exam" && words[1] == "task";
-    const std::string cluster = switches ? lab::kExamPrefix + std::to_string(leading_number<int>(words[2])) : cluster_;
-    if (lab::is_attempt(cluster)) {
-      if (auto opened = open_task(cluster); !opened && end) end->err += "kubeloop: " + opened.error().message() + "\n";
-    }
+    if (!words.empty()) end = co_await call_host(*run);
+    const bool has_worked = end && (words.empty() || end->exit_code == 0);
+    const bool switches = has_worked && words.size() > 2 && words[0] == "exam" && words[1] == "task";
+    const std::string cluster =
+        switches ? lab::kExamPrefix + std::to_string(leading_number<int>(words[2])) : base_.cluster();
+    auto opened = lab::is_attempt(cluster) ? open_task(cluster) : Result<void>();
+    // A reset replaces the kubeconfig of the host on which it is typed.
+    const std::string& own = run->logs_in ? cluster : run->cluster;
+    if (opened && has_worked && (run->logs_in || (task_hosts_.contains(own) && lab::is_attempt(own))))
+      opened = switch_on_task_host(own);
+    if (!opened && end) end->err += "kubeloop: " + opened.error().message() + "\n";
+    run->has_worked = has_worked && opened.has_value();
     run->end = std::move(end);
     run->ended.notify();
   }
 
-  int run_kubeloop(Shell& shell, const Words& line) {
-    constexpr int kWrongUsage = 2;
-    if (line.size() > 2 && line[1] == "ssh")
-      return enter_node(shell, line[2], Words(line.begin() + (line.size() > 3 && line[3] == "--" ? 4 : 3), line.end()));
-    auto arguments = host_arguments(line, cluster_);
-    if (!arguments) return shell.fail("kubeloop: " + arguments.error().message(), kWrongUsage);
-    const auto run = std::make_shared<HostRun>();
-    run->arguments = std::move(*arguments);
+  std::shared_ptr<HostRun> wait_for_host(const ExamHost& computer, Shell& shell, HostRun wanted) {
+    auto run = std::make_shared<HostRun>(std::move(wanted));
+    run->cluster = computer.cluster();
+    run->work_folder = computer.work_folder();
     run->folder = shell.absolute(".");
-    run->gets_terminal = UserTerminal::of(shell.input()) && UserTerminal::of(shell.process().streams[1]) &&
-                         UserTerminal::of(shell.process().streams[2]) && !shell.process().ignored[SIGINT];
     tasks_.spawn("kubeloop", run_on_host(run));
     while (!run->end) shell.process().wait(run->ended);
+    return run;
+  }
+
+  // Opens the task as `kubeloop exam task` does, without printing it. Mirrors the files before and after.
+  int enter_task_host(const ExamHost& from, Shell& shell, const std::string& number, const Words& command) {
+    if (&from != &base_)
+      return shell.fail("ssh: you are on " + host_of_task(from.cluster()) + "; `exit` leaves it first", kSshFailed);
+    HostRun login{.logs_in = true};
+    if (lab::kExamPrefix + number != base_.cluster()) login.arguments = {"exam", "task", number};
+    const auto run = wait_for_host(base_, shell, std::move(login));
+    if (!*run->end) return shell.fail("ssh: " + run->end->error().message(), kSshFailed);
+    if (!run->has_worked) return shell.fail(std::string(trim((*run->end)->err)), kSshFailed);
+    ExamHost& target = task_hosts_.at(lab::kExamPrefix + number);
+    const Words line = command.empty() ? Words{"bash"} : Words{"bash", "-c", fmt::format("{}", fmt::join(command, " "))};
+    const int code =
+        kubelet_sim::run_in_container(shell, target.machine().system(), [&target, line](kubelet_sim::Process& process) {
+          Shell own(process, "bash");
+          target.point_at_task(own, host_of_task(target.cluster()) + "$ ");
+          return own.exec(line);
+        });
+    wait_for_host(base_, shell, HostRun());
+    return code;
+  }
+
+  int run_kubeloop(const ExamHost& computer, Shell& shell, const Words& line) {
+    constexpr int kWrongUsage = 2;
+    if (line.size() > 2 && line[1] == "ssh") {
+      const auto command = line.begin() + (line.size() > 3 && line[3] == "--" ? 4 : 3);
+      return enter_node(computer, shell, line[2], Words(command, line.end()));
+    }
+    auto arguments = host_arguments(line, computer.cluster());
+    if (!arguments) return shell.fail("kubeloop: " + arguments.error().message(), kWrongUsage);
+    const bool gets_terminal = UserTerminal::of(shell.input()) && UserTerminal::of(shell.process().streams[1]) &&
+                               UserTerminal::of(shell.process().streams[2]) && !shell.process().ignored[SIGINT];
+    const auto run = wait_for_host(computer, shell, {.arguments = std::move(*arguments), .gets_terminal = gets_terminal});
     if (!*run->end) return shell.fail("kubeloop: " + run->end->error().message());
     const simulator::ProgramEnd& end = **run->end;
     shell.print(end.out);
     shell.write(2, end.err);
     // In a pipeline, the rest must get the output first; then the shell stays.
-    if (!lab::is_attempt(cluster_) && run->gets_terminal) {
+    if (!lab::is_attempt(base_.cluster()) && run->gets_terminal) {
       shell.fail("The simulated machine is switched off; you are back on your own computer.");
       exit_code_ = end.exit_code;
       has_attempt_ended_ = true;
@@ -313,18 +341,20 @@ class ExamMachine {
   lab::Host host_;
   TaskGroup tasks_;
   std::map<std::string, std::shared_ptr<TaskLink>> links_;  // by cluster
-  std::string cluster_, work_;                              // of the open task
   Shell* login_shell_ = nullptr;
   bool has_logged_in_ = false, has_attempt_ended_ = false;
   int exit_code_ = 0;
-  lab::LearnerMachine machine_;
-  fs::path home_;
-  std::map<std::string, FolderMirror> mirrors_;  // by cluster; "": the home directory
+  ExamHost base_;                               // of the first prompt
+  std::map<std::string, ExamHost> task_hosts_;  // by cluster; those that ssh has entered
   std::optional<RawTerminal> raw_;
   std::unique_ptr<kubelet_sim::UserSession> session_;
 };
 
 }  // namespace
+
+std::string host_of_task(const std::string& cluster) {
+  return std::string(kTaskHostPrefix) + cluster.substr(std::string_view(lab::kExamPrefix).size());
+}
 
 std::string home_of_exam_machine() {
   return lab::state_folder() + "/exam.home";
