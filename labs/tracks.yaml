@@ -1,7 +1,7 @@
 # The exams, with the weights of their domains in percent, and the percentage that passes. Domains, weights and the list of
 # objectives follow the curricula of the CNCF; the words are our own.
 # `formerly`: other keys by which a lab may name the objective. `unavailable`: why it cannot be practised in kubeloop.
-# `partly`: what is missing from it. `docs`: the page for those of its labs that name none.
+# `partly`: what is missing from it. `docs`: the page for those of its labs that name none. `story`: the scenario to watch first.
 kubernetesVersion: "1.37"   # of the labs in this directory, unless lab.yaml or the learner names another
 exams:
   cka:
@@ -14,18 +14,22 @@ exams:
         objectives:
           nodes:
             title: Find out why a node fails or pods do not run
+            story: node-failure
             docs: https://kubernetes.io/docs/tasks/debug/debug-cluster/
           components:
             title: Troubleshoot control plane components
+            story: control-plane-down
             docs: https://kubernetes.io/docs/tasks/debug/debug-cluster/
           usage:
             title: Monitor the resource usage of nodes and applications
             docs: https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/
           evidence:
             title: Read and save container logs
+            story: sidecar-logs
             docs: https://kubernetes.io/docs/concepts/cluster-administration/logging/
           services:
             title: Find out why traffic does not arrive
+            story: service-finds-pods-by-label
             docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
       architecture:
         title: Cluster Architecture, Installation and Configuration
@@ -33,6 +37,7 @@ exams:
         objectives:
           access:
             title: Grant permissions with RBAC
+            story: access-refused
             docs: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
           machines:
             title: Prepare a machine to become a node
@@ -42,9 +47,11 @@ exams:
             docs: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/
           maintenance:
             title: Drain, upgrade, back up and restore a cluster
+            story: drain-with-budget
             docs: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
           installation:
             title: Keep the control plane available when a part of it fails
+            story: high-availability
             docs: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/
             partly: Only one API server works at a time, and etcd needs no quorum.
           packages:
@@ -56,6 +63,7 @@ exams:
             partly: The runtime and the storage drivers are simulated, and cannot be exchanged.
           extensions:
             title: Work with the API and extend it with custom resources and operators
+            story: custom-resource
             docs: https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/
       networking:
         title: Services and Networking
@@ -66,18 +74,22 @@ exams:
             docs: https://kubernetes.io/docs/concepts/cluster-administration/networking/
           policies:
             title: Restrict traffic with NetworkPolicies
+            story: network-policy
             docs: https://kubernetes.io/docs/concepts/services-networking/network-policies/
           services:
             title: Expose pods with the right type of Service
+            story: service-endpoints
             docs: https://kubernetes.io/docs/concepts/services-networking/service/
           gateway:
             title: Route requests from outside with the Gateway API
             docs: https://kubernetes.io/docs/concepts/services-networking/gateway/
           ingress:
             title: Route requests from outside with an Ingress
+            story: ingress-routes-to-a-service
             docs: https://kubernetes.io/docs/concepts/services-networking/ingress/
           dns:
             title: Find Services by name, and configure CoreDNS
+            story: short-names-stay-at-home
             docs: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
       workloads:
         title: Workloads and Scheduling
@@ -85,18 +97,23 @@ exams:
         objectives:
           rollouts:
             title: Perform rolling updates and rollbacks
+            story: deployment-rollout
             docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
           configuration:
             title: Configure applications with ConfigMaps and Secrets
+            story: configmap-change-restarts-nothing
             docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/
           autoscaling:
             title: Autoscale workloads with an HPA
+            story: autoscaling
             docs: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale-walkthrough/
           healing:
             title: Build workloads that recover by themselves
+            story: probes-have-different-tasks
             docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
           scheduling:
             title: Control whether and where pods run
+            story: pod-pending
             docs: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
       storage:
         title: Storage
@@ -107,9 +124,11 @@ exams:
             docs: https://kubernetes.io/docs/concepts/storage/storage-classes/
           volumes:
             title: Choose the type of a volume, its access mode and its reclaim policy
+            story: disk-follows-pod
             docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
           claims:
             title: Use PVs and PVCs
+            story: persistent-volumes
             docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
   ckad:
     title: Certified Kubernetes Application Developer
@@ -121,27 +140,34 @@ exams:
         objectives:
           extensions:
             title: Use custom resources and operators
+            story: custom-resource
             docs: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/
           access:
             title: Understand authentication, authorization and admission
+            story: access-refused
             docs: https://kubernetes.io/docs/concepts/security/controlling-access/
           quotas:
             title: Work within the quotas and limits of a namespace
+            story: quota-wants-limits
             docs: https://kubernetes.io/docs/concepts/policy/resource-quotas/
           resources:
             title: Set resource requests and limits
+            story: requests-place-limits-stop
             docs: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
           configuration:
             title: Configure an application with ConfigMaps
+            story: configmap-change-restarts-nothing
             docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/
           secrets:
             title: Give passwords to an application with Secrets
+            story: secrets-reach-pod-authors
             docs: https://kubernetes.io/docs/concepts/configuration/secret/
           accounts:
             title: Give an application an identity with a service account
             docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/
           security:
             title: Run containers with few privileges
+            story: pod-security-checks-new-pods
             docs: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
       design:
         title: Application Design and Build
@@ -152,12 +178,15 @@ exams:
             docs: https://kubernetes.io/docs/concepts/containers/images/
           workloads:
             title: Choose the right kind of workload
+            story: job-completes
             docs: https://kubernetes.io/docs/concepts/workloads/controllers/
           containers:
             title: Combine containers in a pod
+            story: init-containers-run-in-order
             docs: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
           volumes:
             title: Choose a volume and mount it
+            story: persistent-volumes
             docs: https://kubernetes.io/docs/concepts/storage/volumes/
       deployment:
         title: Application Deployment
@@ -165,9 +194,11 @@ exams:
         objectives:
           strategies:
             title: Run two versions side by side, as blue/green or canary
+            story: service-finds-pods-by-label
             docs: https://kubernetes.io/docs/concepts/workloads/management/
           rollouts:
             title: Perform rolling updates and rollbacks
+            story: deployment-rollout
             docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
           helm:
             title: Install applications with Helm
@@ -181,12 +212,15 @@ exams:
         objectives:
           policies:
             title: Restrict traffic with NetworkPolicies
+            story: network-policy
             docs: https://kubernetes.io/docs/concepts/services-networking/network-policies/
           services:
             title: Expose an application, and troubleshoot access to it
+            story: service-endpoints
             docs: https://kubernetes.io/docs/concepts/services-networking/service/
           ingress:
             title: Route requests from outside
+            story: ingress-routes-to-a-service
             docs: https://kubernetes.io/docs/concepts/services-networking/ingress/
       observability:
         title: Application Observability and Maintenance
@@ -197,15 +231,19 @@ exams:
             docs: https://kubernetes.io/docs/reference/using-api/deprecation-guide/
           probes:
             title: Configure probes
+            story: probes-have-different-tasks
             docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
           monitoring:
             title: Watch applications with kubectl
+            story: status-is-not-the-phase
             docs: https://kubernetes.io/docs/reference/kubectl/quick-reference/
           evidence:
             title: Use container logs
+            story: sidecar-logs
             docs: https://kubernetes.io/docs/concepts/cluster-administration/logging/
           debugging:
             title: Find out why an application fails
+            story: crash-loop
             docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/
   cks:
     title: Certified Kubernetes Security Specialist
@@ -217,12 +255,14 @@ exams:
         objectives:
           policies:
             title: Restrict access with NetworkPolicies
+            story: network-policy
             docs: https://kubernetes.io/docs/concepts/services-networking/network-policies/
           benchmark:
             title: Check and fix the settings of components by the CIS benchmark
             docs: https://kubernetes.io/docs/tasks/administer-cluster/securing-a-cluster/
           ingress:
             title: Serve an Ingress over TLS
+            story: ingress-routes-to-a-service
             docs: https://kubernetes.io/docs/concepts/services-networking/ingress/
           endpoints:
             title: Keep pods away from the metadata and the ports of nodes
@@ -236,6 +276,7 @@ exams:
         objectives:
           access:
             title: Give no more permissions than are needed
+            story: access-refused
             docs: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
           accounts:
             title: Limit service accounts and their tokens
@@ -245,6 +286,7 @@ exams:
             docs: https://kubernetes.io/docs/concepts/security/controlling-access/
           upgrade:
             title: Upgrade a cluster to fix known vulnerabilities
+            story: drain-with-budget
             docs: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
       system:
         title: System Hardening
@@ -268,9 +310,11 @@ exams:
         objectives:
           standards:
             title: Enforce the Pod Security Standards
+            story: pod-security-checks-new-pods
             docs: https://kubernetes.io/docs/tasks/configure-pod-container/enforce-standards-namespace-labels/
           secrets:
             title: Protect Secrets
+            story: secrets-reach-pod-authors
             docs: https://kubernetes.io/docs/concepts/configuration/secret/
           isolation:
             title: Isolate tenants, and run pods in sandboxes
@@ -292,6 +336,7 @@ exams:
             partly: bom and Trivy write SBOMs with a few simulated packages. Nothing is signed.
           registries:
             title: Admit only images from trusted sources
+            story: policy-refuses-pod
             docs: https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/
           analysis:
             title: Find weaknesses in manifests and images before they run
@@ -326,29 +371,49 @@ exams:
         title: Kubernetes Fundamentals
         weight: 44
         objectives:
-          components: Know the basic objects, and which part of a cluster does what
+          components:
+            title: Know the basic objects, and which part of a cluster does what
+            story: pod-creation
           kubectl: Administer a cluster with kubectl
-          scheduling: Know how a pod gets its node
-          pods: Know how containers start, restart and end
+          scheduling:
+            title: Know how a pod gets its node
+            story: pod-pending
+          pods:
+            title: Know how containers start, restart and end
+            story: crash-loop
       orchestration:
         title: Container Orchestration
         weight: 28
         objectives:
-          networking: Know how traffic finds a pod
-          security: Know how clusters and workloads are protected
-          troubleshooting: Get from a symptom to its cause
-          storage: Know where data lives, and for how long
+          networking:
+            title: Know how traffic finds a pod
+            story: service-endpoints
+          security:
+            title: Know how clusters and workloads are protected
+            story: access-refused
+          troubleshooting:
+            title: Get from a symptom to its cause
+            story: pending-has-many-causes
+          storage:
+            title: Know where data lives, and for how long
+            story: persistent-volumes
       delivery:
         title: Cloud Native Application Delivery
         weight: 16
         objectives:
-          releases: Deploy an application
-          debugging: Find out why a release fails
+          releases:
+            title: Deploy an application
+            story: deployment-rollout
+          debugging:
+            title: Find out why a release fails
+            story: bad-rollout-and-undo
       architecture:
         title: Cloud Native Architecture
         weight: 12
         objectives:
-          observability: Know what logs, events and metrics tell
+          observability:
+            title: Know what logs, events and metrics tell
+            story: events-are-not-a-log
           ecosystem:
             title: Know the principles of cloud native systems and the projects around them
             partly: The principles can be seen at work, but no other project runs here.

@@ -23,6 +23,7 @@ struct ObjectiveInfo {
   std::string unavailable, partly;    // why it cannot be practised here, or only in part; usually ""
   std::vector<std::string> formerly;  // other keys for it
   std::string docs;                   // the URL of a page about it; may be ""
+  std::string story;                  // the built-in scenario to watch before its labs; may be ""
 };
 struct Domain {
   std::string title;

@@ -199,9 +199,32 @@ class Exams(Classroom):
     def test_a_second_full_exam_has_other_labs_unless_it_has_a_seed(self):
         first = self.labs_of_exam("--full --seed 1")
         second = self.labs_of_exam("--full")
-        self.assertTrue(10 <= len(first) <= 17 and 10 <= len(second) <= 17, (first, second))
+        self.assertTrue(15 <= len(first) <= 17 and 15 <= len(second) <= 17, (first, second))
         self.assertEqual(set(first) & set(second), set())
         self.assertEqual(self.labs_of_exam("--full --seed 1"), first)
+
+    def test_a_full_exam_has_fifteen_tasks_and_says_when_they_exceed_its_time(self):
+        started = self.kubeloop("exam start --track cks --full --seed 1").out
+        self.assertRegex(started, r"take about 1[3-6]\d minutes, and you have 120")
+        self.assertEqual(len(self.json_of("exam finish", code=4)["tasks"]), 15)
+        self.assertLess(len(self.labs_of_exam("--full --minutes 60")), 15)
+
+    def test_the_list_suggests_a_short_lab_for_beginners_that_has_no_result(self):
+        for track in ("cka", "cks"):
+            labs = {lab["id"]: lab for lab in self.json_of(f"lab list --track {track}")["labs"] if lab["level"] == "beginner"}
+            suggested = self.kubeloop(f"lab list --track {track}").err.split()[-1]
+            self.assertEqual(labs[suggested]["minutes"], min(lab["minutes"] for lab in labs.values()))
+        self.addCleanup(self.kubeloop, "lab stop --all")
+        self.kubeloop(f"lab start {suggested}")
+        self.kubeloop("lab check", code=4)
+        self.assertNotEqual(self.kubeloop("lab list --track cks").err.split()[-1], suggested)
+
+    def test_the_coverage_names_stories_that_exist(self):
+        self.assertRegex(self.kubeloop("lab list --coverage --track cks").out,
+                         r"\(policies\)\n +Watch first: kubeloop run network-policy\n")
+        exams = self.json_of("lab list --coverage")["exams"]
+        named = {one["story"] for exam in exams for one in exam["objectives"] if "story" in one}
+        self.assertLess(named, {path.stem for path in (HERE.parents[1] / "scenarios").rglob("*.yaml")})
 
     def test_exams_in_quick_succession_take_the_labs_in_turn(self):
         shutil.copy(HERE.parents[1] / "labs/tracks.yaml", self.root / "labs")

@@ -57,7 +57,8 @@ void check_series(const Catalogue& all, const std::string& exam, const std::vect
   std::map<std::string, double> mean_share;  // of the tasks, in percent, by domain
   for (const DrawnExam& tasks : series) {
     CHECK(ids_of_exam(tasks).size() == tasks.size());
-    CHECK(minutes_of(all, tasks) <= kFullExam.minutes);
+    CHECK(tasks.size() >= 15);
+    CHECK((tasks.size() == 15 || minutes_of(all, tasks) <= kFullExam.minutes));
     drawn.merge(ids_of_exam(tasks));
     const auto weights = task_weights(all, exam, tasks);
     std::map<std::string, double> score;
@@ -139,6 +140,7 @@ TEST_CASE("an exam prefers new labs, then those seen longest ago, and drops task
   CHECK(drawn({2, 60}) == LabIds{"long", "old"});
   CHECK(drawn({3, 36, true}) == LabIds{"long", "old"});
   CHECK(drawn({3, 10, true}) == LabIds{"long"});
+  CHECK(drawn({3, 10, true, 2}) == LabIds{"long", "old"});
   CHECK(drawn({50, 10}) == LabIds{"long", "old", "recent"});
 }
 

@@ -16,6 +16,7 @@ constexpr std::size_t kMaxNamedTasks = 50;  // as for --count
 
 lab::ExamSize size_of_exam(const LabCommand& command) {
   lab::ExamSize size = command.is_full ? lab::kFullExam : lab::kShortExam;
+  if (command.minutes > 0 && command.minutes < size.minutes) size.least_tasks = 0;
   if (command.minutes > 0) size.minutes = command.minutes;
   if (command.tasks > 0) size = {.tasks = command.tasks, .minutes = size.minutes};
   return size;

@@ -126,6 +126,17 @@ std::string lab_list_text(lab::Table table) {
   return fitted_table(table, screen->columns);
 }
 
+// `labs` are in their order, and not none. Of the first level that has a lab without a result, the shortest one.
+const lab::LabInfo* easy_first_lab(std::vector<const lab::LabInfo*> labs) {
+  const lab::LabInfo* first = labs.front();
+  std::erase_if(labs, [](const auto* one) { return best_percent(one->id) || !lab::missing_program(*one).empty(); });
+  if (labs.empty()) return first;
+  first = labs.front();
+  std::erase_if(labs,
+                [first](const auto* one) { return one->level != first->level || one->position != first->position; });
+  return std::ranges::min(labs, {}, &lab::LabInfo::minutes);
+}
+
 }  // namespace
 
 std::optional<int> best_percent(const std::string& id) {
@@ -274,6 +285,7 @@ awaitable<Result<int>> lab_list(LabCall& call) {
   const auto running = running_labs();
   lab::Table table = {{"ID", "TITLE", "DOMAIN", "MINUTES", "LEVEL", "BEST"}};
   auto labs = nlohmann::ordered_json::array();
+  std::vector<const lab::LabInfo*> listed;
   for (const lab::LabInfo* info : catalogue->in_order()) {
     const auto objective = std::ranges::find_if(info->objectives, [&](const lab::Objective& each) {
       return (command.track.empty() || each.exam == command.track) &&
@@ -282,6 +294,7 @@ awaitable<Result<int>> lab_list(LabCall& call) {
     const bool has_objective = objective != info->objectives.end();
     if (!has_objective && !(command.track + command.domain).empty()) continue;
     const std::string domain = has_objective ? objective->domain : "killercoda";
+    listed.push_back(info);
     const auto best = best_percent(info->id);
     const bool is_running = std::ranges::count(running, lab::kLabPrefix + info->id) > 0;
     labs.push_back({{"id", info->id},
@@ -302,7 +315,7 @@ awaitable<Result<int>> lab_list(LabCall& call) {
   }
   for (const auto& warning : catalogue->warnings) call.terminal.line("warning: " + warning);
   for (const auto& [id, error] : catalogue->broken) call.terminal.error(error);
-  call.terminal.line(table.size() > 1 ? "\nStart one: kubeloop lab start " + table[1][0] : "No labs match.");
+  call.terminal.line(listed.empty() ? "No labs match." : "\nStart one: kubeloop lab start " + easy_first_lab(listed)->id);
   if (lab::is_multiple_choice(command.track)) call.terminal.line("note: " + lab::quiz_advice(command.track));
   co_return catalogue->broken.empty() ? 0 : 1;
 }

@@ -111,7 +111,7 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
     verb.add("ARCHIVE", to.archive, "the file to write: NAME.zip or NAME.tar.gz").named("FILE").required();
   if (name == "[IDS]") verb.add("ID", to.ids, "use these labs in this order, instead of random tasks").named("ID...");
   if (name == "--full")
-    verb.add("--full", to.is_full, "up to 17 tasks in 120 minutes, scored by the weights of the domains");
+    verb.add("--full", to.is_full, "15 to 17 tasks in 120 minutes, scored by the weights of the domains");
   if (name == "--no-solutions") verb.add("--no-solutions", to.hides_solutions, "show no solutions in the result");
   if (name == "N") verb.add("N", to.number, "number of the question or task").checked(check_is_number).required();
   if (name == "CHOICE") verb.add("CHOICE", to.choice, "a letter, or a part of the choice's text").required();
@@ -152,7 +152,7 @@ void add_lab_option(CommandLine& verb, std::string_view name, LabCommand& to) {
   }
   if (name == "--minutes") {
     verb.add("--minutes", to.minutes, "the time for all tasks (default: 60; with --full 120)").in_range(1, 600);
-    verb.add("--count", to.tasks, "how many tasks (default: up to 8, with --full up to 17)").in_range(1, 50);
+    verb.add("--count", to.tasks, "how many tasks (default: up to 8, with --full 15 to 17)").in_range(1, 50);
   }
   if (name == "--report") {
     add_report_option(verb, to.reports, lab_report_formats());

@@ -52,6 +52,7 @@ std::string objective_lines(const ObjectiveCoverage& objective) {
   std::string text = fmt::format("    {} ({})\n", info.title, objective.key);
   if (!info.unavailable.empty()) text += indent + "Cannot be practiced here. " + info.unavailable + "\n";
   if (!info.partly.empty()) text += indent + "Only in part. " + info.partly + "\n";
+  if (!info.story.empty()) text += indent + "Watch first: kubeloop run " + info.story + "\n";
   if (objective.labs.empty()) return info.unavailable.empty() ? text + indent + "No lab yet.\n" : text;
   std::string line;
   for (const auto& id : objective.labs) {
@@ -123,6 +124,7 @@ nlohmann::ordered_json coverage_json(const std::vector<ExamCoverage>& exams) {
                             {"labs", one.labs}});
       if (!one.info.unavailable.empty()) objectives.back()["unavailable"] = one.info.unavailable;
       if (!one.info.partly.empty()) objectives.back()["partly"] = one.info.partly;
+      if (!one.info.story.empty()) objectives.back()["story"] = one.info.story;
     }
     all.push_back(
         {{"exam", exam.exam}, {"title", exam.title}, {"percentWithLab", exam.percent}, {"objectives", objectives}});

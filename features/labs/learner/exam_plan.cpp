@@ -170,7 +170,8 @@ std::vector<PlannedTask> draw_tasks(const Catalogue& catalogue, const std::strin
     if (domain.objectives.empty()) break;
     const LabInfo* lab = std::ranges::min_element(domain.objectives, {}, &ObjectivePool::rank)->labs.front().lab;
     minutes += lab->minutes;
-    if (size.may_have_fewer_tasks && minutes > size.minutes && !tasks.empty()) break;
+    const bool has_enough = std::ssize(tasks) >= std::max(size.least_tasks, 1);
+    if (size.may_have_fewer_tasks && minutes > size.minutes && has_enough) break;
     tasks.push_back({lab->id, domain.name});
     ++domain.tasks;
     remove_from_pools(pools, lab);

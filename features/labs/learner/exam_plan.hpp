@@ -12,9 +12,10 @@ namespace kubeloop::lab {
 struct ExamSize {
   int tasks = 0, minutes = 0;
   bool may_have_fewer_tasks = false;
+  int least_tasks = 0;  // even if they exceed the time
 };
 inline constexpr ExamSize kShortExam{.tasks = 8, .minutes = 60, .may_have_fewer_tasks = true};
-inline constexpr ExamSize kFullExam{.tasks = 17, .minutes = 120, .may_have_fewer_tasks = true};
+inline constexpr ExamSize kFullExam{.tasks = 17, .minutes = 120, .may_have_fewer_tasks = true, .least_tasks = 15};
 
 // A lab may train several domains of an exam, but as a task it counts for one.
 struct PlannedTask {
@@ -36,7 +37,7 @@ void keep_drawable_labs(Catalogue& catalogue, const std::string& exam);
 // 3. Among those, the objective with the fewest tasks so far comes first, then the one seen longest ago. Consecutive
 //    seeds begin with consecutive objectives, so a series of exams reaches them all.
 // The length of a lab does not affect its chances. If the size allows it, the draw ends before the first task that
-// would exceed the time. It also ends when no lab is left.
+// would exceed the time, once it has `least_tasks`. It also ends when no lab is left.
 std::vector<PlannedTask> draw_tasks(const Catalogue& catalogue, const std::string& exam, ExamSize size,
                                     std::uint64_t seed, const History& seen = {});
 

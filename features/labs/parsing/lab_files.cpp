@@ -87,7 +87,8 @@ ObjectiveInfo parse_objective(Source& source, Fields& objectives, const std::str
                      .unavailable = fields.text("unavailable"),
                      .partly = fields.text("partly"),
                      .formerly = parse_words(source, fields, "formerly"),
-                     .docs = parse_docs_url(source, fields)};
+                     .docs = parse_docs_url(source, fields),
+                     .story = fields.text("story")};
   fields.finish();
   return info;
 }
