@@ -69,6 +69,16 @@ class Reopening(Case):
         self.start_exam()
         self.assertEqual(list(self.state.glob("exam-*/attempt.json")), [])
 
+    def test_the_review_says_ssh_and_its_solution_repairs_the_task_on_its_host(self):
+        self.kubeloop("exam start --track cka --seed 1 new-pods-get-no-node")
+        self.assertIn("`kubeloop ssh NODE`", self.kubeloop("exam task 1"))
+        self.assertNotIn("kubeloop ssh", self.kubeloop("exam task 1 --shell"))
+        self.assertNotIn("kubeloop ssh", self.kubeloop("exam finish", code=4))
+        solution = json.loads(self.kubeloop("exam review -o json"))["tasks"][0]["solution"]
+        self.assertIn('\nssh controlplane "sed -i ', solution)
+        script = f"ssh task-1 <<'TYPED'\n{{\n{solution}\nkubeloop lab check --watch\n}} < /dev/null\nTYPED"
+        self.assertIn("Solved!", self.reopened(1, script))
+
     def test_the_tasks_of_three_exams_stay_as_far_as_there_is_room(self):
         for seed in range(3):
             self.kubeloop(f"exam start --track cka --seed {seed} set-a-quota")

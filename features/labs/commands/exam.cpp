@@ -7,6 +7,7 @@
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/moved_state.hpp"
 #include "features/labs/commands/exam-machine/exam_machine.hpp"
+#include "features/labs/commands/exam_shell.hpp"
 #include "features/labs/commands/exam_tasks.hpp"
 #include "features/labs/commands/lab_commands.hpp"
 #include "features/labs/commands/lab_history.hpp"
@@ -173,9 +174,9 @@ awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& ex
   }
   auto attempt = attempt_of_task(exam, number);
   if (attempt) {
-    if (exam.review && !exam.review->hides_solutions) result.solution = attempt->lab.solution;
-    result.task = task_text(*attempt);
-    result.debrief = attempt->lab.debrief;
+    if (exam.review && !exam.review->hides_solutions) result.solution = with_plain_ssh(attempt->lab.solution);
+    result.task = with_plain_ssh(task_text(*attempt));
+    result.debrief = with_plain_ssh(attempt->lab.debrief);
   }
   if (!lab::is_attempt(cluster_of_task(number))) co_return result;
   Result<lab::TaskResult> graded = failure(attempt ? Status() : attempt.error());
@@ -301,7 +302,7 @@ awaitable<Result<int>> exam_task(LabCall& call) {
   point_to_own_files(call, attempt->directory.name());
   call.offers_shell = !call.command.declines_shell;
   attempt->lab.title += fmt::format(" of {}", exam->tasks.size());
-  print_task(*attempt);
+  print_task(call, *attempt);
   const std::string next = number < std::ssize(exam->tasks) ? fmt::format("task {}", number + 1) : "finish";
   const std::string advice =
       fmt::format("{} Each task has its own cluster. Next: kubeloop exam {}", time_left(call, *exam), next);

@@ -228,10 +228,10 @@ std::string task_text(const Attempt& attempt, bool has_intro) {
   return text;
 }
 
-void print_task(const Attempt& attempt) {
+void print_task(const LabCall& call, const Attempt& attempt) {
   const lab::Lab& lab = attempt.lab;
   const std::string time = lab.minutes > 0 ? fmt::format(", about {} minutes", lab.minutes) : "";
-  const std::string task = prose_for_screen(task_text(attempt));
+  const std::string task = prose_for_screen(for_learners_shell(call, task_text(attempt)));
   print_text(fmt::format("\n# {} ({}{})\n\n{}", lab.title, points_text(lab.points), time, task));
   if (!lab.questions().empty()) fmt::print("\nAnswer with `kubeloop lab answer NUMBER LETTER`.\n");
 }
@@ -364,14 +364,14 @@ awaitable<Result<int>> lab_task(LabCall& call, Attempt& attempt) {
     if (!entered) call.terminal.error(entered.error().message());
   }
   point_to_own_files(call, attempt.directory.name());
-  print_task(attempt);
+  print_task(call, attempt);
   co_return co_await enter(call, attempt, next_steps(attempt));
 }
 
-awaitable<Result<int>> lab_hint(LabCall& /*call*/, Attempt& attempt) {
+awaitable<Result<int>> lab_hint(LabCall& call, Attempt& attempt) {
   if (attempt.lab.is_killercoda) co_return print_folded_tips(attempt);
   if (auto saved = attempt.take_hint(); !saved) co_return failure(saved.error());
-  print_text(lab::hints_text(attempt.lab.hints, attempt.progress.hints));
+  print_text(for_learners_shell(call, lab::hints_text(attempt.lab.hints, attempt.progress.hints)));
   fmt::print("{}\n", next_steps(attempt));
   co_return 0;
 }
@@ -460,7 +460,7 @@ awaitable<Result<int>> lab_reset(LabCall& call, Attempt& attempt) {
   co_return 0;
 }
 
-awaitable<Result<int>> lab_solution(LabCall& /*call*/, Attempt& attempt) {
+awaitable<Result<int>> lab_solution(LabCall& call, Attempt& attempt) {
   if (attempt.lab.is_killercoda) co_return print_folded_solution(attempt);
   attempt.progress.saw_solution = true;
   if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
@@ -468,7 +468,7 @@ awaitable<Result<int>> lab_solution(LabCall& /*call*/, Attempt& attempt) {
   const std::string solution = paragraph(attempt.lab.solution);
   // `kubeloop ssh` would take the rest of the script as its input, unless bash has read all of it before.
   const std::string piped = solution.contains("kubeloop ssh") ? "{\n" + solution + "}\n" : solution;
-  fmt::print("{}", isatty(STDOUT_FILENO) == 1 ? printable(solution) : piped);
+  fmt::print("{}", isatty(STDOUT_FILENO) == 1 ? printable(for_learners_shell(call, solution)) : piped);
   co_return 0;
 }
 

@@ -89,7 +89,9 @@ std::uint64_t seed_of(const LabCommand& command);
 // The task with its questions, and the answers given so far. Without `has_intro`, it begins at the present step.
 std::string task_text(const lab::Attempt& attempt, bool has_intro = true);
 // Prints that under its heading.
-void print_task(const lab::Attempt& attempt);
+void print_task(const LabCall& call, const lab::Attempt& attempt);
+// A text of a lab with `ssh` for `kubeloop ssh`, if the learner is in the lab's shell or about to be offered it.
+std::string for_learners_shell(const LabCall& call, const std::string& text);
 // Prints how to use the attempt's cluster, and then `next`. With --shell, or if the learner accepts the offer,
 // opens a shell that uses it: on a simulated machine for an exam, or for a lab that works on nodes.
 awaitable<Result<int>> enter(LabCall& call, const lab::Attempt& attempt, std::string next);

@@ -89,6 +89,12 @@ bool is_called_from_exam_machine() {
 
 }  // namespace
 
+std::string for_learners_shell(const LabCall& call, const std::string& text) {
+  const bool has_ssh = std::getenv(kLabShellVariable) != nullptr || call.command.opens_shell ||
+                       (call.offers_shell && is_typed_at_prompt());
+  return has_ssh ? with_plain_ssh(text) : text;
+}
+
 awaitable<Result<int>> enter(LabCall& call, const lab::Attempt& attempt, std::string next) {
   if (const std::string loss = lab::describe_loss(attempt); !loss.empty()) print_text("\nWarning: " + loss + "\n");
   const bool has_host = attempt.is_in_exam() || attempt.is_reopened();
@@ -111,6 +117,8 @@ awaitable<Result<int>> enter(LabCall& call, const lab::Attempt& attempt, std::st
     print_text("\nThis shell uses the cluster and the working directory of this task; `exit` leaves it.\n" + habits);
     co_return become_lab_shell(call, attempt);
   }
+  if (for_learners_shell(call, attempt.lab.task) != attempt.lab.task)
+    print_text("\nOutside the lab's shell, write `kubeloop ssh` where the task says `ssh`.\n");
   fmt::print(
       "\nTo use the cluster and the working directory of this task, run:\n\n  {}\n\n"
       "Or add --shell, for a shell with the exam's `k` and `ssh NODE`.\n{}\n",
