@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "features/labs/commands/exam-machine/stored_tasks.hpp"
 #include "features/labs/commands/lab_commands.hpp"
-#include "features/labs/commands/stored_tasks.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"

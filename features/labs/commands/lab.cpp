@@ -126,17 +126,6 @@ std::string lab_list_text(lab::Table table) {
   return fitted_table(table, screen->columns);
 }
 
-// `labs` are in their order, and not none. Of the first level that has a lab without a result, the shortest one.
-const lab::LabInfo* easy_first_lab(std::vector<const lab::LabInfo*> labs) {
-  const lab::LabInfo* first = labs.front();
-  std::erase_if(labs, [](const auto* one) { return best_percent(one->id) || !lab::missing_program(*one).empty(); });
-  if (labs.empty()) return first;
-  first = labs.front();
-  std::erase_if(labs,
-                [first](const auto* one) { return one->level != first->level || one->position != first->position; });
-  return std::ranges::min(labs, {}, &lab::LabInfo::minutes);
-}
-
 }  // namespace
 
 std::optional<int> best_percent(const std::string& id) {
@@ -315,7 +304,8 @@ awaitable<Result<int>> lab_list(LabCall& call) {
   }
   for (const auto& warning : catalogue->warnings) call.terminal.line("warning: " + warning);
   for (const auto& [id, error] : catalogue->broken) call.terminal.error(error);
-  call.terminal.line(listed.empty() ? "No labs match." : "\nStart one: kubeloop lab start " + easy_first_lab(listed)->id);
+  call.terminal.line(listed.empty() ? "No labs match."
+                                    : "\nStart one: kubeloop lab start " + easy_first_lab(listed)->id);
   if (lab::is_multiple_choice(command.track)) call.terminal.line("note: " + lab::quiz_advice(command.track));
   co_return catalogue->broken.empty() ? 0 : 1;
 }

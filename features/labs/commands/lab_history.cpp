@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 
 #include "features/labs/learner/next_lab.hpp"
@@ -90,6 +91,16 @@ Result<void> remember_exam(LabCall& call, const lab::Outcome& outcome) {
   auto added = lab::add_past_exam(lab::state_folder(), lab::past_exam_of(outcome));
   if (!added) added.error().message() += "\nThe exam has not ended, so that its grade is not lost.";
   return added;
+}
+
+const lab::LabInfo* easy_first_lab(std::vector<const lab::LabInfo*> labs) {
+  const lab::LabInfo* first = labs.front();
+  std::erase_if(labs, [](const auto* one) { return best_percent(one->id) || !lab::missing_program(*one).empty(); });
+  if (labs.empty()) return first;
+  first = labs.front();
+  std::erase_if(labs,
+                [first](const auto* one) { return one->level != first->level || one->position != first->position; });
+  return std::ranges::min(labs, {}, &lab::LabInfo::minutes);
 }
 
 void point_to_own_files(LabCall& call, const std::string& cluster) {

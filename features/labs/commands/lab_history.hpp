@@ -20,5 +20,7 @@ Result<void> remember_exam(LabCall& call, const lab::Outcome& outcome);
 void point_to_own_files(LabCall& call, const std::string& cluster);
 // The learner's answers to the built-in questions (quiz.cpp).
 Result<std::vector<quiz::ObjectiveProgress>> question_progress(const LabCommand& command);
+// `labs` are in their order, and not none. Of the first level that has a lab without a result, the shortest one.
+const lab::LabInfo* easy_first_lab(std::vector<const lab::LabInfo*> labs);
 
 }  // namespace kubeloop::cli

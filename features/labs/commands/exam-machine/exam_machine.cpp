@@ -302,7 +302,8 @@ class ExamMachine {
     if (!*run->end) return shell.fail("ssh: " + run->end->error().message(), kSshFailed);
     if (!run->has_worked) return shell.fail(std::string(trim((*run->end)->err)), kSshFailed);
     ExamHost& target = task_hosts_.at(lab::kExamPrefix + number);
-    const Words line = command.empty() ? Words{"bash"} : Words{"bash", "-c", fmt::format("{}", fmt::join(command, " "))};
+    Words line{"bash"};
+    if (!command.empty()) line = {"bash", "-c", fmt::format("{}", fmt::join(command, " "))};
     const int code =
         kubelet_sim::run_in_container(shell, target.machine().system(), [&target, line](kubelet_sim::Process& process) {
           Shell own(process, "bash");
@@ -323,7 +324,7 @@ class ExamMachine {
     if (!arguments) return shell.fail("kubeloop: " + arguments.error().message(), kWrongUsage);
     const bool gets_terminal = UserTerminal::of(shell.input()) && UserTerminal::of(shell.process().streams[1]) &&
                                UserTerminal::of(shell.process().streams[2]) && !shell.process().ignored[SIGINT];
-    const auto run = wait_for_host(computer, shell, {.arguments = std::move(*arguments), .gets_terminal = gets_terminal});
+    const auto run = wait_for_host(computer, shell, {std::move(*arguments), gets_terminal});
     if (!*run->end) return shell.fail("kubeloop: " + run->end->error().message());
     const simulator::ProgramEnd& end = **run->end;
     shell.print(end.out);

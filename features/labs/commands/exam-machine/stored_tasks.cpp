@@ -1,5 +1,5 @@
 // Copies the directory of an attempt in both directions, so that an interruption never leaves half of a task in use.
-#include "features/labs/commands/stored_tasks.hpp"
+#include "features/labs/commands/exam-machine/stored_tasks.hpp"
 
 #include <fmt/format.h>
 
