@@ -60,6 +60,7 @@ class Reopening(Case):
         self.assertIn("no exam is running", self.kubeloop("exam finish", code=1))
         self.assertIn("Solved!", self.reopened(2, "kubeloop lab solution > s; bash s; kubeloop lab check --watch"))
         self.kubeloop("lab check")
+        self.assertIn("Task 2 of a finished exam is reopened", self.kubeloop("lab status"))
         self.kubeloop("lab stop")
         self.assertIn("configmap/left", self.reopened(2, look + "; kubeloop lab check", code=4))
         self.assertEqual([path.name for path in self.state.glob("exam-2/kept/*/*")], ["s"])

@@ -166,6 +166,11 @@ awaitable<Result<int>> lab_status(LabCall& call) {
     co_return 0;
   }
   print_text(labs.empty() ? "No lab is running, and none has a result yet.\n" : table_text(table));
+  for (const auto& cluster : lab::attempt_names()) {
+    if (!lab::is_reopened_task(cluster)) continue;
+    print_text(fmt::format("Task {} of a finished exam is reopened; `kubeloop lab stop --all` ends it too.\n",
+                           cluster.substr(std::string_view(lab::kExamPrefix).size())));
+  }
   call.terminal.line(running_labs().empty() ? "\n`kubeloop lab next` suggests a lab."
                                             : "\n`kubeloop lab task ID` continues a running lab.");
   co_return 0;
