@@ -30,9 +30,9 @@ constexpr ManualRow kExitCodes[] = {
      "that is not ready"},
     {"2", "invalid usage"},
     {"4",
-     "the answer is no: a manifest does not become ready or a check fails (`run`, `check`), a workload is harmed "
-     "(`whatif`), a decision changes (`sched diff`), a request is denied (`why`), a connection fails (`reach`), or a "
-     "lab or exam is not passed"},
+     "`FAIL`: a check, manifest, change, request, connection, lab or exam does not pass, a rule is broken, or a "
+     "decision changes. Or `CANNOT TELL`: nothing fails, but an input was not read, applied, run or judged (`leftOut` "
+     "in JSON)"},
     {"5", "a timeout"},
     {"6", "the same seed gave a different history"},
     {"7", "an address or a lock is in use"},
