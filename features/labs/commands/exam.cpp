@@ -54,10 +54,6 @@ struct Exam {
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Exam, track, title, pass_percent, seed, started, ends, tasks)
 
-std::string exam_file() {
-  return lab::state_folder() + "/exam.json";
-}
-
 Result<void> save_exam(const Exam& exam) {
   std::error_code ignored;
   std::filesystem::create_directories(lab::state_folder(), ignored);
@@ -115,10 +111,6 @@ void start_clock_of_task(LabCall& call, int number) {
   switch_open_task(*exam, number, seconds_now(call));
   if (const auto saved = save_exam(*exam); !saved)
     call.terminal.line("warning: the time of this task is not recorded: " + saved.error().message());
-}
-
-std::string cluster_of_task(int number) {
-  return lab::kExamPrefix + std::to_string(number);
 }
 
 enum class ReopenedTasks : std::uint8_t { kEnd, kStay };
@@ -220,6 +212,18 @@ ExamTask task_of_lab(const lab::LabInfo& one, const lab::Track& track, const std
 }
 
 }  // namespace
+
+std::string exam_file() {
+  return lab::state_folder() + "/exam.json";
+}
+
+std::string cluster_of_task(int number) {
+  return lab::kExamPrefix + std::to_string(number);
+}
+
+std::string task_of_cluster(const std::string& cluster) {
+  return cluster.substr(std::string_view(lab::kExamPrefix).size());
+}
 
 awaitable<Result<int>> exam_start(LabCall& call) {
   const LabCommand& command = call.command;

@@ -57,7 +57,7 @@ bool is_same_sitting(const lab::Outcome& one, const lab::Outcome& other) {
 }
 
 simulator::ClusterDirectory stored_task(std::int64_t review, int number) {
-  const std::string name = lab::kExamPrefix + std::to_string(number);
+  const std::string name = cluster_of_task(number);
   return simulator::ClusterDirectory::at(name, folder_of_tasks(review) + "/" + name);
 }
 
@@ -68,7 +68,7 @@ struct ChosenReview {
 
 // It has the task that the command names.
 Result<ChosenReview> chosen_review(const LabCommand& command) {
-  if (path_exists(lab::state_folder() + "/exam.json"))
+  if (path_exists(exam_file()))
     return failure(403, "Forbidden", "an exam shows no solutions; `kubeloop exam finish` ends it");
   const auto numbers = numbers_of_reviews();
   if (numbers.empty()) return failure(404, "NotFound", "no review is stored yet; `kubeloop exam finish` stores one");

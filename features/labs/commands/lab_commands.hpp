@@ -86,6 +86,12 @@ Result<LabCommand> with_archives_unpacked(LabCommand command, std::string_view v
 // That of --seed, else a short random one, which people can type again.
 std::uint64_t seed_of(const LabCommand& command);
 
+// The file that exists while an exam is running.
+std::string exam_file();
+// "exam-2" for 2, and the reverse. `cluster` must be that of a task.
+std::string cluster_of_task(int number);
+std::string task_of_cluster(const std::string& cluster);
+
 // The task with its questions, and the answers given so far. Without `has_intro`, it begins at the present step.
 std::string task_text(const lab::Attempt& attempt, bool has_intro = true);
 // Prints that under its heading.

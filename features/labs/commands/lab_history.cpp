@@ -169,7 +169,7 @@ awaitable<Result<int>> lab_status(LabCall& call) {
   for (const auto& cluster : lab::attempt_names()) {
     if (!lab::is_reopened_task(cluster)) continue;
     print_text(fmt::format("Task {} of a finished exam is reopened; `kubeloop lab stop --all` ends it too.\n",
-                           cluster.substr(std::string_view(lab::kExamPrefix).size())));
+                           task_of_cluster(cluster)));
   }
   call.terminal.line(running_labs().empty() ? "\n`kubeloop lab next` suggests a lab."
                                             : "\n`kubeloop lab task ID` continues a running lab.");

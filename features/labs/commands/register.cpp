@@ -64,7 +64,7 @@ bool is_exam_task(const std::string& cluster) {
 }
 
 bool is_any_lab_under_way() {
-  return !lab::attempt_names().empty() || path_exists(lab::state_folder() + "/exam.json");
+  return !lab::attempt_names().empty() || path_exists(exam_file());
 }
 
 // The cluster of a lab continues with its broken nodes. Its dead daemons start, which may be the solution.

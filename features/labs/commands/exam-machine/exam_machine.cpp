@@ -188,8 +188,7 @@ class ExamMachine {
   }
 
   void point_at_task(Shell& shell) const {
-    const std::string& cluster = base_.cluster();
-    const std::string task = is_at_task() ? "task " + cluster.substr(cluster.find('-') + 1) : "lab";
+    const std::string task = is_at_task() ? "task " + task_of_cluster(base_.cluster()) : "lab";
     base_.point_at_task(shell, fmt::format("({}) learner$ ", task));
   }
 
@@ -209,8 +208,8 @@ class ExamMachine {
 
   int enter_node(const ExamHost& from, Shell& shell, const std::string& node, Words command) {
     const int task = node.starts_with(kTaskHostPrefix) ? leading_number<int>(node.substr(kTaskHostPrefix.size())) : 0;
-    if (is_at_task() && task > 0 && node == host_of_task(lab::kExamPrefix + std::to_string(task)))
-      return enter_task_host(from, shell, std::to_string(task), command);
+    if (is_at_task() && task > 0 && node == host_of_task(cluster_of_task(task)))
+      return enter_task_host(from, shell, task, command);
     const bool has_terminal = UserTerminal::of(shell.input()) && UserTerminal::of(shell.process().streams[1]);
     auto console = find_console(host_.env, host_.context, {from.cluster(), node, std::move(command)}, has_terminal);
     const auto code =
@@ -269,8 +268,7 @@ class ExamMachine {
     if (!words.empty()) end = co_await call_host(*run);
     const bool has_worked = end && (words.empty() || end->exit_code == 0);
     const bool switches = has_worked && words.size() > 2 && words[0] == "exam" && words[1] == "task";
-    const std::string cluster =
-        switches ? lab::kExamPrefix + std::to_string(leading_number<int>(words[2])) : base_.cluster();
+    const std::string cluster = switches ? cluster_of_task(leading_number<int>(words[2])) : base_.cluster();
     auto opened = lab::is_attempt(cluster) ? open_task(cluster) : Result<void>();
     // A reset replaces the kubeconfig of the host on which it is typed.
     const std::string& own = run->logs_in ? cluster : run->cluster;
@@ -293,15 +291,15 @@ class ExamMachine {
   }
 
   // Opens the task as `kubeloop exam task` does, without printing it. Mirrors the files before and after.
-  int enter_task_host(const ExamHost& from, Shell& shell, const std::string& number, const Words& command) {
+  int enter_task_host(const ExamHost& from, Shell& shell, int number, const Words& command) {
     if (&from != &base_)
       return shell.fail("ssh: you are on " + host_of_task(from.cluster()) + "; `exit` leaves it first", kSshFailed);
     HostRun login{.logs_in = true};
-    if (lab::kExamPrefix + number != base_.cluster()) login.arguments = {"exam", "task", number};
+    if (cluster_of_task(number) != base_.cluster()) login.arguments = {"exam", "task", std::to_string(number)};
     const auto run = wait_for_host(base_, shell, std::move(login));
     if (!*run->end) return shell.fail("ssh: " + run->end->error().message(), kSshFailed);
     if (!run->has_worked) return shell.fail(std::string(trim((*run->end)->err)), kSshFailed);
-    ExamHost& target = task_hosts_.at(lab::kExamPrefix + number);
+    ExamHost& target = task_hosts_.at(cluster_of_task(number));
     Words line{"bash"};
     if (!command.empty()) line = {"bash", "-c", fmt::format("{}", fmt::join(command, " "))};
     const int code =
@@ -354,7 +352,7 @@ class ExamMachine {
 }  // namespace
 
 std::string host_of_task(const std::string& cluster) {
-  return std::string(kTaskHostPrefix) + cluster.substr(std::string_view(lab::kExamPrefix).size());
+  return std::string(kTaskHostPrefix) + task_of_cluster(cluster);
 }
 
 std::string home_of_exam_machine() {

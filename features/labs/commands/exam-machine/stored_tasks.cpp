@@ -126,7 +126,7 @@ awaitable<Result<void>> store_task(lab::Host host, lab::Attempt attempt, std::st
 awaitable<Result<lab::Attempt>> restore_task(lab::Host host, simulator::ClusterDirectory stored, lab::TaskResult task,
                                              std::int64_t review) {
   const std::string& cluster = stored.name();
-  if (auto present = lab::load_attempt(cluster); present && present->progress.review != 0 && present->has_begun()) {
+  if (auto present = lab::load_attempt(cluster); present && present->is_reopened() && present->has_begun()) {
     if (present->progress.review == review) co_return present;
     co_return failure(409, "Conflict",
                       "the task with that number of another exam is reopened; `kubeloop lab stop` ends it");
