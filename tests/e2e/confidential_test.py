@@ -243,12 +243,13 @@ class Repository(Case):
         own = {"kind": "GitRepository", "name": "own"}
         self.write("charts/web/flux.yaml", {"a": self.plant("deployer valuesFiles")})
         self.write("apps/filled/pod.yaml", telltale_pod("${A} ${B} ${C}"))
-        release = {"chart": {"spec": {"chart": "charts/web", "sourceRef": own, "valuesFiles": ["charts/web/flux.yaml"]}},
+        release = {"interval": "1h",
+                   "chart": {"spec": {"chart": "charts/web", "sourceRef": own, "valuesFiles": ["charts/web/flux.yaml"]}},
                    "values": {"userName": self.plant("deployer values of Flux")},
                    "valuesFrom": [{"kind": "ConfigMap", "name": "values"},
                                   {"kind": "ConfigMap", "name": "values", "valuesKey": "one", "targetPath": "c"}]}
-        remote = {"chart": {"spec": {"chart": "db", "sourceRef": {"kind": "HelmRepository", "name": "remote"}}}}
-        filled = {"path": "apps/filled", "sourceRef": own, "postBuild": {
+        remote = {"interval": "1h", "chart": {"spec": {"chart": "db", "sourceRef": {"kind": "HelmRepository", "name": "remote"}}}}
+        filled = {"interval": "1h", "prune": False, "path": "apps/filled", "sourceRef": own, "postBuild": {
             "substitute": {"A": self.plant("deployer substitute")},
             "substituteFrom": [{"kind": "ConfigMap", "name": "variables"}, {"kind": "Secret", "name": "variables"}]}}
         self.write("cluster/flux.yaml",

@@ -49,10 +49,14 @@ class OneCluster(RepositoryCase):
         outcomes = self.outcomes(".", code=4)
         self.assertEqual((outcomes["app in clusters/prod"], outcomes["app in clusters/staging"]), ("ready", "failed"))
 
-    def test_a_deployer_without_a_source_or_of_an_unknown_version_does_not_pass(self):
+    def test_a_deployer_without_a_required_field_or_of_an_unknown_version_does_not_pass(self):
         source = manifest("source.toolkit.fluxcd.io/v1", "GitRepository", "flux-system", "flux-system", spec={"url": OWN_URL})
         for deployer, text in ((in_shop("edge", sourceRef={"kind": "GitRepository", "name": "fleet"}), "nothing deploys"),
                                (in_shop("edge", sourceRef=None), "it has no sourceRef"),
+                               (in_shop("edge", interval=None), "it has no interval"),
+                               (in_shop("edge", prune=None), "it has no prune"),
+                               (manifest(HELM, "HelmRelease", "edge", "shop", spec={"chart": {"spec": {"chart": "edge"}}}),
+                                "it has no interval"),
                                (in_shop("edge").replace("fluxcd.io/v1", "fluxcd.io/v2"), "v2 is not simulated")):
             self.write({"clusters/prod/all.yaml": documents(source, in_shop("app"), deployer, in_shop("platform"))})
             self.assertIn(text, self.told(".", code=4))
@@ -136,7 +140,7 @@ class Rendering(RepositoryCase):
     def test_the_values_files_of_a_helm_release_replace_the_defaults(self):
         self.write({**chart("app", "tag: '1.27'"), "app/prod.yaml": "replicas: 2"})
         for files, code in (["app/values.yaml", "app/prod.yaml"], 0), (["app/prod.yaml"], 4):
-            self.write({"cluster/a.yaml": manifest(HELM, "HelmRelease", "app", "shop", spec={
+            self.write({"cluster/a.yaml": manifest(HELM, "HelmRelease", "app", "shop", spec={"interval": "1h",
                 "chart": {"spec": {"chart": "app", "sourceRef": OWN_SOURCE, "valuesFiles": files}}})})
             self.told(".", code=code)
 

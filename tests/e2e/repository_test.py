@@ -37,7 +37,8 @@ def needing(name, key="password", workload="web"):
 
 
 def flux(name, path, **spec):
-    return manifest(FLUX, "Kustomization", name, "flux-system", spec={"path": path, "sourceRef": OWN_SOURCE, **spec})
+    return manifest(FLUX, "Kustomization", name, "flux-system",
+                    spec={"interval": "1h", "prune": False, "path": path, "sourceRef": OWN_SOURCE, **spec})
 
 
 def argo(name, **spec):
@@ -172,9 +173,9 @@ class Repositories(RepositoryCase):
 
     def test_a_misspelled_key_fails_a_release_whose_chart_is_remote(self):
         chart_spec = {"spec": {"chart": "redis", "sourceRef": {"kind": "HelmRepository", "name": "public"}}}
-        self.write({"a/release.yaml": manifest(HELM, "HelmRelease", "cache", "shop", spec={"chart": chart_spec, "values": {}})})
+        self.write({"a/release.yaml": manifest(HELM, "HelmRelease", "cache", "shop", spec={"interval": "1h", "chart": chart_spec, "values": {}})})
         self.assertIn("CANNOT TELL", self.told(".", code=4))
-        self.write({"a/release.yaml": manifest(HELM, "HelmRelease", "cache", "shop", spec={"chart": chart_spec, "value": {}})})
+        self.write({"a/release.yaml": manifest(HELM, "HelmRelease", "cache", "shop", spec={"interval": "1h", "chart": chart_spec, "value": {}})})
         self.assertIn("did you mean values?", self.told(".", code=4))
 
     def test_a_secret_that_the_repository_has_is_never_declared(self):
@@ -197,7 +198,7 @@ class Repositories(RepositoryCase):
 
     def test_a_helm_release_gets_its_values_and_a_remote_chart_is_not_checked(self):
         def release(name, source, **spec):
-            return manifest(HELM, "HelmRelease", name, "shop", spec={"chart": {"spec": source}, **spec})
+            return manifest(HELM, "HelmRelease", name, "shop", spec={"interval": "1h", "chart": {"spec": source}, **spec})
         local = {"chart": "./charts/shop", "sourceRef": OWN_SOURCE}
         self.write({**chart("charts/shop"), "cluster/a.yaml": release("a", local, values={"tag": "1.27"}),
                     "cluster/b.yaml": release("b", local, targetNamespace="b", valuesFrom=[{"kind": "ConfigMap", "name": "b"}]),
@@ -287,7 +288,7 @@ class Repositories(RepositoryCase):
             return manifest("v1", "Service", "front", space, spec={"selector": {"app": app}, "ports": [{"port": 80}]})
 
         def beside_chart(name, *texts):
-            release = manifest(HELM, "HelmRelease", "redis", spec={"chart": {"spec": {"chart": "redis"}}})
+            release = manifest(HELM, "HelmRelease", "redis", spec={"interval": "1h", "chart": {"spec": {"chart": "redis"}}})
             return {f"{name}/kustomization.yaml": f"{{resources: [all.yaml], namespace: {name}}}",
                     f"{name}/all.yaml": "---\n".join([release, *texts])}
 

@@ -210,7 +210,8 @@ class Places(Case):
 
     def test_behind_a_kustomization_of_flux(self):
         flux = ("apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: web, namespace: flux-system}\n"
-                "spec:\n  path: ./prod\n  sourceRef: {kind: GitRepository, name: flux-system}\n  targetNamespace: default\n")
+                "spec:\n  interval: 1h\n  prune: false\n  path: ./prod\n  sourceRef: {kind: GitRepository, name: flux-system}\n"
+                "  targetNamespace: default\n")
         self.check_examples("kubeloop run . --exclude bin", BASE | {"flux/web.yaml": flux}, {
             "base": KUSTOMIZATIONS["base"],
             "patch": {"flux/web.yaml": flux + "  patches:\n  - target: {name: web}\n    patch: |\n" + indented(ACCOUNT, 6)}})

@@ -58,6 +58,12 @@ constexpr std::pair<std::string_view, std::string_view> kDeployerKeys[] = {
     {"Application.spec.syncPolicy", "automated retry syncOptions"},
 };
 
+// The keys of `spec` without which Flux's CRDs refuse an object, by kind.
+const std::pair<std::string, std::string> kRequiredKeys[] = {{"Kustomization", "interval"},
+                                                             {"Kustomization", "prune"},
+                                                             {"Kustomization", "sourceRef"},
+                                                             {"HelmRelease", "interval"}};
+
 constexpr std::string_view kDeployerVersions =
     "argoproj.io/v1alpha1 kustomize.toolkit.fluxcd.io/v1 kustomize.toolkit.fluxcd.io/v1beta2 helm.toolkit.fluxcd.io/v2 "
     "helm.toolkit.fluxcd.io/v2beta1 helm.toolkit.fluxcd.io/v2beta2";
@@ -113,8 +119,10 @@ void check_fields_of_deployer(const WrittenObject& deployer, Application& applic
   const std::string& version = api::text_at(deployer.value, "apiVersion");
   if (!version.empty() && std::ranges::count(split(kDeployerVersions, ' '), version) == 0)
     application.obstacle = Obstacle{"the apiVersion " + version + " is not simulated", "", false, "/apiVersion"};
-  if (application.is_deployed_by("Kustomization") && field_of_deployer(deployer, "/spec/sourceRef").is_null())
-    application.obstacle = Obstacle{"it has no sourceRef", "name its source", true, "/spec"};
+  for (const auto& [kind, key] : kRequiredKeys) {
+    if (api::text_at(deployer.value, "kind") == kind && field_of_deployer(deployer, "/spec/" + key).is_null())
+      application.obstacle = Obstacle{"it has no " + key, "add spec." + key + ", which Flux requires", true, "/spec"};
+  }
 }
 
 std::vector<FileFinding> missing_decryption(const Repository& repository, const Application& application) {

@@ -55,7 +55,8 @@ def repository(trial: Trial) -> Cost:
             files[f"apps/{name}/prod/kustomization.yaml"] = "resources: [../base]"
             files[f"cluster/{name}.yaml"] = json.dumps(manifest(
                 "kustomize.toolkit.fluxcd.io/v1", "Kustomization", name,
-                spec={"path": f"./apps/{name}/prod", "targetNamespace": "default"}))
+                spec={"path": f"./apps/{name}/prod", "targetNamespace": "default", "interval": "1h", "prune": False,
+                      "sourceRef": {"kind": "GitRepository", "name": "flux-system"}}))
     for path, text in files.items():
         trial.write(path, text)
     return trial.kubeloop("run", ".", says=f": {trial.size} ready" if trial.size > 1 else "everything is ready")
