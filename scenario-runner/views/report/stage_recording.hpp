@@ -23,6 +23,8 @@ struct PodStretch {
 struct StageRecording {
   std::string steps = "[]";  // JSON
   std::string store;
+  std::vector<std::string> daemons;  // the API servers and etcd members, by name
+  std::string cut;                   // what is left out to keep the page small; "" if nothing is
   std::map<std::string, std::vector<PodStretch>> stretches;  // by the uid of the pod
   std::vector<RecordedLog> logs;
 };

@@ -37,6 +37,7 @@ inline constexpr std::size_t kFirstOutsideId = std::size_t{1} << 30;
 
 struct StoryFrame {
   std::string store;      // what stands in for etcd: "SQLite" or "memory"
+  int apiservers = 1, etcd_members = 0;
   WallTime first_step{};  // all that is earlier belongs to the start of the cluster
   WallTime last_step{};   // when it has ended
   WallTime end = WallTime::max();  // what happens later, while the checkers wait, is not part of the story
