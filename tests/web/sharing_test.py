@@ -255,7 +255,7 @@ class Sharing(unittest.TestCase):
         tab.type("pods/default/stubborn")
         tab.click(".s-links button")
         history = tab.text(".s-details")
-        self.assertRegex(history, r"(?s)there is no pods/default/stubborn.*deletionTimestamp.*nodeName")
+        self.assertRegex(history, r"(?s)stubborn does not exist.*deletionTimestamp.*nodeName")
         self.assertNotIn("lastTransitionTime", history)
 
 

@@ -1,5 +1,5 @@
 // What is wrong at a step, and at which step it began. The causes come from the server (stage/problems.hpp). Pure.
-/** @import {Card, Cause, Finding, Picture, Problems, ScenarioStep, Step} from './types.js' */
+/** @import {Card, Cause, Finding, Problems, ScenarioStep, Step} from './types.js' */
 /** @import {Player} from './player.js' */
 import {cellOf, partsOf} from './picture.js';
 import {isAnswerToClient, sideOf} from './route.js';
@@ -59,24 +59,6 @@ export function recordedProblems({timeline, stops, index}, scenario) {
   return {objects, unexamined: step?.problems?.unexamined, t: step?.t};
 }
 
-/**
- * Changes when a running cluster's diagnosis may have changed.
- * @param {Picture} picture
- * @param {Iterable<Step>} past the latest first
- */
-export function healthOf(picture, past) {
-  const states = [];
-  for (const [key, card] of picture) {
-    if (card.phase ? !['ready', 'done'].includes(card.phase) : isNodeDown(card))
-      states.push(key, card.phase, cellOf(card, 'STATUS'));
-  }
-  for (const step of past) {
-    const isNews = isAnswerToClient(step) || (step.kind === 'write' && !step.about?.startsWith('pods/'));
-    if (isNews && !step.quiet) return states.join() + step.t;
-  }
-  return states.join();
-}
-
 /** @param {Card | null | undefined} card */
 export function isNodeDown(card) {
   return card?.kind === 'Node' && !cellOf(card, 'STATUS').startsWith('Ready');
@@ -88,10 +70,10 @@ export function isNodeDown(card) {
  * @param {Cause} cause
  */
 function isToBlame({kind, about = '', actor = '', diff = '', sets}, {rule, cause, fields}) {
-  const isNamed = () => cause.split(/[\s,;:"]+/).includes(partsOf(about).name);
+  const isNamed = () => cause.split(/[\s,;:"=]+/).includes(partsOf(about).name);
   if (rule === 'node-unavailable' && about.startsWith('nodes/') && kind === 'remark' && sets) return isNamed();
   if (kind !== 'write' || sideOf(actor).side !== 'client') return false;
-  if (sets?.[about] === null) return rule === 'missing-object' && isNamed();
+  if (sets?.[about] === null) return ['missing-object', 'empty-selector'].includes(rule) && isNamed();
   // A diff has only the changed fields, and those around them.
   const isInDiff = (/** @type {string} */ name) => diff.includes(` ${name}:`);
   return fields.some(

@@ -93,6 +93,9 @@ export function actionsOf(stage) {
     'ask-again': (id) => stage.answers.expire(id),
     'stop': (name) => act('stop', {name}),
     'start': (name) => act('start', {name}),
-    'delete': (key) => act('delete', {namespace: partsOf(key).namespace, pod: partsOf(key).name}),
+    'delete': (key) => {
+      const uid = player.timeline.picture.get(key)?.uid;
+      if (uid) act('delete', {namespace: partsOf(key).namespace, pod: partsOf(key).name, uid});
+    },
   };
 }

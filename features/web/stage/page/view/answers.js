@@ -1,26 +1,46 @@
-// Asks a running cluster for what the panel shows, and keeps the answers. It asks again only when the object has
-// changed or the viewer wants it, so a forgotten tab costs the cluster nothing.
+// Asks a running cluster for what the panel shows, and keeps the answers. Any change of the cluster may change any
+// answer, so it renews those that are shown. A forgotten tab costs the cluster nothing, and its answers say their age.
 /** @import {Answer, Source} from '../model/types.js' */
+/** @import {Timeline} from '../model/timeline.js' */
+import {lengthText} from '../model/words.js';
 import {button, h} from './elements.js';
 
 const MAX_ANSWERS = 50;
 const SHORTEST_PAUSE = 2000; // ms between two refreshes of one answer
 const PAUSE_FACTOR = 10; // or so many times as long as the last one took
 const IDLE = 10 * 60 * 1000; // ms without input, after which nothing is refreshed
+// These are microseconds of the cluster's time.
+const SETTLING = 3e6; // a change may take so long to have its effect, which is no step
+const RECHECK = 5e6; // logs and waits go on without a step too
+const OLD = 10e6;
+
+/**
+ * @typedef {object} Kept
+ * @property {Answer} answer
+ * @property {number} at when that was asked for
+ * @property {number | undefined} change the time of the latest step that was known then
+ * @property {number} changeSeenAt
+ * @property {number} pausedUntil
+ * @property {boolean} isExpired
+ */
 
 export class Answers {
   /**
    * @param {Source} source
    * @param {() => void} changed
+   * @param {Timeline} timeline
    */
-  constructor(source, changed) {
+  constructor(source, changed, timeline) {
     this.source = source;
     this.changed = changed;
-    /** @type {Map<string, Answer & Record<'version', string>>} */
+    this.timeline = timeline;
+    /** @type {Map<string, Kept>} */
     this.known = new Map();
-    /** @type {Map<string, number>} */
-    this.pausedUntil = new Map();
     this.activeAt = performance.now();
+  }
+
+  get now() {
+    return this.source.now?.() ?? Date.now() * 1000;
   }
 
   /**
@@ -29,50 +49,65 @@ export class Answers {
    * @returns {Answer}
    */
   peek(route, query) {
-    return this.known.get(route + JSON.stringify(query)) ?? {};
+    return this.known.get(route + JSON.stringify(query))?.answer ?? {};
   }
 
   /**
-   * Asks unless the answer is for this version, or was asked for a moment ago. A live page draws each second, and so
+   * Asks if the answer may be out of date, unless it was asked for a moment ago. A live page draws each second, and so
    * calls this again.
    * @param {string} route
    * @param {Record<string, string>} query
-   * @param {string} version of what the answer is about
+   * @param {number} [lasts] how long the answer holds while nothing changes
    */
-  refresh(route, query, version) {
+  refresh(route, query, lasts = RECHECK) {
     const id = route + JSON.stringify(query);
-    const known = this.known.get(id);
+    const {now} = this;
     const began = performance.now();
-    if (known?.version === version) return;
-    if (known?.version && (began < (this.pausedUntil.get(id) ?? 0) || began > this.activeAt + IDLE)) return;
-    if (this.known.size >= MAX_ANSWERS) for (const map of [this.known, this.pausedUntil]) map.clear();
-    this.known.set(id, {...known, version});
-    this.pausedUntil.set(id, Infinity);
+    const change = this.timeline.steps.findLast((step) => !step.quiet)?.t;
+    if (!this.known.has(id) && this.known.size >= MAX_ANSWERS) this.known.clear();
+    const kept = this.known.get(id) ?? {answer: {}, at: now, change, changeSeenAt: now, pausedUntil: 0, isExpired: true};
+    const due = kept.at < kept.changeSeenAt + SETTLING ? kept.changeSeenAt + SETTLING : kept.at + lasts;
+    const isWanted = (kept.change !== change || now >= due) && began >= kept.pausedUntil && began < this.activeAt + IDLE;
+    if (kept.pausedUntil === Infinity || !(kept.isExpired || isWanted)) return;
+    if (kept.change !== change) kept.changeSeenAt = now;
+    this.known.set(id, Object.assign(kept, {change, pausedUntil: Infinity, isExpired: false}));
     void this.source.ask?.(route, query).then((answer) => {
-      const now = performance.now();
-      this.pausedUntil.set(id, now + Math.max(SHORTEST_PAUSE, PAUSE_FACTOR * Math.min(now - began, 3000)));
-      if (this.known.get(id)?.version === version) this.known.set(id, {...answer, version});
+      const ended = performance.now();
+      const pause = Math.max(SHORTEST_PAUSE, PAUSE_FACTOR * Math.min(ended - began, 3000));
+      Object.assign(kept, {answer, at: now, pausedUntil: ended + pause});
       this.changed();
     });
+  }
+
+  /**
+   * Nothing while the answer is new.
+   * @param {string} route
+   * @param {Record<string, string>} query
+   */
+  age(route, query) {
+    const age = this.now - (this.known.get(route + JSON.stringify(query))?.at ?? Infinity);
+    return age >= OLD && h('span.s-faint.s-age', null, ` This answer is ${lengthText(age / 1e6)} old.`);
   }
 
   /**
    * The answer as far as it is known, with a button to ask again.
    * @param {string} route
    * @param {Record<string, string>} query
-   * @param {string} version of the object
    */
-  show(route, query, version) {
-    const id = route + JSON.stringify(query);
+  show(route, query) {
     const known = this.peek(route, query);
-    this.refresh(route, query, version);
+    this.refresh(route, query);
     const text = known.problem ?? (known.text === '' ? '(empty)' : (known.text ?? 'asking …'));
-    return [h('pre.s-output', {'tabindex': 0, 'data-route': route}, text), button('ask-again', id, 'Ask again')];
+    return [
+      h('pre.s-output', {'tabindex': 0, 'data-route': route}, text),
+      button('ask-again', route + JSON.stringify(query), 'Ask again'),
+      this.age(route, query),
+    ];
   }
 
   /** @param {string} id */
   expire(id) {
-    const known = this.known.get(id);
-    if (known) known.version = '';
+    const kept = this.known.get(id);
+    if (kept) kept.isExpired = true;
   }
 }

@@ -58,7 +58,8 @@ function pointsTable(scores) {
  * @param {boolean} isScored
  */
 export function decisionDetails(decision, isScored) {
-  const scores = isScored ? (decision.scores ?? []) : [];
+  const isChosen = (/** @type {Scored} */ {node}) => Number(node === decision.selected);
+  const scores = isScored ? (decision.scores ?? []).toSorted((a, b) => isChosen(b) - isChosen(a)) : [];
   return [
     section(
       `Filters: ${decision.feasible} of ${counted(decision.nodes, 'node')} left`,

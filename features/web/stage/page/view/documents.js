@@ -51,9 +51,8 @@ function revisionAt({player: {timeline, stops, index, isAtEnd}}, isForEvents) {
  * @param {string} route yaml or events
  * @param {string} key
  */
-function askedDocument({answers, player}, route, key) {
-  const version = String(player.timeline.steps.findLast((step) => step.about === key)?.t);
-  return [section(route === 'yaml' ? 'YAML, now' : 'Events, now', answers.show(route, {key}, version))];
+function askedDocument({answers}, route, key) {
+  return [section(route === 'yaml' ? 'YAML, now' : 'Events, now', answers.show(route, {key}))];
 }
 
 /**

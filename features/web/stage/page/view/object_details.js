@@ -12,7 +12,6 @@ import {ownFinding} from './problems.js';
 
 const SHOWN_LINKS = 30;
 const SHOWN_PORTS = 3;
-const RECHECK_DECISIONS = 5e6; // microseconds; their author may have stopped
 /** @type {Record<string, [string, string]>} */
 const COMPONENTS = {
   '@apiserver': [
@@ -41,15 +40,12 @@ const COMPONENTS = {
  * @param {string} name of a daemon, or the key of a node
  * @param {string} words
  */
-function switchButton({source, picture, isPresent}, name, words) {
+function switchButton({source, picture, player}, name, words) {
   if (!source.act) return undefined;
   // The past may show it otherwise than it is now.
-  const actions = !isPresent ? ['stop', 'start'] : picture.has(OFF + name) ? ['start'] : ['stop'];
-  return h(
-    'span.s-buttons',
-    null,
-    actions.map((action) => button(action, name, (action === 'stop' ? 'Stop ' : 'Start ') + words)),
-  );
+  const turned = player.timeline.steps.findLast(({sets}) => sets && OFF + name in sets);
+  const isOff = turned ? turned.sets?.[OFF + name] : picture.has(OFF + name);
+  return h('span.s-buttons', null, button(isOff ? 'start' : 'stop', name, (isOff ? 'Start ' : 'Stop ') + words));
 }
 
 /**
@@ -126,7 +122,6 @@ function serviceDetails({picture, source, answers}, key, service) {
   const endpoints = [...picture.values()]
     .filter((card) => card.service === key)
     .flatMap((card) => card.endpoints ?? []);
-  const version = JSON.stringify([service.uid, endpoints]);
   return [
     section(
       'Endpoints',
@@ -154,7 +149,7 @@ function serviceDetails({picture, source, answers}, key, service) {
       .map((port) =>
         section(
           `kubeloop reach - ${name}:${port}, now`,
-          answers.show('reach', {namespace, pod: '-', target: `${name}:${port}`}, version),
+          answers.show('reach', {namespace, pod: '-', target: `${name}:${port}`}),
         ),
       ),
   ];
@@ -165,12 +160,11 @@ function serviceDetails({picture, source, answers}, key, service) {
  * @param {Moment} moment
  * @param {string} key
  */
-function presentDecisions({source, answers, player, now}, key) {
+function presentDecisions({source, answers}, key) {
   if (!source.ask) return undefined;
   /** @type {{text: string, since: string, current: boolean, fields: Record<string, string>[]}[]} */
   const all = JSON.parse(answers.peek('decisions', {key}).text ?? '[]');
-  const latest = player.timeline.steps.findLast((step) => !step.quiet)?.t;
-  answers.refresh('decisions', {key}, `${latest} ${all.length && Math.floor(now / RECHECK_DECISIONS)}`);
+  answers.refresh('decisions', {key});
   const entries = all.map(({text, since, current, fields}) => [
     h('p', null, !current && h('b', null, 'Outdated, as its author seems to have stopped: '), text),
     h(
@@ -180,7 +174,7 @@ function presentDecisions({source, answers, player, now}, key) {
       fields.map(({object, path, value}) => h('li', null, `${path} of ${shortName(object)} is ${value ?? 'not set'}`)),
     ),
   ]);
-  return all.length > 0 && section('Decisions, now', entries.flat());
+  return all.length > 0 && section('Decisions, now', entries.flat(), answers.age('decisions', {key}));
 }
 
 /**
@@ -210,7 +204,7 @@ function selectedDetails(moment, view) {
   if (key in COMPONENTS) return componentDetails(moment, key);
   const card = moment.picture.get(key);
   if (!key) return [h('p.s-faint', null, 'Click on anything in the diagram, or type a name.')];
-  if (!card) return [h('p', null, `At this step there is no ${key}.`), ...pastWrites(moment, key)];
+  if (!card) return [h('p', null, `At this step, ${shortName(key)} does not exist.`), ...pastWrites(moment, key)];
   const views = ['Overview', ...Object.keys(DOCUMENTS)].map((name) =>
     button('view', name, name, {'data-key': name, 'aria-pressed': String(name === view)}),
   );
@@ -280,7 +274,7 @@ export function objectDetails(moment, searched, view) {
   // Objects that are gone still have a history.
   const written = [...moment.player.timeline.past()].flatMap((step) => Object.keys(step.sets ?? {}));
   const found = [...new Set([...moment.picture.keys(), ...written])].filter(
-    (key) => key.includes(searched) && !key.startsWith(OFF),
+    (key) => key.toLowerCase().includes(searched.toLowerCase()) && !key.startsWith(OFF),
   );
   return [field, found.length ? links(moment, found.sort()) : h('p.s-faint', null, 'No object has such a name.')];
 }

@@ -140,7 +140,7 @@ export function logs({source, answers}, key, pod) {
       );
     return section(
       `Log of ${container.name}, now`,
-      answers.show('log', {namespace, pod: name, container: container.name}, pod.uid + JSON.stringify(container)),
+      answers.show('log', {namespace, pod: name, container: container.name}),
     );
   });
 }
@@ -156,10 +156,7 @@ export function podDetails(moment, key, pod) {
   const explanation = [
     ...(decision ? decisionDetails(decision, true) : []),
     moment.source.ask &&
-      section(
-        'What the scheduler says now',
-        moment.answers.show('explain', {namespace, pod: name}, pod.uid + pod.node + pod.nominated),
-      ),
+      section('What the scheduler says now', moment.answers.show('explain', {namespace, pod: name})),
   ];
   return [...insidePod(moment, key, pod), ...logs(moment, key, pod), ...explanation];
 }

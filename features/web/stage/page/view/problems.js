@@ -2,7 +2,7 @@
 /** @import {Cause, Field, Finding, Problems} from '../model/types.js' */
 /** @import {Content} from './elements.js' */
 /** @import {Moment} from './moment.js' */
-import {beginningOf, entriesOf, healthOf, recordedProblems, severityOf} from '../model/problems.js';
+import {beginningOf, entriesOf, recordedProblems, severityOf} from '../model/problems.js';
 import {counted, spanText} from '../model/words.js';
 import {button, h, selects} from './elements.js';
 
@@ -83,7 +83,7 @@ export function findingCard(moment, finding, last) {
  * @param {string} key of one object, or "" for all
  * @returns {Problems | undefined}
  */
-export function problemsOf({source, player, answers, picture, now}, key) {
+export function problemsOf({source, player, answers}, key) {
   if (!source.ask) return recordedProblems(player, source.scenario ?? []);
   /** @type {Record<string, string>} */
   const query = key ? {key} : {};
@@ -91,10 +91,7 @@ export function problemsOf({source, player, answers, picture, now}, key) {
   /** @type {Problems | undefined} */
   const known = problem ? {objects: [], problem} : text ? JSON.parse(text) : undefined;
   const isOpen = problem !== undefined || known?.objects.some((finding) => !finding.ready);
-  const health = healthOf(picture, player.timeline.past()) + (isOpen ? Math.floor(now / RECHECK) : '');
-  // The picture of a viewer who stays behind says nothing about the present.
-  const latest = player.timeline.steps.findLast((step) => !step.quiet)?.t;
-  answers.refresh('problems', query, player.mode === 'live' ? 'live ' + health : 'past ' + latest);
+  answers.refresh('problems', query, isOpen ? RECHECK : Infinity);
   return known;
 }
 
@@ -117,7 +114,7 @@ export function problemList(moment, problems) {
     entries.length > SHOWN_ENTRIES && h('p', null, `${entries.length - SHOWN_ENTRIES} more are not shown.`),
     Boolean(problems.unexamined) && h('p', null, `Not examined: ${counted(problems.unexamined ?? 0, 'more object')}.`),
     source.isLive
-      ? button('ask-again', 'problems{}', 'Examine again')
+      ? [button('ask-again', 'problems{}', 'Examine again'), moment.answers.age('problems', {})]
       : h('p.s-faint', null, 'An entry without a file is made from the recorded objects, without logs or connections.'),
   ];
 }

@@ -35,7 +35,7 @@ export class Stage {
     this.panel = {tab: 'step', isChosen: false, view: 'Overview', searched: '', problem: '', lab: undefined};
     /** @type {WeakMap<number[], Chapter[]>} by the player's stops */
     this.knownChapters = new WeakMap();
-    this.answers = new Answers(source, () => this.update());
+    this.answers = new Answers(source, () => this.update(), player.timeline);
     this.actions = actionsOf(this);
     const story = player.hasStory ? storyOf(player.timeline.steps) : undefined;
     this.storyView = story && new StoryView(story);
