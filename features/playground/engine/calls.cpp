@@ -6,11 +6,10 @@
 #include "features/labs/learner/lab_panel.hpp"
 #include "features/playground/engine/course.hpp"
 #include "features/playground/engine/results.hpp"
+#include "features/playground/engine/scenario_runs.hpp"
 #include "features/playground/engine/work.hpp"
 #include "features/web/report/html.hpp"
 #include "libs/base/crypto/encoding.hpp"
-#include "scenario-runner/language/loading.hpp"
-#include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::playground {
 namespace {
@@ -31,28 +30,6 @@ Result<json> call_add_archive(Engine& engine, const json& call) {
   const auto added = bytes ? engine.library.add_archive(call.at("name"), *bytes) : failure(bytes.error());
   if (!added) return failure(added.error());
   return json();
-}
-
-Result<json> call_run_scenarios(Engine& /*engine*/, const json& call) {
-  std::vector<Result<simulator::Scenario>> scenarios;
-  const auto typed = simulator::InputFile::named("scenario.yaml");
-  if (call.contains("text")) scenarios.push_back(simulator::parse_scenario(typed, call.value("text", "")));
-  for (const json& name : call.value("names", json::array())) scenarios.push_back(built_in_scenario(name));
-  if (call.contains("question")) scenarios.push_back(scenario_of_question(call.at("question")));
-  const bool is_json = call.value("format", "html") == "json";
-  std::vector<simulator::RunReport> reports;
-  for (const auto& scenario : scenarios) {
-    if (!scenario) return failure(scenario.error());
-    if (!scenario->runs_in_virtual_time)
-      return failure(400, "BadRequest", scenario->name + " runs only in real time, which needs the installed program");
-    simulator::VirtualRunOptions options;
-    options.seed = call.value("seed", scenario->seed);
-    options.shuffle_seed = scenario->shuffle_seed;
-    options.detail = is_json ? simulator::Detail::kStory : simulator::Detail::kObjects;
-    options.shows_revisions = true;
-    reports.push_back(simulator::run_in_virtual_time(*scenario, options));
-  }
-  return json(is_json ? simulator::to_json_text(reports) : simulator::to_html(reports));
 }
 
 Result<json> call_replay_lab(Engine& engine, const json& call) {
@@ -104,7 +81,8 @@ constexpr EngineCall kEngineCalls[] = {
     {"beginMockExam", [](Engine&, const json& call) { return begin_mock_exam(call); }},
     {"endMockExam", [](Engine&, const json& call) { return end_mock_exam(call); }},
     {"scenarios", [](Engine&, const json&) { return Result<json>(std::in_place, describe_scenarios()); }},
-    {"runScenarios", call_run_scenarios},
+    {"runScenarios", [](Engine&, const json& call) { return run_scenarios(call); }},
+    {"tryScenario", [](Engine&, const json& call) { return try_scenario(call); }},
     {"replayLab", call_replay_lab},
     {"planExam", [](Engine& engine, const json& call) { return plan_exam(engine.library, call); }},
     {"writeResult", [](Engine& engine, const json& call) { return write_result(engine.library, call); }},

@@ -197,7 +197,7 @@ awaitable<Result<json>> LiveDiagnosis::look(std::string name) {
   for (std::size_t i = 0; i < file.patients.size(); ++i) {
     if (file.admissions[i] != Admission::kAccepted) file.admissions[i] = co_await try_to_apply(file.patients[i]);
     if (file.admissions[i] == Admission::kNotApplied) {
-      waiting.push_back(not_applied(file.patients[i].manifest, name));
+      waiting.push_back(not_applied(file.patients[i].manifest, lab_.work_folder() + "/" + name));
     } else {
       patients.push_back(file.patients[i]);
     }

@@ -21,6 +21,7 @@ const TOO_LONG = 'The text may have at most 1 MiB.';
  * @property {string} text
  * @property {boolean} [suggestsVim] unless the user has chosen
  * @property {string} saving the text of the button
+ * @property {boolean} [staysOpen] when the text is saved
  * @property {import('@codemirror/state').Extension} [extension]
  * @property {EditRequest} [request] of the engine. Its text is the file's, and is updated when :w writes the file.
  * @property {(text: string) => void} [send] makes the event `edited`; the next request must go to answerEditor()
@@ -126,7 +127,12 @@ class Editor {
   /** @param {string | undefined} result */
   close(result) {
     // CodeMirror is still handling the key.
-    queueMicrotask(() => this.isOpen && (this.remove(), this.editing.done(result)));
+    queueMicrotask(() => {
+      if (!this.isOpen) return;
+      if (result === undefined || !this.editing.staysOpen) this.remove();
+      this.written = undefined;
+      this.editing.done(result);
+    });
   }
 
   remove() {

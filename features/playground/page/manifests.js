@@ -9,6 +9,7 @@ import {button, h, morph, showMessage} from './parts.js';
 import {MANIFESTS_TAB} from './terminals.js';
 
 const FILE = 'manifests.yaml';
+const PATH = '/root/.kubeloop/lab-playground/work/' + FILE; // the terminal may be in any directory
 const NAMED_OBJECTS = 2; // in the status line
 const EXAMPLE = `# Replace this with your own manifests, or apply it as it is.
 apiVersion: apps/v1
@@ -89,12 +90,14 @@ export class Manifests {
     this.marks = [];
     /** @type {Diagnosis | undefined} */
     this.diagnosis = undefined;
+    /** @type {string | undefined} what the file has, to which Discard goes back */
+    this.saved = undefined;
     /** @type {number | undefined} when the page has typed `kubectl apply`, until the first diagnosis */
     this.appliedAt = undefined;
     bench.onNews = ({diagnosis}) => diagnosis !== undefined && this.take(diagnosis ?? undefined);
     bench.side.ariaLabel = 'Diagnosis';
     bench.place.actions.paste = (line) => this.edit(Number(line));
-    bench.place.actions.recreate = () => bench.terminals.run(`kubectl apply --force -f ${FILE}`);
+    bench.place.actions.recreate = () => bench.terminals.run(`kubectl apply --force -f ${PATH}`);
     bench.place.actions['close-diagnosis'] = () => {
       void bench.session.request('diagnose');
       bench.terminals.focus();
@@ -113,6 +116,7 @@ export class Manifests {
   open() {
     const {bench} = this;
     const {session, terminals} = bench;
+    const {marks} = this;
     bench.removeEditor();
     terminals.placeEditor(MANIFESTS_TAB);
     bench.removeEditor = openEditor(bench.editor, {
@@ -126,7 +130,9 @@ export class Manifests {
       },
       done: (text) => {
         terminals.placeEditor(undefined);
-        if (text !== undefined) void this.apply(text);
+        if (text !== undefined) return void this.apply(text);
+        this.marks = marks;
+        session.keep({manifests: this.saved});
       },
     });
     goToLine(bench.editor, this.marks[0]?.line ?? 1);
@@ -136,8 +142,8 @@ export class Manifests {
   async apply(text) {
     const {session, terminals} = this.bench;
     session.send('file', [FILE, text]);
-    session.keep({manifests: text});
-    terminals.run(`kubectl apply -f ${FILE}`);
+    session.keep({manifests: (this.saved = text)});
+    terminals.run(`kubectl apply -f ${PATH}`);
     this.appliedAt = terminals.typedAt;
     const {problem} = await session.request('diagnose', {file: FILE});
     // Saved work may continue with a build that does not know this request.
@@ -154,6 +160,7 @@ export class Manifests {
     const isUnchanged = session.isLive && !isEditing && session.head.manifests === this.diagnosis?.text;
     if (isUnchanged && diagnosis?.text !== undefined) session.head.manifests = diagnosis.text;
     this.diagnosis = diagnosis;
+    this.saved = diagnosis?.text ?? this.saved;
     const faulty = diagnosis?.objects?.filter(needsAttention) ?? [];
     morph(side, h('div', null, diagnosisPanel(faulty)));
     side.hidden = faulty.length === 0;

@@ -9,11 +9,12 @@ import {download, h} from './parts.js';
  * @param {string} options.title
  * @param {string} options.start the report's URL fragment, such as "step-5" or "embed/play"
  * @param {AbortSignal} options.left
+ * @param {string} [options.name] the link to the report, to which it adds its step
  * @param {(fragment: string) => void} [options.moved] is called when the viewer goes to another step or tab
  */
-export function reportFrame(html, {title, start, left, moved}) {
+export function reportFrame(html, {title, start, left, name, moved}) {
   const url = URL.createObjectURL(new Blob([html], {type: 'text/html'}));
-  const attributes = {src: start ? `${url}#${start}` : url, title, sandbox: 'allow-scripts allow-downloads'};
+  const attributes = {src: start ? `${url}#${start}` : url, title, name, sandbox: 'allow-scripts allow-downloads'};
   const frame = /** @type {HTMLIFrameElement} */ (h('iframe.p-report', attributes));
   const take = (/** @type {MessageEvent} */ {source, data}) => {
     if (!source || source !== frame.contentWindow) return;
@@ -39,7 +40,8 @@ export function showReport(place, html, title) {
     link.set('at', fragment);
     history.replaceState(null, '', '#' + String(link).replaceAll('%2F', '/'));
   };
-  const frame = reportFrame(html, {title, start: address().get('at') ?? '', left: place.left, moved});
+  const name = location.href.replace(/&at=[^&]*/, '') + '&at=';
+  const frame = reportFrame(html, {title, start: address().get('at') ?? '', left: place.left, name, moved});
   frame.onload = () => frame.focus(); // for the keys of its diagram
   place.root.replaceChildren(frame);
 }

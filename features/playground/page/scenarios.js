@@ -1,12 +1,14 @@
 // The questions of the built-in scenarios, the report of a run, and a scenario that the user writes or a link carries.
-/** @import {Place, ScenarioEntry} from './types.js' */
+/** @import {Place, ScenarioEntry, Trial} from './types.js' */
 import {inline} from '../../web/stage/page/view/lab_details.js';
 import {openEditor} from './editor.js';
 import {callOnce, recorded} from './engine.js';
+import {goToLine, markLines, markedLines} from './marked_lines.js';
 import {button, fromBase64, h, linkButton, seedOf, showMessage, toBase64} from './parts.js';
 import {showReport} from './reports.js';
 
 const MAX_SCENARIO = 16 << 10; // bytes
+const TOLD_MARKS = 3;
 const EXAMPLE = `apiVersion: kubeloop.dev/v1
 kind: Scenario
 metadata:
@@ -52,29 +54,20 @@ export async function showScenarios(place) {
   );
 }
 
-/**
- * Shows the question while the engine loads and runs the scenario, which takes a while on a slow device.
- * @param {Place} place
- * @param {string} name
- * @returns {Promise<ScenarioEntry[]>} all built-in scenarios
- */
-async function announce(place, name) {
-  const all = await builtInScenarios();
-  const question = all.find((entry) => entry.name === name)?.question;
-  if (question)
-    place.root.querySelector('.p-loading')?.replaceChildren(h('b', null, inline(question)), ' Running the scenario …');
-  return all;
-}
-
 /** @param {Place} place */
 export async function showScenario(place) {
   const name = place.link.get('scenario') ?? '';
   const seed = place.link.has('seed') ? seedOf(place.link.get('seed')) : undefined;
-  const [all, html] = await Promise.all([
-    announce(place, name),
-    callOnce(place.left, [], 'runScenarios', {names: [name], seed}),
-  ]);
+  const all = await builtInScenarios();
   const index = all.findIndex((entry) => entry.name === name);
+  if (index < 0) {
+    showMessage(`There is no scenario "${name}". Choose one of these.`);
+    return showScenarios(place);
+  }
+  // To load the engine and to run the scenario takes a while on a slow device.
+  const question = h('b', null, inline(all[index].question));
+  place.root.querySelector('.p-loading')?.replaceChildren(question, ' Running the scenario …');
+  const html = await callOnce(place.left, [], 'runScenarios', {names: [name], seed});
   const next = all[(index + 1) % all.length];
   showReport(place, html, all[index].question);
   place.tools.replaceChildren(h('span.p-clock.p-hint', null, 'To link to this step, copy the address of this page.'));
@@ -102,8 +95,10 @@ function textOfLink(carried) {
 
 /** @param {Place} place */
 export async function showOwnScenario(place) {
-  const editor = h('div.p-editor', null);
+  // The editor stays while a report is shown, and so keeps its history.
+  const [editor, result] = [h('div.p-editor', null), h('div.p-report', null)];
   let text = textOfLink(place.link.get('yaml') ?? '') || EXAMPLE;
+  let hasRun = false; // a new editor takes the focus itself, when it has its keys
   // The address always has the text, so it is the link to share, and a reload loses nothing.
   const changed = (/** @type {string} */ newText) => {
     text = newText;
@@ -111,27 +106,41 @@ export async function showOwnScenario(place) {
       return showMessage('This is more than 16 KiB, so the address no longer has your text.');
     history.replaceState(null, '', linkOfText(text));
   };
-  const edit = () => {
+  const edit = (/** @type {string} */ line) => {
     if (location.hash.includes('&at=')) changed(text);
     place.tools.replaceChildren(h('span.p-clock', null, 'To share the scenario, copy the address of this page.'));
-    place.root.replaceChildren(editor);
-    const done = (/** @type {string | undefined} */ result) =>
-      result === undefined ? (location.hash = '#scenarios') : (changed(text), void run());
-    openEditor(editor, {title: 'scenario.yaml', text, saving: 'Run', changed, done});
+    result.replaceChildren();
+    editor.style.display = '';
+    goToLine(editor, Number(line));
+    if (hasRun) editor.querySelector('.cm-content')?.closest('div')?.focus();
   };
   const run = async () => {
-    place.root.replaceChildren(h('p.p-sheet', {role: 'status'}, 'Running …'));
-    try {
-      showReport(place, await callOnce(place.left, [], 'runScenarios', {text}), 'Your scenario');
-      place.tools.replaceChildren(button('edit', '', 'Edit the scenario'));
-      showMessage('');
-    } catch (error) {
-      if (place.left.aborted) return;
-      showMessage(error instanceof Error ? error.message : String(error));
-      edit();
-    }
+    editor.style.display = 'none';
+    hasRun = true;
+    result.replaceChildren(h('p.p-sheet', {role: 'status'}, 'Running …'));
+    /** @type {Trial} */
+    const trial = await callOnce(place.left, [], 'tryScenario', {text}).catch((error) => ({
+      marks: [{line: 0, text: error.message, isError: true}],
+    }));
+    if (place.left.aborted) return;
+    const marks = trial.marks.toSorted((a, b) => Number(b.isError) - Number(a.isError));
+    markLines(editor, marks);
+    const told = marks.slice(0, TOLD_MARKS);
+    const lines = [...new Set(told.map(({line}) => line))].filter(Boolean);
+    showMessage(
+      [...told.map((mark) => mark.text.split('\n')[0]), trial.note && `Note: ${trial.note}.`].filter(Boolean).join('\n'),
+      lines.map((line) => button('edit', line, `Line ${line}`)),
+    );
+    if (!trial.html || marks[0]?.isError) return edit(String(marks[0]?.line));
+    showReport({...place, root: result}, trial.html, 'Your scenario');
+    place.tools.replaceChildren(button('edit', marks[0]?.line ?? '', 'Edit the scenario'));
   };
+  const done = (/** @type {string | undefined} */ saved) =>
+    saved === undefined ? (location.hash = '#scenarios') : (changed(saved), void run());
+  place.root.replaceChildren(editor, result);
+  const extension = markedLines([]);
+  openEditor(editor, {title: 'scenario.yaml', text, saving: 'Run', staysOpen: true, extension, changed, done});
   place.actions.edit = edit;
   if (place.link.has('at')) await run();
-  else edit();
+  else edit('');
 }

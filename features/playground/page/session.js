@@ -99,6 +99,7 @@ export class Session {
       );
     }
     Object.assign(head, {engine: digest, fingerprint});
+    this.isPaused = head.isPaused ?? false;
     this.isLive = true;
   }
 
@@ -215,7 +216,7 @@ export class Session {
     this.touch();
   }
 
-  /** @param {Pick<WorkHead, 'draft' | 'manifests'>} drafts */
+  /** @param {Pick<WorkHead, 'draft' | 'manifests' | 'isPaused'>} drafts */
   keep(drafts) {
     Object.assign(this.head, drafts);
     this.hasNewDraft = true;

@@ -70,6 +70,7 @@
  * @property {number} seconds that the learner has spent
  * @property {string} [draft] what the open editor holds
  * @property {string} [manifests] what was last written under "Paste manifests"
+ * @property {boolean} [isPaused] the learner has paused the clock
  * @typedef {WorkChoice & WorkState} WorkHead
  */
 
@@ -150,6 +151,14 @@
 /**
  * An entry of the site's list of scenarios. The text names no other file.
  * @typedef {{name: string, topic: string, question: string, text: string}} ScenarioEntry
+ */
+
+/**
+ * The result of a scenario that the user has written.
+ * @typedef {object} Trial
+ * @property {{line: number, text: string, isError: boolean}[]} marks the linter's findings, and the steps that failed
+ * @property {string} [html] the report, unless the linter has found an error
+ * @property {string} [note]
  */
 
 /**

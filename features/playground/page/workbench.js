@@ -97,7 +97,7 @@ export class Workbench {
     const {session, place} = this;
     /** @type {Record<string, (argument: string) => unknown>} */
     const tools = {
-      pause: () => (session.isPaused = !session.isPaused),
+      pause: () => session.keep({isPaused: (session.isPaused = !session.isPaused)}),
       skip: (milliseconds) => session.skip(Number(milliseconds)),
       layout: (layout) => (this.main.dataset.layout = layout),
     };

@@ -56,11 +56,7 @@ function embeddingSection(viewing, prefix) {
     code.value = embeddingCode(`${address}#${prefix}${place}`, source.title);
     status.textContent = '';
   };
-  // Unlike navigator.clipboard, this also works in a sandboxed frame and without TLS.
-  const copy = () => {
-    code.select();
-    status.textContent = document.execCommand('copy') ? 'Copied.' : 'The code is selected. Copy it with the keyboard.';
-  };
+  const copy = () => copyField(code, status);
   // A blob: page cannot read its own text, but the page that has made it has it.
   const save = () => parent.postMessage({kubeloop: 'save', name: address}, '*');
   write();
@@ -78,6 +74,29 @@ function embeddingSection(viewing, prefix) {
       status,
     ),
   );
+}
+
+/**
+ * Unlike navigator.clipboard, this also works in a sandboxed frame and without TLS.
+ * @param {HTMLTextAreaElement} field
+ * @param {HTMLElement} status
+ */
+function copyField(field, status) {
+  field.select();
+  status.textContent = document.execCommand('copy') ? 'Copied.' : 'It is selected. Copy it with the keyboard.';
+}
+
+/**
+ * A blob: page has no address of its own. The playground names its frame after the link to it.
+ * @param {string} place
+ */
+function linkSection(place) {
+  const start = location.protocol === 'blob:' ? window.name : location.href.split('#')[0] + '#';
+  const link = h('textarea', {'readonly': true, 'rows': 1, 'aria-label': 'Link'}, start + place);
+  const status = h('span.s-faint', {role: 'status'});
+  const onclick = () => copyField(/** @type {HTMLTextAreaElement} */ (link), status);
+  const copy = h('button.s-button', {'data-share': 'link', onclick}, 'Copy link');
+  return start ? [section('This step, as a link', link, h('p.s-buttons', null, copy, status))] : [];
 }
 
 /** @param {Stage} stage */
@@ -104,7 +123,8 @@ export function share(stage, prefix, onMoved) {
   menu.addEventListener('beforetoggle', () => {
     if (menu.matches(':popover-open')) return;
     stage.run('go', String(stage.player.index));
-    menu.replaceChildren(savingSection(stage), embeddingSection(viewing, prefix));
+    const link = linkSection(prefix + placeText(viewing.place));
+    menu.replaceChildren(savingSection(stage), embeddingSection(viewing, prefix), ...link);
   });
   return {viewing, elements: [h('button.s-button', {popovertarget: 'share'}, 'Share'), menu]};
 }
