@@ -9,6 +9,7 @@
 
 #include "clusters/launcher/credentials.hpp"
 #include "clusters/spec/component_options.hpp"
+#include "kubeloop/borrowed_answer.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/command_features.hpp"
 #include "kubeloop/run/path_advice.hpp"
@@ -87,7 +88,11 @@ std::expected<std::vector<SelectedRun>, int> read_all(const std::vector<InputFil
       terminal.error(scenarios.error().message());
       return std::unexpected(kError);
     }
+    const bool has_answer = !scenarios->empty() && !scenarios->front().answer.empty();
+    const bool is_borrowed = has_answer && has_borrowed_answer(read_input(file).value_or(""));
+    if (is_borrowed) terminal.line(fmt::format("note: {}: {}", file.path(), kBorrowedAnswerNote));
     for (auto& scenario : *scenarios) {
+      if (is_borrowed) scenario.answer.clear();
       SelectedRun run;
       run.file = file.path();
       run.scenario = std::move(scenario);

@@ -36,8 +36,21 @@ RootCause image_cause(const Part& container, const Part& waiting) {
           {field}};
 }
 
+// The kubelet's message stays until its next attempt. Call this only if no reference of the pod itself is broken.
+Finding repaired_reference_cause(const PodCase& at, const std::string& message) {
+  const bool is_about_object = message.contains("secret \"") || message.contains("configmap \"");
+  const bool is_about_key = message.contains("couldn't find key ") || message.contains("references non-existent ");
+  if (!at.evidence.is_complete() || !(is_about_key || (is_about_object && message.ends_with(" not found"))))
+    return std::nullopt;
+  return RootCause{Rule::kUnfinished, "what the pod lacked exists now, and its kubelet will try again", "wait"};
+}
+
 RootCause configuration_cause(const PodCase& at, const Part& container, const std::string& message) {
   if (auto cause = environment_cause(at.evidence, container)) return *cause;
+  const auto is_broken = [&at](const Part& own) { return environment_cause(at.evidence, own).has_value(); };
+  if (std::ranges::none_of(container_parts(at.pod["spec"]), is_broken)) {
+    if (auto repaired = repaired_reference_cause(at, message)) return *repaired;
+  }
   if (message.contains("runAsNonRoot") || message.contains("non-root")) {
     const std::string key = message.contains("runAsUser") ? "runAsUser" : "runAsNonRoot";
     const Part own = container["securityContext"][key];
@@ -160,8 +173,10 @@ Finding container_cause(const PodCase& at, const Part& container, const Part& st
 
 Finding setup_cause(const PodCase& at) {
   if (auto cause = volume_cause(at)) return cause;
+  const PodCase as_stored{at.evidence, at.pod["spec"], at.pod};
   for (const char* reason : {"FailedAttachVolume", "FailedMount"}) {
     const std::string message = at.evidence.event(at.pod, reason);
+    if (auto repaired = repaired_reference_cause(at, message); repaired && !volume_cause(as_stored)) return repaired;
     if (!message.empty())
       return RootCause{message.starts_with("Multi-Attach") ? Rule::kPodConflict : Rule::kPodSetup,
                        message,

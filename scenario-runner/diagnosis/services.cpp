@@ -157,6 +157,34 @@ Finding backend_cause(Evidence& evidence, const Part& backend) {
                    {wanted, spec["ports"]["0"][key]}};
 }
 
+// Whether the selector may be meant for this pod template, by their names or their labels.
+bool resembles_selector(const Part& model, const Part& selector) {
+  if (model.name().contains(selector.name()) || selector.name().contains(model.name())) return true;
+  const Part labels = model["metadata"]["labels"];
+  std::vector<std::string> words = {model.name()};
+  for (const Part& label : labels.items()) words.push_back(label.text());
+  const auto is_near = [&words](const Part& wanted) {
+    return std::ranges::count(words, wanted.text()) > 0 || !did_you_mean(wanted.text(), words).empty();
+  };
+  const auto may_fit = [&](const Part& wanted) { return is_near(wanted) || !labels[wanted.key()]; };
+  return std::ranges::any_of(selector.items(), is_near) && std::ranges::all_of(selector.items(), may_fit);
+}
+
+// Those that resemble the selector, or stand in the same manifests. None if the right one is there, and was deleted.
+std::vector<Part> templates_to_blame(const Evidence& evidence, std::vector<Part> templates, const Part& selector) {
+  std::set<std::string> written;
+  for (const Part& manifest : evidence.manifests()) {
+    const Part model = template_of(manifest);
+    if (!model["spec"] || (!manifest.space().empty() && manifest.space() != selector.space())) continue;
+    if (!manifest.space().empty() && has_labels(model, selector)) return {};
+    written.insert(manifest.name());
+  }
+  std::erase_if(templates, [&](const Part& model) {
+    return !written.contains(model.name()) && !resembles_selector(model, selector);
+  });
+  return templates;
+}
+
 }  // namespace
 
 Finding port_name_cause(const Part& target, const Part& pod) {
@@ -174,8 +202,9 @@ Finding port_name_cause(const Part& target, const Part& pod) {
 Finding selector_cause(Evidence& evidence, const Part& labels) {
   const auto is_selected = [&](const Part& one) { return has_labels(one, labels); };
   if ((*labels).empty() || std::ranges::any_of(evidence.list("pods", labels.space()), is_selected)) return std::nullopt;
-  const auto templates = templates_in(evidence, labels.space());
+  auto templates = templates_in(evidence, labels.space());
   if (std::ranges::any_of(templates, is_selected)) return std::nullopt;
+  templates = templates_to_blame(evidence, std::move(templates), labels);
   RootCause cause{Rule::kEmptySelector,
                   fmt::format("no pod in the namespace {} has the labels {}", labels.space(), labels_in_words(labels)),
                   "add the workload to this namespace, or correct the selector",

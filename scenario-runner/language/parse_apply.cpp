@@ -11,6 +11,15 @@ namespace {
 
 using nlohmann::json;
 
+void note_lines(const Source& source, const std::string& pointer, const json& object, ApplyStep& step) {
+  const std::string name = api::text_at(object, "kind") + "/" + api::text_at(object["metadata"], "name");
+  const auto& positions = source.document.key_positions;
+  const std::string inside = pointer + "/";
+  step.lines[name] = source.line(pointer);
+  for (auto at = positions.lower_bound(inside); at != positions.end() && at->first.starts_with(inside); ++at)
+    step.lines[name + at->first.substr(pointer.size())] = at->second.line;
+}
+
 void add_written_manifest(Source& source, const std::string& pointer, const json& object, ApplyStep& step) {
   if (is_manifest_list(object)) return add_written_manifest(source, pointer + "/items", object["items"], step);
   if (object.is_array() && !pointer.empty()) {
@@ -19,6 +28,7 @@ void add_written_manifest(Source& source, const std::string& pointer, const json
   } else if (object.contains("kind") && object.contains("apiVersion") &&
              api::member_of(object, "metadata").contains("name")) {
     step.objects.push_back(object);
+    if (pointer.starts_with("/spec/")) note_lines(source, pointer, object, step);
   } else {
     source.fail("KL201", pointer, "a manifest needs apiVersion, kind and metadata.name");
   }

@@ -38,6 +38,7 @@ struct ApplyStep {
   // Whose rules hold if it is diagnosed. Without one, CRDs and Namespaces come first, then Helm's hooks run around the
   // other objects, and all are patched as `applyMode` says.
   std::optional<Deployer> deployer{};
+  std::map<std::string, int> lines{};  // of the values of inline manifests, by "KIND/NAME" and a JSON pointer
 };
 // Waits until the cluster has settled, and says which of the applied objects are not ready, and why.
 struct DiagnoseStep {

@@ -34,6 +34,7 @@ void complete_report(RunReport& report, const StoryFrame& frame, const FlowRecor
     report.message =
         fmt::format("{}{}: {}", step.line > 0 ? fmt::format("line {}: ", step.line) : "", step.text, step.message);
     if (step.diagnosis) report.message = diagnosis_summary(*step.diagnosis);
+    if (step.verdict == report.verdict) break;
   }
   for (const auto& check : report.checks) {
     if (!check.is_passed() && report.message.empty() && check.is_undecided == (report.verdict == Verdict::kCannotTell))

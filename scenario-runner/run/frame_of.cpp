@@ -239,6 +239,15 @@ std::optional<Moment> moment_of_finding(const Step& step, const StepOutcome& out
   return outside_moment(fact::Check{"confirms", text, drawn_facts_of_check(*check, has_secrets)}, outcome.ended);
 }
 
+Moment moment_of_failure(const Step& step, const StepOutcome& outcome, bool has_secrets) {
+  const Check* check = check_of_step(step);
+  const auto* invariant = std::get_if<InvariantStep>(&step.action);
+  const std::string expected = check != nullptr ? check_in_words(*check, has_secrets) : step.text;
+  const char* rule = outcome.verdict == Verdict::kTimeout ? "times-out" : "fails";
+  if (invariant != nullptr && invariant->is_never) rule = "fails-never";
+  return step_moment(outcome.ended, rule, fmt::format("{} (line {})", expected, step.line));
+}
+
 constexpr std::size_t kMomentsOfStep = 5;
 
 std::size_t first_id_of_step(std::size_t index) {
@@ -270,6 +279,8 @@ void add_step(const Scenario& scenario, std::size_t index, const StepOutcome& ou
   if (frame.is_about_start && is_step_of_kind<AssertStep>(step) && step.name.empty() &&
       !check_of_step(step)->is_sampled())
     moments[2].reset();
+  if (!scenario.question.empty() && (outcome.verdict == Verdict::kAssertion || outcome.verdict == Verdict::kTimeout))
+    moments[2] = moment_of_failure(step, outcome, has_secrets);
   if (!step.name.empty() && !check_of_step(step))
     moments[0] = step_moment(started, "says", step.name);
   if (const auto* invariant = std::get_if<InvariantStep>(&step.action);
@@ -287,7 +298,7 @@ void add_step(const Scenario& scenario, std::size_t index, const StepOutcome& ou
   for (std::size_t i = 0; i < kMomentsOfStep; ++i) {
     if (!moments[i]) continue;
     moments[i]->id = first_id_of_step(index) + i;
-    if (moments[i]->is<fact::Step>()) moments[i]->rank = rank_at_start(outcome);
+    if (i < 2 && moments[i]->is<fact::Step>()) moments[i]->rank = rank_at_start(outcome);
     if ((i == 2 || i == 3) && next && next->started == outcome.ended) moments[i]->rank = rank_at_start(*next);
     frame.outside.push_back({std::move(*moments[i]), is_switch && i == 1});
   }

@@ -212,6 +212,7 @@ awaitable<void> VirtualRun::run_phases() {
   StepContext context{env_, cluster_, flow_, faults_, patience};
   context.explain = answer_explain_step;
   context.progress = options_.spectator.on_progress;
+  context.outlasts_failed_checks = !scenario_.question.empty() && !healed;
   auto outcome = co_await run_steps(context, scenario_, on_step);
   const Instant end = std::max(env_.clock.now() + kVirtualSettle, Instant{} + options_.lasts);
   co_await sleep_until(env_, end);
@@ -266,6 +267,7 @@ void VirtualRun::fill_report() {
     return step.diagnosis || step.message.contains(kSchedulerDecisionLine);
   };
   if (!first && !report_.steps.empty() && names_causes(report_.steps.back())) return;
+  if (!first && !scenario_.question.empty() && report_.healed == WallTime{}) return;  // the story has the failures
   std::uint64_t revision = first ? first->revision : 0;
   WallTime when = first ? zero + (first->at - Instant{}) : env_.clock.wall();
   if (revision == 0) revision = last_revision(flow_.events(), when);

@@ -49,7 +49,7 @@ bool is_too_large_to_annotate(const nlohmann::json& manifest) {
 }
 
 awaitable<Result<void>> Applier::apply(const nlohmann::json& object) {
-  return write(object, ApplyOptions(), false);
+  return write(object, {.is_strict = mode_ == ApplyMode::kKubectl}, false);
 }
 
 awaitable<Result<void>> Applier::deploy(const nlohmann::json& object, const ApplyOptions& options) {

@@ -143,8 +143,10 @@ awaitable<CheckSteps::Judged> CheckSteps::run(const SustainedStep& step) {
 }
 
 void CheckSteps::find_violation() {
-  for (const auto& background : background_checks_) {
+  for (auto& background : background_checks_) {
     if (violated_ || background.is_eventual || background.span->violation().empty()) continue;
+    if (!background.violated_at) background.violated_at = context_.env.clock.wall();
+    if (context_.outlasts_failed_checks) continue;
     violated_ = background;
     if (gate_) gate_->cancel();
   }
@@ -156,14 +158,21 @@ void CheckSteps::set_step_verdict(ScenarioOutcome& outcome, std::size_t number, 
   outcome.verdict = worse(outcome.verdict, verdict);
   outcome.steps.at(number).verdict = verdict;
   outcome.steps.at(number).message = std::move(message);
+  if (context_.outlasts_failed_checks) outcome.steps.at(number).ended = context_.env.clock.wall();
 }
 
 bool CheckSteps::record_violation(ScenarioOutcome& outcome) const {
-  if (!violated_) return false;
-  std::string message = with_say(*violated_->check, "violated " + violated_->span->violation());
-  set_step_verdict(outcome, violated_->number, Verdict::kAssertion,
-                   runner_.with_decisions(*violated_->check, std::move(message)));
-  return true;
+  for (const auto& background : background_checks_) {
+    // A check that has just begun has no outcome yet.
+    if (!background.violated_at || background.number >= outcome.steps.size()) continue;
+    StepOutcome& step = outcome.steps[background.number];
+    if (step.verdict != Verdict::kPassed) continue;
+    std::string message = with_say(*background.check, "violated " + background.span->violation());
+    set_step_verdict(outcome, background.number, Verdict::kAssertion,
+                     runner_.with_decisions(*background.check, std::move(message)));
+    if (context_.outlasts_failed_checks) step.ended = *background.violated_at;
+  }
+  return violated_.has_value();
 }
 
 awaitable<void> CheckSteps::wait_for_spans(Instant end) {

@@ -63,8 +63,8 @@ class CheckSteps {
     co_return value;
   }
 
-  // If a background check has been violated, writes that into the outcome of its step and returns true: the run is
-  // over.
+  // If a background check has been violated, writes that into the outcome of its step and returns true if the
+  // run is over.
   bool record_violation(ScenarioOutcome& outcome) const;
   // Call after the last step if all steps have passed: waits for background checks with a time span, judges the others,
   // then spec.checks.
@@ -78,6 +78,7 @@ class CheckSteps {
     const Check* check = nullptr;
     std::size_t number = 0;
     bool is_eventual = false;
+    std::optional<WallTime> violated_at;
   };
 
   Judged judged(const Result<void>& result, const Check* check = nullptr) const;
@@ -92,7 +93,7 @@ class CheckSteps {
   TaskGroup tasks_;
   CheckRunner runner_;
   std::vector<BackgroundCheck> background_checks_;
-  std::optional<BackgroundCheck> violated_;  // the first one
+  std::optional<BackgroundCheck> violated_;  // the first one, if it ends the run
   std::shared_ptr<CancelGate> gate_;         // cancels the current step
   Signal updated_;
 };

@@ -13,6 +13,7 @@
 #include "libs/client/api_client.hpp"
 #include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
+#include "scenario-runner/language/source.hpp"
 #include "scenario-runner/steps/background_tasks.hpp"
 #include "scenario-runner/steps/check_steps.hpp"
 #include "scenario-runner/steps/installer.hpp"
@@ -32,6 +33,7 @@ struct Outcome {
   bool is_skipped = false;
   std::shared_ptr<const Diagnosis> diagnosis;
   std::string output;
+  int line = 0;  // of the value at fault, if that is known
 
   Outcome() = default;
   Outcome(Verdict v, std::string m) : verdict(v), message(std::move(m)) {}
@@ -48,6 +50,14 @@ Outcome refused_creation(const Status& status) {
   Outcome outcome = refused_outcome(status);
   outcome.may_be_done = false;  // what may be missing is its namespace or its kind
   return outcome;
+}
+
+// The line of the first value that the server names, or of the nearest one around it; 0 if the step does not have it.
+int line_of_rejected_value(const ApplyStep& step, const Status& refusal) {
+  if (refusal.causes().empty()) return 0;
+  std::string key = refusal.kind() + "/" + refusal.name() + pointer_of_field(refusal.causes().front().field);
+  while (!step.lines.contains(key) && key.contains('/')) key.erase(key.rfind('/'));
+  return step.lines.contains(key) ? step.lines.at(key) : 0;
 }
 
 // Custom kinds take no strategic merge patch.
@@ -122,7 +132,10 @@ class Runner {
   awaitable<Outcome> run(const ApplyStep& step) {
     last_applied_ = files_of(step);
     const auto applied = co_await installation_->apply(step);
-    co_return applied ? Outcome() : refused_creation(applied.error());
+    if (applied) co_return Outcome();
+    Outcome outcome = refused_creation(applied.error());
+    outcome.line = line_of_rejected_value(step, applied.error());
+    co_return outcome;
   }
 
   awaitable<Outcome> run(const DiagnoseStep& step) {
@@ -453,16 +466,18 @@ awaitable<void> run_all(Runner& runner, const StepContext& context, const Scenar
     result.output = std::move(done.output);
     const bool is_refused = step.refusal && done.verdict == Verdict::kPassed;
     if (!is_refused) result.message = std::move(done.message);
+    if (!is_refused && done.line > 0) result.line = done.line;
     outcome.steps.push_back(result);
-    if (result.verdict != Verdict::kPassed) {
-      std::string ended = context.cluster.ended();
-      if (!ended.empty()) outcome.steps.back().message += " (ended by itself: " + ended + ")";
-      outcome.verdict = result.verdict;
-      const bool has_waited = std::holds_alternative<WaitStep>(step.action) || !result.command.empty();
-      if (result.verdict == Verdict::kTimeout && has_waited)
-        outcome.steps.back().timeout_diagnosis = co_await runner.diagnose_timeout();
-      co_return;
-    }
+    if (result.verdict == Verdict::kPassed) continue;
+    std::string ended = context.cluster.ended();
+    if (!ended.empty()) outcome.steps.back().message += " (ended by itself: " + ended + ")";
+    const bool is_first_failure = outcome.verdict == Verdict::kPassed;  // later ones may only follow from it
+    if (is_first_failure) outcome.verdict = result.verdict;
+    const bool has_waited = std::holds_alternative<WaitStep>(step.action) || !result.command.empty();
+    if (is_first_failure && result.verdict == Verdict::kTimeout && has_waited)
+      outcome.steps.back().timeout_diagnosis = co_await runner.diagnose_timeout();
+    const bool is_failed_check = result.verdict == Verdict::kAssertion || result.verdict == Verdict::kTimeout;
+    if (!is_failed_check || !context.outlasts_failed_checks) co_return;
   }
   if (times.all_seen() > env.clock.now()) co_await sleep_until(env, times.all_seen());
   co_await runner.checks().finish(scenario, outcome);

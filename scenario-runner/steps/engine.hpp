@@ -67,13 +67,15 @@ struct StepContext {
   std::function<std::optional<WallTime>()> fault_time = nullptr;
   // Answers ExplainStep::target.
   std::function<awaitable<Result<std::string>>(const Env&, Cluster&, std::string)> explain = nullptr;
+  bool outlasts_failed_checks = false;  // only an error ends the run, so that a story is told to its end
 };
 
 struct StepCode {
   std::function<awaitable<Result<void>>(const StepContext&)> run;
 };
 
-// Stops at the first step that fails. Calls `on_step` before each step, unless `underFaults: false` skips it.
+// Stops at the first step that fails, unless the context says otherwise. Calls `on_step` before each step, unless
+// `underFaults: false` skips it.
 awaitable<ScenarioOutcome> run_steps(StepContext context, const Scenario& scenario,
                                      std::function<void(const Step&)> on_step);
 

@@ -39,6 +39,7 @@ awaitable<HiddenUsage> lower_quotas(const Env& env, const StartState& start, Cen
 awaitable<Result<void>> apply_releases(const Env& env, const std::vector<Release>& releases, HiddenUsage& hidden_usage,
                                        Census& census, client::ApiClient& client, WhatIfAnswer& answer) {
   Applier applier(env, client);
+  const ApplyOptions lenient;  // the real cluster may know more fields
   for (const Release& release : releases) {
     const Part one(release.written);
     const auto target = target_of(release.written);
@@ -68,7 +69,7 @@ awaitable<Result<void>> apply_releases(const Env& env, const std::vector<Release
     nlohmann::json manifest = release.reduced;
     if (one.kind() == "ResourceQuota")
       manifest["spec"]["hard"] = lowered_limits(manifest, hidden_usage[names_in_dump(manifest)]);
-    const auto applied = co_await applier.apply(manifest);
+    const auto applied = co_await applier.deploy(manifest, lenient);
     if (!applied && (applied.error().message().contains("exceeded quota") || applied.error().code() == 500)) {
       answer.problems.push_back("the API server rejects the manifests: " + applied.error().message());
       continue;

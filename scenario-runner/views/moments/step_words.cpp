@@ -34,6 +34,9 @@ constexpr auto kStepSentences = std::to_array<StepSentence>({
     {"confirms", "confirms: {text}", "a check"},
     {"always", "confirms that all the time: {text}", "a check"},
     {"never", "confirms that at no time: {text}", "a check"},
+    {"fails", "fails, because this is not true: {text}", "a check"},
+    {"fails-never", "fails, because this is true: {text}", "a check"},
+    {"times-out", "fails, because this has not happened in time: {text}", "a check"},
 });
 
 void word_rule_of_step(const Moment& moment, const fact::Step& step, MomentWords& words) {

@@ -14,6 +14,7 @@
 #include <algorithm>
 
 #include "scenario-runner/views/report/stage_recording.hpp"
+#include "scenario-runner/views/story/ascii_json.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -127,8 +128,15 @@ awaitable<Result<std::string>> serve_pod_route(http::Transport& hub, const AskSc
     co_return reach_text(*answer);
   }
   http::Request request("DELETE", api::kPods.path(http::url_encode(space), http::url_encode(pod)));
+  const std::string uid(url.get("uid"));
+  if (!uid.empty()) {
+    request.headers.add("Content-Type", "application/json");
+    request.body = ascii_json(nlohmann::json{{"preconditions", {{"uid", uid}}}});
+  }
   request.headers.add("Kubeloop-Actor", std::string(kScenarioActor));
   const auto deleted = co_await fetch_text(hub, std::move(request));
+  if (!deleted && deleted.error().code() == 409)
+    co_return failure(409, "Conflict", "Nothing was deleted: this pod is gone, and another one has its name now.");
   if (!deleted) co_return deleted;
   co_return std::string();
 }

@@ -26,6 +26,7 @@ bool is_trouble(const Moment& moment) {
   if (const auto* event = moment.as<fact::Event>()) return event->is_warning;
   if (const auto* proxy = moment.as<fact::Proxy>()) return api::number_at(proxy->note, "lost") > 0;
   if (const auto* pod = moment.as<fact::PodState>()) return !pod->trouble.empty();
+  if (moment.is_step("fails") || moment.is_step("fails-never") || moment.is_step("times-out")) return true;
   return moment.is<fact::Refused>() || moment.is_placement(fact::Placement::Part::kUnschedulable);
 }
 
