@@ -161,6 +161,27 @@ class Diagnosis(unittest.TestCase):
         tab.key("p")
         tab.wait_for(".s-tabs", "Problems 2")
 
+    def test_a_repair_is_not_called_wrong_and_a_bystander_is_not_blamed(self):
+        self.home.up("--nodes", "1")
+        tab = self.home.tab(self.home.serve("ui"))
+        self.home.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "lacks"}, "spec": {"containers": [
+            {"name": "main", "image": "nginx", "envFrom": [{"secretRef": {"name": "absent"}}]}]}})
+        tab.wait_for(".s-finding", "there is no Secret absent")
+        self.home.kubectl("create", "secret", "generic", "absent")
+        self.assertIn("its kubelet will try again", self.home.kubeloop("explain", "lacks"))
+        for name in ("web", "billing"):
+            self.home.kubectl("create", "deployment", name, "--image=nginx")
+        self.home.kubectl("expose", "deployment", "web", "--port=80")
+        self.home.kubectl("rollout", "status", "deployment/web")
+        tab.key("p")
+        tab.wait_for(".s-details", "No problem found")
+        self.home.kubectl("delete", "deployment", "web")
+        tab.wait_for(".s-finding", "no pod in the namespace default has the labels app=web")
+        self.assertNotIn("billing", tab.text(".s-details"))
+        tab.click("[data-do=began]")
+        self.assertRegex(tab.sentence, "Deployment web")
+        self.assertRegex(tab.sentence, "delet|remov")
+
 
 if __name__ == "__main__":
     suite.main()

@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import signal
+import time
 import unittest
 
 from stage_page import Home, fetch, needs_browser, route, settled_differences
@@ -17,6 +18,14 @@ MARKUP = "<img src=x onerror=alert(1)><script>alert(2)<"
 def pod(name, script, **container):
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "annotations": {"note": MARKUP}},
             "spec": {"containers": [{"name": "main", "image": "busybox", "command": ["sh", "-c", script], **container}]}}
+
+
+def find(tab, key):
+    tab.wait("Number(document.querySelector('.s-slider').max) > 0")
+    end = time.monotonic() + 40
+    while not tab.cells_of([key])[key]:
+        assert time.monotonic() < end, key
+        time.sleep(0.1)
 
 
 @needs_browser
@@ -57,6 +66,37 @@ class Live(unittest.TestCase):
         tab.wait_for(".s-links", "✓ 10.")
         tab.wait_for("[data-route=reach]", "web-")
         self.assertEqual(settled_differences(self.home, tab), [])
+
+    def test_answers_follow_the_cluster_or_say_their_age(self):
+        tab = self.watch("--nodes", "1")
+        self.home.apply(pod("counts", "i=0; while true; do i=$((i+1)); echo line $i; sleep 1; done"))
+        self.home.kubectl("run", "web", "--image=nginx")
+        self.home.kubectl("expose", "pod", "web", "--port=80")
+        self.home.kubectl("wait", "--for=condition=Ready", "pods", "--all")
+        find(tab, "services/default/web")
+        tab.wait_for("[data-route=reach]", "reached")
+        self.home.apply({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny-all"},
+                         "spec": {"podSelector": {}}})
+        tab.wait_for("[data-route=reach]", "deny-all")
+        find(tab, "pods/default/counts")
+        tab.wait_for("[data-route=log]", "line")
+        tab.wait_for("[data-route=log]", f"line {int(tab.text('[data-route=log]').split()[-1]) + 7}")
+        # The viewer has left for a quarter of an hour.
+        tab.run("for (const clock of [Date, performance]) { const now = clock.now.bind(clock); clock.now = () => now() + 900e3; }")
+        tab.wait_for("[data-route=log] ~ .s-age", "15 min")
+
+    def test_a_pod_of_the_past_is_not_its_namesake(self):
+        tab = self.watch("--nodes", "1")
+        self.home.kubectl("run", "web", "--image=nginx")
+        self.home.kubectl("wait", "--for=condition=Ready", "pod/web")
+        tab.wait_for(".s-sentence", "Ready")
+        find(tab, "pods/default/web")
+        tab.key("ArrowLeft")
+        self.home.kubectl("delete", "pod", "web")
+        self.home.kubectl("run", "web", "--image=nginx")
+        tab.click("[data-do=delete]")
+        tab.wait_for(".s-problem", "Nothing was deleted")
+        self.assertEqual(self.home.kubectl("get", "pods", "-o", "jsonpath={..deletionTimestamp}{..metadata.name}"), "web")
 
     def test_a_refused_request_says_why(self):
         tab = self.watch()
@@ -105,6 +145,14 @@ class Live(unittest.TestCase):
         tab.wait_for(".s-node .s-pod[data-phase=ready]")
         self.assertEqual(settled_differences(self.home, tab), [])
         self.assertRegex("\n".join(tab.steps()), "(?s)is not responding.*is responding again")
+        tab.click("[data-key='@apiserver']")
+        self.assertEqual((tab.text("[data-do=stop]"), tab.text("[data-do=start]")), ("Stop apiserver", ""))
+        self.assertEqual(tab.run("""(() => {
+            const field = document.querySelector('.s-find');
+            field.value = 'AFTER';
+            field.dispatchEvent(new Event('input', {bubbles: true}));
+            return document.querySelector('.s-links button').dataset.key;
+        })()"""), "pods/default/after")
 
     @unittest.skipUnless(shutil.which("etcd"), "there is no etcd (install etcd-server)")
     def test_several_api_servers_make_one_picture(self):
