@@ -24,6 +24,8 @@ def on_pre_build(**_: Any) -> None:
 
 
 def on_config(config: Any) -> None:
+    # Its links would have to be absolute, but the site can be served below any path.
+    config.theme.static_templates.discard("404.html")
     if link := os.environ.get("KUBELOOP_PLAYGROUND_LINK"):
         config.nav.insert(1, {"Open the playground": link})
 
