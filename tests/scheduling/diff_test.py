@@ -260,6 +260,14 @@ class Outcomes(Case):
         for part in ("&lt;script&gt;.yaml", "stranded GPUs", "default/web-1", "west"):
             self.assertIn(part, page)
 
+    def test_the_page_begins_with_the_moves_and_marks_a_broken_limit(self):
+        kubeloop("sched", "diff", *self.sides, "--fail-if", "nodes>0", "--fail-if", "pending>+99",
+                 "--report", f"html={self.folder}/diff.html", codes=(4,))
+        page = (self.folder / "diff.html").read_text()
+        self.assertLess(page.index("Pods that have changed"), page.index("Outcomes of the first run"))
+        self.assertEqual(page.count('class="figure broken"'), 1)
+        self.assertIn("breaks the limit nodes&gt;0", page)
+
 
 if __name__ == "__main__":
     main()

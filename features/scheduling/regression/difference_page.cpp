@@ -30,6 +30,7 @@ h4 { font-size: .85rem; color: var(--soft); font-weight: normal; margin: .6rem 0
 small, .hint { color: var(--soft); } .passes { color: var(--good); } .fails { color: var(--bad); }
 .figures { display: grid; grid-template-columns: repeat(auto-fill, minmax(16rem, 1fr)); gap: .6rem; }
 .figure, .node { background: var(--card); border: 1px solid var(--line); border-radius: 6px; padding: .45rem .6rem; }
+.figure.broken { border: 2px solid var(--bad); } .changes { max-height: 24rem; overflow: auto; }
 .row { display: grid; grid-template-columns: 2.3em 1fr 4.6em; gap: .3rem; align-items: center; font-size: .85rem; }
 .figure .row { grid-template-columns: 1em 1fr 4.6em; } .node .row { grid-template-columns: 2.8em 1fr 3.2em; }
 .row > :last-child { text-align: right; font-variant-numeric: tabular-nums; }
@@ -62,14 +63,25 @@ std::string bar_row(std::string_view label, double percent, const std::string& v
                      side, label, std::clamp(percent, 0.0, static_cast<double>(kFullBar)), value);
 }
 
+std::string broken_limits_html(const RunDifference& run, const OutcomeFigure& figure) {
+  std::string html;
+  for (const auto& result : run.limits) {
+    if (result.answer == LimitAnswer::kBroken && std::string_view(result.limit.figure->name) == figure.name)
+      html += fmt::format(R"(<div class="fails">breaks the limit {}</div>)", escape_markup(result.limit.text));
+  }
+  return html;
+}
+
 std::string figures_html(const RunDifference& run) {
   std::string html;
   for (const auto& figure : outcome_figures()) {
     const auto [a, b] = figures_in(run, figure);
     if (!a || !b) continue;
     const double scale = std::string_view(figure.unit) == "%" ? 1 : kFullBar / std::max({*a, *b, 1.0});
-    html += fmt::format(R"(<div class="figure"><b>{}</b> <small>{}</small>{}{}</div>)", figure.title,
-                        *a == *b ? "" : figure_text(figure, *b - *a, true),
+    const std::string broken = broken_limits_html(run, figure);
+    html += fmt::format(R"(<div class="figure{}"><b>{}</b> <small>{}</small>{}{}{}</div>)",
+                        broken.empty() ? "" : " broken", figure.title,
+                        *a == *b ? "" : figure_text(figure, *b - *a, true), broken,
                         bar_row("A", *a * scale, escape_markup(figure_cell(run, figure, 0)), "a"),
                         bar_row("B", *b * scale, escape_markup(figure_cell(run, figure, 1)), "b"));
   }
@@ -150,7 +162,8 @@ std::string placement_html(const RunDifference& run, const RecordedRun& side, bo
 
 std::string changes_html(const RunDifference& run) {
   if (run.changed.empty()) return "";
-  std::string html = "<h3>Pods that have changed</h3><table><tr><th>pod<th>A<th>B<th>why";
+  std::string html = R"(<h3>Pods that have changed</h3><div class="changes" tabindex="0">)"
+                     "<table><tr><th>pod<th>A<th>B<th>why";
   for (std::size_t i = 0; i < std::min(run.changed.size(), kMaxPagePods); ++i) {
     const PodDifference& change = run.changed[i];
     const std::string cause =
@@ -158,7 +171,7 @@ std::string changes_html(const RunDifference& run) {
     html += fmt::format("<tr><td>{}<td>{}<td>{}<td>{}", escape_markup(change.pod()), escape_markup(place_of(change.a)),
                         escape_markup(place_of(change.b)), escape_markup(cause + change.why));
   }
-  html += "</table>";
+  html += "</table></div>";
   if (run.changed.size() <= kMaxPagePods) return html;
   return html +
          fmt::format(R"(<p class="hint">and {} more; the JSON report has all.</p>)", run.changed.size() - kMaxPagePods);
@@ -195,11 +208,11 @@ std::string jobs_html(const RunDifference& run) {
 }
 
 std::string pods_html(const RunDifference& run) {
-  std::string html = run.b != nullptr ? figures_html(run) + series_html(run) : "";
+  std::string html = changes_html(run) + (run.b != nullptr ? figures_html(run) + series_html(run) : "");
   html += R"(<h3>Placement at the end</h3><p class="hint">Bars show what is requested. <i class="key"></i> marks )"
           R"(where pods have changed.</p><div class="sides">)";
   html += placement_html(run, *run.a, true) + (run.b != nullptr ? placement_html(run, *run.b, false) : "") + "</div>";
-  return html + changes_html(run);
+  return html;
 }
 
 std::string run_html(const RunDifference& run) {
