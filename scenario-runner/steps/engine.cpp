@@ -6,18 +6,16 @@
 
 #include <boost/asio/this_coro.hpp>
 #include <exception>
-#include <set>
 
 #include "clusters/spec/object_reference.hpp"
 #include "libs/base/cancellable.hpp"
 #include "libs/client/api_client.hpp"
-#include "scenario-runner/language/manifest_file.hpp"
 #include "scenario-runner/language/served_kinds.hpp"
-#include "scenario-runner/language/source.hpp"
 #include "scenario-runner/steps/background_tasks.hpp"
 #include "scenario-runner/steps/check_steps.hpp"
 #include "scenario-runner/steps/installer.hpp"
 #include "scenario-runner/steps/kubectl.hpp"
+#include "scenario-runner/steps/manifest_places.hpp"
 #include "scenario-runner/steps/step_times.hpp"
 
 namespace kubeloop::simulator {
@@ -50,14 +48,6 @@ Outcome refused_creation(const Status& status) {
   Outcome outcome = refused_outcome(status);
   outcome.may_be_done = false;  // what may be missing is its namespace or its kind
   return outcome;
-}
-
-// The line of the first value that the server names, or of the nearest one around it; 0 if the step does not have it.
-int line_of_rejected_value(const ApplyStep& step, const Status& refusal) {
-  if (refusal.causes().empty()) return 0;
-  std::string key = refusal.kind() + "/" + refusal.name() + pointer_of_field(refusal.causes().front().field);
-  while (!step.lines.contains(key) && key.contains('/')) key.erase(key.rfind('/'));
-  return step.lines.contains(key) ? step.lines.at(key) : 0;
 }
 
 // Custom kinds take no strategic merge patch.
@@ -99,16 +89,6 @@ constexpr Duration kRetryTime = std::chrono::minutes(1);
 // After a heal step the cluster counts as recovered when nothing but background writes has happened for this long.
 constexpr Duration kHealedQuiet = std::chrono::seconds(10);
 constexpr Duration kTimeoutDiagnosisTime = std::chrono::seconds(5);
-
-// "shop.yaml", or "a.yaml and 2 more" for several files.
-std::string files_of(const ApplyStep& step) {
-  std::set<std::string> paths;
-  for (const auto& origin : step.origins) {
-    if (origin) paths.insert(origin->path);
-  }
-  if (paths.empty()) return "the inline manifests";
-  return *paths.begin() + (paths.size() > 1 ? fmt::format(" and {} more", paths.size() - 1) : "");
-}
 
 class Runner {
  public:
