@@ -87,6 +87,8 @@ class Practice(Quiz):
                      "Source: https://example.com/pods"):
             self.assertEqual(text.count(part), 3, text)
         self.assertEqual(self.right_and_wrong(), (1, 0))
+        rows = json.loads(self.kubeloop("quiz status -o json" + OWN))["objectives"]
+        self.assertEqual(sum(row["known"] for row in rows), 0)
 
     def test_a_mistake_survives_a_kill_and_another_terminal_and_comes_first(self):
         other = self.start("quiz start --objective pods" + OWN)
@@ -110,7 +112,7 @@ class Practice(Quiz):
         self.assertEqual({re.search(r"(\w)\) good", text)[1] for text in texts}, set("abc"))
 
     def test_damaged_or_newer_progress_is_not_overwritten(self):
-        for text, message in (('{"answers": [1', "is damaged"), ('{"format": 2}', "has format 2")):
+        for text, message in (('{"answers": [1', "is damaged"), ('{"format": 3}', "has format 3")):
             self.write(self.state, text)
             self.assertIn(message, self.kubeloop("quiz start" + OWN, "a\n", code=1))
             self.assertEqual(self.state.read_text(), text)
@@ -133,6 +135,7 @@ class MockExam(Quiz):
         self.assertRegex(text, r"Kubernetes Fundamentals +3 of 4 +75 %\n\n75 %: passed")
         self.assertEqual(self.right_and_wrong(), (3, 1))
         self.assertRegex(self.kubeloop("lab results own"), r"quiz-kcna\nada +75%")
+        self.assertRegex(self.kubeloop("exam review 4"), "(?s)Mock exam.*Question 4.*RIGHT: ")
 
     def test_a_late_answer_does_not_count(self):
         process = self.start("quiz exam --track kcna" + OWN)
@@ -147,6 +150,11 @@ class MockExam(Quiz):
         self.write(self.state, (SOURCES / "tests/released/quiz-1.json").read_text())
         self.assertIn("25 %: not passed", self.kubeloop("quiz exam", "finish\n", code=4))
         self.assertEqual(self.right_and_wrong(), (1, 3))
+
+    def test_progress_of_format_2_has_the_first_answers(self):
+        self.write(self.state, (SOURCES / "tests/released/quiz-2.json").read_text())
+        domains = json.loads(self.kubeloop("exam standing --track kcna -o json"))["domains"]
+        self.assertEqual([(domain["graded"], domain["percent"]) for domain in domains if domain["graded"]], [(1, 0)])
 
     def test_the_standing_has_the_answers_and_the_mock_exam(self):
         self.kubeloop("quiz exam --track kcsa --count 4", "a\na\nfinish\n", code=4)

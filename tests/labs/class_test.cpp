@@ -98,11 +98,12 @@ TEST_CASE("the history keeps help for 30 days, replaces a damaged file, and leav
   const auto on_day = [&](std::int64_t day) {
     return HistoryStore(home.path(), day * 86'400, [&warnings](const std::string& line) { warnings += line; });
   };
-  const auto take_help = [](LabHistory& past) { past = {.hints = 2, .saw_solution = true, .percent = 40}; };
+  const auto take_help = [](LabHistory& past) { note_help(past, 2, true, 86'400); };
   CHECK_FALSE(on_day(1).find("a"));
   on_day(1).update("a", take_help);
-  CHECK(on_day(31).find("a") == LabHistory{.last_used = 86'400, .hints = 2, .saw_solution = true, .percent = 40});
-  CHECK(on_day(32).find("a") == LabHistory{.last_used = 86'400, .percent = 40});
+  CHECK(on_day(31).find("a") == LabHistory{.last_used = 86'400, .hints = 2, .saw_solution = true, .helped_at = 86'400});
+  on_day(31).update("a", [](LabHistory& past) { past.percent = 40; });
+  CHECK(on_day(32).find("a") == LabHistory{.last_used = 2'678'400, .percent = 40, .helped_at = 86'400});
   CHECK(warnings == "");
   const std::string file = home.path() + "/lab.history/a.json";
   for (const char* damage : {"", "{\"format\": 1, \"hin", "[]", "{\"format\": \"x\"}"}) {
@@ -112,10 +113,10 @@ TEST_CASE("the history keeps help for 30 days, replaces a damaged file, and leav
     on_day(1).update("a", take_help);
     CHECK(on_day(1).find("a").value_or(LabHistory()).hints == 2);
   }
-  tests::write_text(file, "{\"format\": 2}");
+  tests::write_text(file, "{\"format\": 3}");
   on_day(1).update("a", take_help);
-  CHECK(tests::read_text(file) == "{\"format\": 2}");
-  CHECK(warnings.contains("has format 2"));
+  CHECK(tests::read_text(file) == "{\"format\": 3}");
+  CHECK(warnings.contains("has format 3"));
   for (std::size_t i = 0; i < kMaxHistoryLabs; ++i)
     tests::write_text(home.path() + "/lab.history/" + std::to_string(i), "");
   on_day(1).update("b", take_help);

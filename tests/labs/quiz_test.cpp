@@ -51,8 +51,8 @@ TEST_CASE("quiz: always typing the same letter gets a quarter of the points") {
 
 TEST_CASE("quiz: practice begins with mistakes, goes on with new questions, and then repeats the oldest") {
   AnswerLog log;
-  for (const char* key : {"a0", "a3", "a1"}) record_answer(log, key, false);
-  for (const char* key : {"a4", "a0"}) record_answer(log, key, true);
+  for (const char* key : {"a0", "a3", "a1"}) record_answer(log, key, false, 1);
+  for (const char* key : {"a4", "a0"}) record_answer(log, key, true, 2);
   Rng rng(1);
   std::string order;
   for (const auto& question : in_practice_order(questions_on(bank_of_sizes({{"a", 5}}), {}), log, rng))
@@ -63,7 +63,7 @@ TEST_CASE("quiz: practice begins with mistakes, goes on with new questions, and 
 TEST_CASE("quiz: a full log forgets its oldest answer") {
   AnswerLog log(kMaxLoggedAnswers, {"other"});
   log.front().key = "oldest";
-  record_answer(log, "newest", true);
+  record_answer(log, "newest", true, 1);
   CHECK(log.size() == kMaxLoggedAnswers);
   CHECK(log.front().key == "other");
   CHECK(log.back().key == "newest");

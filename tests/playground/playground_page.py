@@ -152,6 +152,18 @@ class Tab(Browser):
                 time.sleep(0.05)
             return files[0].read_text()
 
+    def click_button(self, text):
+        button = f"[...document.querySelectorAll('button')].find((button) => button.innerText === {json.dumps(text)})"
+        self.until(button)
+        self.run(f"{button}.click()")
+
+    def exported(self):
+        self.run("window.create ??= URL.createObjectURL; window.blob = null;"
+                 "URL.createObjectURL = (given) => (given.type === 'text/html' || (blob = given), create(given))")
+        self.click_button("Export all work")
+        self.until("blob")
+        return self.run("blob.text()")
+
     def reveal_solution(self):
         self.until_prompt()
         self.do("solution")

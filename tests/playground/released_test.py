@@ -5,11 +5,13 @@ import sys
 import time
 import unittest
 
-from playground_page import ROOT, PageTest, read_store
+from playground_page import ROOT, read_store
+from storage_test import StorageTest
 
 sys.path.append(str(ROOT / "tests" / "released"))
-from browser_storage import NO_SAMPLE, notes_of, restore, samples
+from browser_storage import NO_SAMPLE, last_result, notes_of, restore, samples
 from course import REPAIR_SERVICE
+from make_playground import add_course
 
 
 def grades(result):
@@ -17,7 +19,7 @@ def grades(result):
     return [{field: task.get(field) for field in fields} for task in result["tasks"]]
 
 
-class SavedWork(PageTest):
+class SavedWork(StorageTest):
     """The site does not list the sample's labs, so they must come from the storage too."""
 
     def __init__(self, method="runTest", sample_name=""):
@@ -73,9 +75,8 @@ class SavedWork(PageTest):
     def test_the_last_result_is_there_and_the_exam_continues_to_its_end(self):
         tab = self.tab
         tab.visit("#exam=result")
-        last_result = tab.downloaded("download")
-        self.assertEqual(last_result, self.notes["examResult"]["json"])
-        expected = grades(json.loads(last_result))  # of the same exam, with the same work
+        self.assertEqual(tab.downloaded("download"), last_result(self.sample))
+        expected = grades(json.loads(last_result(self.sample)))  # of the same exam, with the same work
         self.assertEqual([task["points"] for task in expected], [10, 0, 0])
 
         tab.visit("#exam=2")
@@ -89,12 +90,57 @@ class SavedWork(PageTest):
         tab.do("finish")
         expected[1]["points"] = 10
         self.assertEqual(grades(json.loads(tab.downloaded("download"))), expected)
+        self.assertEqual(self.results()[1], last_result(self.sample))
+
+    def results(self):
+        """The texts of all stored results, the newest first."""
+        self.tab.visit("#reviews")
+        self.tab.until_text("#view", "Finished")
+        texts = []
+        for link in self.tab.run("[...document.querySelectorAll('tbody a')].map((link) => link.hash)"):
+            self.tab.visit(link)
+            texts.append(self.tab.downloaded("download"))
+        return texts
+
+    def assert_record_is_whole(self):
+        tab = self.tab
+        reviews = [review["result"] for review in reversed(self.notes.get("reviews", []))]
+        self.assertEqual(self.results(), reviews or [last_result(self.sample)])
+        tab.visit("#standing=kcna")
+        tab.until_text("#view", "Past exams")
+        answers = self.notes["quiz"]["answers"]
+        counts = tab.run("[...document.querySelector('tbody').rows].map((row) => parseInt(row.cells[3].textContent))")
+        self.assertEqual((sum(counts), len(answers)), (5, 5))
+        self.assertIn(f"{self.notes['pastExams'][0]['percent']} %, not passed", tab.text("#view"))
+        tab.visit("#mock")
+        tab.until_text("h1", "KCSA: question 3 of 60")
+        tab.do("page", 60)
+        tab.until_text("#view", "You have answered 2 of 60")
+        tab.visit()
+        tab.until_text(".p-list", "Your exam")
+        exported = json.loads(tab.exported())
+        self.assertEqual(*([(work["events"], work["head"].get("draft")) for work in file["works"]]
+                           for file in (exported, self.sample["exported"])))
+        self.assertEqual(exported["notes"]["exam"], self.notes["exam"])
+        add_course(self.server)
+        tab.visit("#labs=course")
+        tab.until_text("#view", "Major")
+        self.assertIn("✓ 100 %", tab.run("document.querySelector('#view').textContent"))
+
+    def test_with_an_export_the_record_opens_whole(self):
+        self.assert_record_is_whole()
+        self.tab.open("about:blank")
+        self.tab.call("Storage.clearDataForOrigin", origin=self.server.origin, storageTypes="indexeddb")
+        self.tab.visit()
+        self.assertRegex(self.import_text(json.dumps(self.sample["exported"])), r"and 3 clusters\.$")
+        self.assert_record_is_whole()
 
 
 def load_tests(loader, _tests, _pattern):
     assert samples(), NO_SAMPLE
     methods = loader.getTestCaseNames(SavedWork)
-    return unittest.TestSuite(SavedWork(method, name) for name in samples() for method in methods)
+    return unittest.TestSuite(SavedWork(method, name) for name, sample in samples().items() for method in methods
+                              if "exported" in sample or "with_an_export" not in method)
 
 
 if __name__ == "__main__":

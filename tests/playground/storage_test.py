@@ -5,6 +5,7 @@ import pathlib
 import re
 import sys
 import tempfile
+import time
 import unittest
 
 from playground_page import ROOT, PageTest, read_store
@@ -13,31 +14,18 @@ sys.path.append(str(ROOT / "tests" / "released"))
 from browser_storage import dump, restore, samples
 
 SAMPLE = ROOT / "tests" / "released" / "exported-work-1.json"
-
-
-def click_button(tab, text):
-    button = f"[...document.querySelectorAll('button')].find((button) => button.innerText === {json.dumps(text)})"
-    tab.until(button)
-    tab.run(f"{button}.click()")
+RECORD = ("labs", "quiz", "pastExams", "reviews", "examResult")
 
 
 def contents(database):
-    """Without what an import changes: the owners, how the events are divided, and the result's markup."""
+    """Without the record, and without what an import changes: the owners, and how the events are divided."""
     works, notes, parts = (database["stores"][name] for name in ("works", "notes", "parts"))
     items = {key: [item for (own, _), part in parts if own == key for item in part] for key, _ in works}
-    notes = dict(notes)
     return ({key: {**head, "owner": ""} for key, head in works}, items,
-            {**notes, "examResult": {**notes["examResult"], "html": ""}})
+            {name: note for name, note in notes if name not in RECORD})
 
 
 class StorageTest(PageTest):
-    def exported(self):
-        self.tab.run("window.create ??= URL.createObjectURL; window.blob = null;"
-                     "URL.createObjectURL = (given) => create(blob = given)")
-        click_button(self.tab, "Export all work")
-        self.tab.until("blob")
-        return self.tab.run("blob.text()")
-
     def import_file(self, path):
         self.tab.until("document.querySelector('.p-saved-work input')")
         self.tab.run("document.querySelector('#message').replaceChildren();"
@@ -61,20 +49,27 @@ class ExportAndImport(StorageTest):
         restore(self.server, self.tab, database)
         self.tab.visit()
         self.tab.until_text(".p-saved-work", "This browser may delete your work")
-        exported = self.exported()
+        exported = self.tab.exported()
         for text in (exported, SAMPLE.read_text()):
             self.tab.open("about:blank")
             self.tab.call("Storage.clearDataForOrigin", origin=self.server.origin, storageTypes="indexeddb")
             self.tab.visit()
             self.assertIn("Imported work.json", self.import_text(text))
-            self.assertEqual(contents(dump(self.server, self.tab)), contents(database))
+            imported = dump(self.server, self.tab)
+            self.assertEqual(contents(imported), contents(database))
+            notes, before = dict(imported["stores"]["notes"]), dict(database["stores"]["notes"])
+            self.assertEqual([review["result"] for review in notes["reviews"]], [before["examResult"]["json"]])
+            self.assertEqual({lab: (past["best"], past["solved"]) for lab, past in notes["labs"].items()},
+                             {"first": (90, True)})
 
     def test_a_bad_file_changes_nothing(self):
         sample = json.loads(SAMPLE.read_text())
-        work = sample["works"][0]
+        work, result = sample["works"][0], sample["notes"]["examResult"]["json"]
         many = [{**work, "head": {**work["head"], "key": str(number)}, "events": []} for number in range(201)]
         changes = {
-            "newer playground": {"format": 2},
+            "newer playground": {"format": 3},
+            "checksum is wrong": {"notes": {"examResult": {"json": result.replace("ada", "bob")}}},
+            "the lab first is damaged": {"notes": {"labs": {"first": {"lastUsed": "x"}}}},
             "works[1].head is damaged": {"works": [work, {**work, "head": {**work["head"], "engine": "../x"}}]},
             "not in the order": {"works": [{**work, "events": [[2, "keys", "a"], [1, "keys", "b"]]}]},
             "notes.exam is damaged": {"notes": {"exam": {"tasks": []}}},
@@ -87,24 +82,28 @@ class ExportAndImport(StorageTest):
         self.assertIn("more than 64 MiB", self.import_text(" " * (2**26 + 1)))
         self.assertEqual(self.tab.run(read_store("works")) + self.tab.run(read_store("notes")), [])
 
-    def test_text_stays_text_and_an_import_asks_before_it_replaces(self):
+    def test_text_stays_text_and_an_import_asks_only_about_work_that_has_diverged(self):
         tab, markup = self.tab, "<img src=x id=injected>"
         sample = json.loads(SAMPLE.read_text())
         lab = next(work for work in sample["works"] if work["head"]["key"] == "lab/first/1")
         lab["head"]["title"] = markup
         lab["events"].pop()
-        result = sample["notes"]["examResult"]
-        result.update(html=markup, json=json.dumps({**json.loads(result["json"]), "title": markup}))
-        sample["notes"]["labs"]["first"].update(best=10, hints=2)
+        sample["notes"]["examResult"]["html"] = markup
+        sample["notes"]["labs"]["first"].update(best=10, hints=2, lastUsed=int(time.time()))
         tab.visit()
         self.import_text(SAMPLE.read_text())
-        tab.run("confirm = (question) => (window.asked = question, true)")
-        self.import_text(json.dumps(sample))
-        self.assertEqual(tab.run("asked"), "The file replaces:\nThe Service does not answer\nthe last exam result")
+        tab.run("confirm = (question) => (window.asked = question, window.agrees)")
+        self.assertIn("0 clusters", self.import_text(json.dumps(sample)))
+        self.assertIsNone(tab.run("window.asked"))
+        lab["events"][-1][2] = "true\r"
+        self.assertIn("0 clusters", self.import_text(json.dumps(sample)))
+        self.assertEqual(tab.run("asked").split("\n")[1:], [markup])
+        tab.run("window.agrees = true")
+        self.assertIn("1 cluster", self.import_text(json.dumps(sample)))
         self.assertIn(markup, tab.text("#view"))
         self.assertIsNone(tab.run("document.querySelector('#injected')"))
         notes = dict(dump(self.server, tab)["stores"]["notes"])
-        self.assertNotIn("<img", notes["examResult"]["html"])
+        self.assertNotIn("<img", json.dumps(notes))
         self.assertEqual((notes["labs"]["first"]["best"], notes["labs"]["first"]["hints"]), (90, 2))
 
 
@@ -133,11 +132,11 @@ class OpenCluster(StorageTest):
                 file.write_text(file.read_text().replace(old, "0" * 12))
             file.rename(file.with_name(file.name.replace(old, "0" * 12)))
         tab.run("navigator.serviceWorker.ready.then((registration) => void registration.update())")
-        click_button(tab, "Reload")
+        tab.click_button("Reload")
         tab.until_text("[data-notice=version]", "has been updated")
         tab.until_shown("before-42 after")
         self.assertEqual(tab.text("#message"), "")
-        click_button(tab, "Start again with the new version")
+        tab.click_button("Start again with the new version")
         tab.until(f"{read_store('works')}.then((works) => works[0]?.engine === '{'0' * 12}')")
         tab.until_prompt()
         self.assertEqual(tab.text("[data-notice=version]"), "")

@@ -41,6 +41,12 @@ def notes_of(sample):
     return dict(sample["database"]["stores"]["notes"])
 
 
+def last_result(sample):
+    """The text of the newest exam's result."""
+    notes = notes_of(sample)
+    return notes["reviews"][-1]["result"] if "reviews" in notes else notes["examResult"]["json"]
+
+
 def run_on_blank_page(server, tab, script):
     (server.folder / "blank.html").write_text('<!doctype html><link rel="icon" href="data:,">')
     tab.visit("blank.html")

@@ -6,7 +6,7 @@ import pathlib
 import tempfile
 import unittest
 
-from browser_storage import NO_SAMPLE, notes_of, samples
+from browser_storage import NO_SAMPLE, last_result, notes_of, samples
 from home import Home
 
 
@@ -20,9 +20,9 @@ class SavedWork(unittest.TestCase):
                 (home.root / "results").mkdir()
                 notes = notes_of(sample)
                 (home.root / "course.zip").write_bytes(base64.b64decode(notes["examArchives"][0]["bytes"]))
-                home.write("results/exam.json", json.loads(notes["examResult"]["json"]))
+                home.write("results/exam.json", json.loads(last_result(sample)))
                 home.write("results/lab.json", sample["labResult"])
                 results = home.kubeloop_json("lab", "results", "results", "--labs=course.zip")["results"]
                 self.assertEqual({result["id"]: (result["percent"], result["labState"]) for result in results},
-                                 {"exam-course": (notes["examResult"]["percent"], "same"),
+                                 {"exam-course": (json.loads(last_result(sample))["percent"], "same"),
                                   "first": (notes["labs"]["first"]["best"], "same")})

@@ -88,6 +88,23 @@ def finish_exam(tab):
     tab.until("document.querySelector('[data-do=download]')")
 
 
+def begin_mock_exam(tab, track, answers):
+    tab.run(f"location.hash = '#mock={track}'")
+    tab.do("start")
+    for page in range(answers):
+        tab.until_text("h1", f"question {page + 1} of 60")
+        tab.click("input[value=a]")
+        tab.do("page", page + 1)
+    tab.until(f"{playground_page.read_store('notes')}.then((all) => all.some((one) => one?.exam?.page === {answers}))")
+
+
+def finish_mock_exam(tab):
+    tab.visit("#mock")
+    tab.do("page", 60)
+    tab.do("finish")
+    tab.until("document.querySelector('[data-do=download]')")
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("site", type=pathlib.Path, help="the release's dist/playground")
@@ -96,10 +113,15 @@ def main():
         add_course(server)
         work_in_cluster(tab)
         lab_result = solve_lab(tab)
+        begin_mock_exam(tab, "kcna", 5)
+        finish_mock_exam(tab)
+        begin_mock_exam(tab, "kcsa", 2)
         begin_exam(tab)
         finish_exam(tab)
         begin_exam(tab)
-        sample = {"madeAt": int(time.time()), "labResult": lab_result, "database": browser_storage.dump(server, tab)}
+        tab.visit()
+        sample = {"madeAt": int(time.time()), "labResult": lab_result, "exported": json.loads(tab.exported()),
+                  "database": browser_storage.dump(server, tab)}
     commit = re.search(r"\(commit (.+)\)", lab_result["release"])[1]
     path = HERE / f"playground-{commit}.json"
     if path.exists():

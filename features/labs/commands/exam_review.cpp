@@ -7,14 +7,12 @@
 
 #include "features/labs/commands/exam-machine/stored_tasks.hpp"
 #include "features/labs/commands/lab_commands.hpp"
-#include "libs/api/time.hpp"
+#include "features/labs/learner/past_exams.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
 
 namespace kubeloop::cli {
 namespace {
-
-constexpr std::size_t kMaxReviews = 50;  // beyond it, the oldest is deleted
 
 std::string folder_of_reviews() {
   return lab::state_folder() + "/exam.reviews";
@@ -48,11 +46,8 @@ Result<lab::Outcome> read_review(std::int64_t number) {
   return exam;
 }
 
-bool is_same_sitting(const lab::Outcome& one, const lab::Outcome& other) {
-  const auto start = [](const lab::Outcome& exam) {
-    return api::parse_time(exam.finished).value_or(WallTime()) - std::chrono::seconds(exam.seconds);
-  };
-  return one.id == other.id && one.seed == other.seed && start(one) == start(other) &&
+bool is_handed_in_again(const lab::Outcome& one, const lab::Outcome& other) {
+  return lab::is_same_sitting(lab::past_exam_of(one), lab::past_exam_of(other)) &&
          std::ranges::equal(one.tasks, other.tasks, {}, &lab::TaskResult::id, &lab::TaskResult::id);
 }
 
@@ -88,12 +83,12 @@ Result<void> keep_review(const lab::Outcome& exam) {
   const auto numbers = numbers_of_reviews();
   const std::int64_t newest = numbers.empty() ? 0 : numbers.front();
   const auto last = read_review(newest);
-  const bool is_repeated = last && is_same_sitting(*last, exam);
+  const bool is_repeated = last && is_handed_in_again(*last, exam);
   std::error_code ignored;  // writing will fail
   std::filesystem::create_directories(folder_of_reviews(), ignored);
   auto written = write_file(file_of_review(is_repeated ? newest : newest + 1), to_json_text(exam));
   if (!written) written.error().message() += "\nThe exam has not ended, so that its review is not lost.";
-  for (std::size_t i = kMaxReviews - 1; written && !is_repeated && i < numbers.size(); ++i)
+  for (std::size_t i = lab::kMaxReviews - 1; written && !is_repeated && i < numbers.size(); ++i)
     std::filesystem::remove(file_of_review(numbers[i]), ignored);
   return written;
 }

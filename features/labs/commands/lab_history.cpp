@@ -46,15 +46,22 @@ lab::HistoryStore history_store(LabCall& call) {
 }
 
 void recall_help(LabCall& call, lab::Attempt& attempt) {
-  lab::Progress& progress = attempt.progress;
-  history_store(call).update(attempt.lab.id, [&](const lab::LabHistory& past) {
-    progress.hints = std::min(past.hints, static_cast<int>(attempt.lab.hints.size()));
-    progress.saw_solution = past.saw_solution;
-  });
-  if (progress.hints == 0 && !progress.saw_solution) return;
-  call.terminal.line(fmt::format("note: {}. This affects your score until you have not used this lab for {} days.",
-                                 progress.saw_solution ? "you have seen the solution" : "you have used hints before",
-                                 lab::kDaysHelpCounts));
+  lab::LabHistory help;
+  history_store(call).update(attempt.lab.id, [&help](const lab::LabHistory& past) { help = past; });
+  attempt.progress.hints = std::min(help.hints, static_cast<int>(attempt.lab.hints.size()));
+  if (attempt.progress.hints > 0) {
+    call.terminal.line(
+        fmt::format("note: you have used hints before. They cost their points for {} days.", lab::kDaysHelpCounts));
+  }
+  if (help.saw_solution)
+    call.terminal.line("note: you have seen the solution. This attempt counts, but its result file will say so.");
+}
+
+lab::Outcome with_earlier_solution(LabCall& call, lab::Outcome outcome) {
+  if (outcome.pass_percent > 0) return outcome;
+  const lab::HistoryStore quiet(lab::state_folder(), seconds_now(call), [](const std::string&) {});
+  for (auto& task : outcome.tasks) task.saw_solution |= quiet.find(task.id).value_or(lab::LabHistory()).saw_solution;
+  return outcome;
 }
 
 void remember_help(LabCall& call, const std::string& cluster) {
@@ -63,10 +70,9 @@ void remember_help(LabCall& call, const std::string& cluster) {
   const auto progress = lab::load_progress(*directory);
   if (!progress) return;
   const std::string id = cluster.substr(std::string_view(lab::kLabPrefix).size());
-  history_store(call).update(id, [&progress](lab::LabHistory& past) {
-    past.hints = std::max(past.hints, progress->hints);
+  history_store(call).update(id, [&](lab::LabHistory& past) {
     // To the next attempt, a play gives the answers away.
-    past.saw_solution = past.saw_solution || progress->saw_solution || progress->saw_play;
+    lab::note_help(past, progress->hints, progress->saw_solution || progress->saw_play, seconds_now(call));
   });
 }
 
@@ -77,9 +83,8 @@ void remember_grades(LabCall& call, const lab::Outcome& outcome) {
   for (const auto& task : outcome.tasks) {
     store.update(task.id, [&](lab::LabHistory& past) {
       if (is_exam) past.last_used = now;  // so that it is saved even if nothing else has changed
-      if (task.checks.empty() || task.max_points == 0) return;  // not graded, but the result shows the task
-      past.percent = task.saw_solution ? 0 : lab::Outcome{.tasks = {task}}.percent();
-      past.is_solved = task.is_solved();
+      // This is the latest work, even if the clock has been set back.
+      lab::note_grade(past, lab::grade_of(task, std::max(seconds_now(call), past.graded_at)));
     });
   }
 }

@@ -9,10 +9,12 @@ namespace kubeloop::cli {
 // `call` must outlive the result, which prints its warnings there.
 lab::HistoryStore history_store(LabCall& call);
 
-// Gives a new attempt the hints that earlier ones have taken, and the solution if they have shown it, and says so.
+// Gives a new attempt the hints that earlier ones have taken, and says so.
 void recall_help(LabCall& call, lab::Attempt& attempt);
 // The reverse, for the attempt with this cluster. Does nothing for the task of an exam.
 void remember_help(LabCall& call, const std::string& cluster);
+// The result of a lab for a teacher, who is also told if an earlier attempt has shown the solution.
+lab::Outcome with_earlier_solution(LabCall& call, lab::Outcome outcome);
 void remember_grades(LabCall& call, const lab::Outcome& outcome);
 // Adds a finished exam, of labs or of questions, to the learner's past exams. If that fails, the exam must not end.
 Result<void> remember_exam(LabCall& call, const lab::Outcome& outcome);

@@ -129,13 +129,10 @@ Result<int> finish_mock_exam(LabCall& call, const quiz::MockExam& exam) {
   if (const auto written = write_outcome_reports(call, outcome); !written) return failure(written.error());
   print_text(quiz::exam_review_text(exam, bank_options(call.command)));
   if (const auto printed = check_stdout(); !printed) return failure(printed.error());
+  if (const auto kept = keep_review(outcome); !kept) return failure(kept.error());
   if (const auto remembered = remember_exam(call, outcome); !remembered) return failure(remembered.error());
-  const auto saved = update_quiz_state([&exam](quiz::QuizState& state) {
-    for (const auto& asked : exam.questions) {
-      if (!asked.answer.empty()) quiz::record_answer(state.answers, asked.question.key, asked.is_right());
-    }
-    state.exam.reset();
-  });
+  const auto saved =
+      update_quiz_state([&](quiz::QuizState& state) { quiz::close_mock_exam(state, exam, seconds_now(call)); });
   if (!saved) return failure(saved.error());
   return outcome.is_passed() ? 0 : kNotPassed;
 }
@@ -176,8 +173,9 @@ Result<int> quiz_practice(LabCall& call) {
     if (!reply) break;
     if (reply->empty()) continue;
     const bool is_right = question.choices[*quiz::choice_of_letter(question, *reply)].is_right;
-    const auto saved = update_quiz_state(
-        [&](quiz::QuizState& stored) { quiz::record_answer(stored.answers, question.key, is_right); });
+    const auto saved = update_quiz_state([&](quiz::QuizState& stored) {
+      quiz::record_answer(stored.answers, question.key, is_right, seconds_now(call));
+    });
     if (!saved) return failure(saved.error());
     print_text(is_right ? "✓ Right.\n" : "✗ Wrong. This question will come back.\n");
     print_text(quiz::explanation_text(question, bank_options(command)));
@@ -195,11 +193,11 @@ Result<int> quiz_status(LabCall& call) {
   if (!questions) return failure(questions.error());
   const auto state = load_quiz_state();
   if (!state) return failure(state.error());
-  lab::Table table = {{"TRACK", "DOMAIN", "OBJECTIVE", "RIGHT", "WRONG", "NEW"}};
+  lab::Table table = {{"TRACK", "DOMAIN", "OBJECTIVE", "RIGHT", "WRONG", "NEW", "KNOWN"}};
   auto objectives = nlohmann::ordered_json::array();
-  for (const auto& [topic, all, right, wrong] : quiz::progress_by_objective(*questions, state->answers)) {
+  for (const auto& [topic, all, right, wrong, known] : quiz::progress_by_objective(*questions, state->answers)) {
     table.push_back({topic.exam, topic.domain, topic.objective, std::to_string(right), std::to_string(wrong),
-                     std::to_string(all - right - wrong)});
+                     std::to_string(all - right - wrong), std::to_string(known)});
     const lab::Domain& domain = bank->tracks.at(topic.exam).domains.at(topic.domain);
     objectives.push_back({{"track", topic.exam},
                           {"domain", topic.domain},
@@ -207,7 +205,8 @@ Result<int> quiz_status(LabCall& call) {
                           {"title", domain.objectives.at(topic.objective).title},
                           {"questions", all},
                           {"right", right},
-                          {"wrong", wrong}});
+                          {"wrong", wrong},
+                          {"known", known}});
   }
   if (call.command.output == "json") {
     print_json({{"objectives", objectives}});

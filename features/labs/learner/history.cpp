@@ -1,11 +1,9 @@
 // Reads and writes the files of a learner's history.
 #include "features/labs/learner/history.hpp"
 
-#include <algorithm>
 #include <filesystem>
 
 #include "features/labs/results/results.hpp"
-#include "libs/api/codec/format_mark.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/user_file.hpp"
 #include "libs/base/whole_files.hpp"
@@ -15,36 +13,18 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int kHistoryFormat = 1;
 constexpr std::size_t kMaxHistoryFileBytes = 4096;
 constexpr std::int64_t kSecondsPerHour = 3600;
 constexpr const char* kNewerHistory = "NewerFormat";
 
 Result<LabHistory> parse_history_file(const std::string& path) {
-  try {
-    const auto text = read_user_file(path, {.max_bytes = kMaxHistoryFileBytes, .pipes = Pipes::kRefuse});
-    const auto file = nlohmann::json::parse(text.value_or(""));
-    const auto known = api::check_format_mark(file, path, kHistoryFormat);
-    if (!known && file.value("format", 0) > kHistoryFormat) return failure(400, kNewerHistory, known.error().message());
-    LabHistory entry{.last_used = std::max<std::int64_t>(file.at("last_used").get<std::int64_t>(), 0),
-                     .hints = std::max(file.at("hints").get<int>(), 0),
-                     .saw_solution = file.at("saw_solution").get<bool>(),
-                     .is_solved = file.at("solved").get<bool>()};
-    if (file.contains("percent")) entry.percent = std::clamp(file["percent"].get<int>(), 0, 100);
-    return entry;
-  } catch (const nlohmann::json::exception&) {
-    return failure(500, "InternalError", path + " is damaged; the history of this lab is reset");
-  }
-}
-
-std::string history_text(const LabHistory& entry) {
-  nlohmann::json file = {{"format", kHistoryFormat},
-                         {"last_used", entry.last_used},
-                         {"hints", entry.hints},
-                         {"saw_solution", entry.saw_solution},
-                         {"solved", entry.is_solved}};
-  if (entry.percent) file["percent"] = *entry.percent;
-  return file.dump(2) + "\n";
+  const auto text = read_user_file(path, {.max_bytes = kMaxHistoryFileBytes, .pipes = Pipes::kRefuse});
+  const auto file = nlohmann::json::parse(text.value_or(""), nullptr, false);
+  auto entry = parse_history(file, path);
+  if (entry) return entry;
+  if (file.contains("format") && file["format"].is_number() && file["format"] > kHistoryFormat)
+    return failure(400, kNewerHistory, entry.error().message());
+  return failure(500, "InternalError", path + " is damaged; the history of this lab is reset");
 }
 
 Result<LabHistory> history_of_best_result(const std::string& path) {
@@ -53,7 +33,9 @@ Result<LabHistory> history_of_best_result(const std::string& path) {
   const auto finished = api::parse_time(best->finished).value_or(WallTime());
   return LabHistory{.last_used = finished.time_since_epoch() / std::chrono::seconds(1),
                     .percent = best->percent(),
-                    .is_solved = best->is_passed()};
+                    .is_solved = best->is_passed(),
+                    .best = best->percent(),
+                    .was_solved = best->is_passed()};
 }
 
 void make_room_in_history(const fs::path& folder) {
@@ -84,10 +66,7 @@ Result<LabHistory> HistoryStore::read(const std::string& id) const {
   if (!path_exists(file_of(id))) return history_of_best_result(best_result_file(state_folder_, id));
   auto entry = parse_history_file(file_of(id));
   if (!entry) warn_(entry.error().message());
-  if (entry && now_ - entry->last_used > kSecondsPerHour * 24 * kDaysHelpCounts) {
-    entry->hints = 0;
-    entry->saw_solution = false;
-  }
+  if (entry) expire_help(*entry, now_);
   return entry;
 }
 
@@ -117,7 +96,7 @@ void HistoryStore::update(const std::string& id, const std::function<void(LabHis
     return;  // the time alone is not worth an fsync at each command
   }
   entry.last_used = now_;
-  if (const auto written = write_file(path, history_text(entry)); !written)
+  if (const auto written = write_file(path, history_json(entry).dump(2) + "\n"); !written)
     warn_("the history of this lab was not saved: " + written.error().message());
 }
 

@@ -4,27 +4,15 @@
 #pragma once
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 
 #include "features/labs/lab.hpp"
+#include "features/labs/learner/lab_record.hpp"
 
 namespace kubeloop::lab {
 
 inline constexpr std::size_t kMaxHistoryLabs = 1000;  // beyond it, the one that was used longest ago is forgotten
-inline constexpr int kDaysHelpCounts = 30;            // after the last use of a lab, for its hints and its solution
-
-struct LabHistory {
-  std::int64_t last_used = 0;  // seconds since 1970
-  int hints = 0;
-  bool saw_solution = false;
-  std::optional<int> percent;  // of the latest grading; 0 if the solution had been shown
-  bool is_solved = false;      // at the latest grading
-
-  bool operator==(const LabHistory&) const = default;
-};
-using History = std::map<std::string, LabHistory>;  // by the id of the lab
 
 // The file with the best result of a lab or an exam, which releases without a history have written too.
 std::string best_result_file(const std::string& state_folder, const std::string& id);

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 
 #include "libs/api/codec/format_mark.hpp"
@@ -25,12 +26,49 @@ std::unexpected<Status> damaged_past_exams(const std::string& path) {
 }
 
 // In seconds since 1970.
+std::int64_t end_of_exam(const PastExam& exam) {
+  constexpr std::int64_t kStillRunning = INT64_MAX;
+  const auto finished = api::parse_time(exam.finished);
+  return finished ? finished->time_since_epoch() / std::chrono::seconds(1) : kStillRunning;
+}
+
 std::int64_t start_of_exam(const PastExam& exam) {
-  const auto finished = api::parse_time(exam.finished).value_or(WallTime());
-  return finished.time_since_epoch() / std::chrono::seconds(1) - exam.seconds;
+  return exam.started != 0 ? exam.started : end_of_exam(exam) - exam.seconds;
 }
 
 }  // namespace
+
+void to_json(nlohmann::json& out, const PastExam& exam) {
+  out["id"] = exam.id;
+  out["finished"] = exam.finished;
+  out["seed"] = exam.seed;
+  out["seconds"] = exam.seconds;
+  out["tasks"] = exam.tasks;
+  out["percent"] = exam.percent;
+  out["is_passed"] = exam.is_passed;
+  out["weakest_domain"] = exam.weakest_domain;
+  if (exam.started != 0) out["started"] = exam.started;
+}
+
+void from_json(const nlohmann::json& in, PastExam& exam) {
+  in.at("id").get_to(exam.id);
+  in.at("finished").get_to(exam.finished);
+  in.at("seed").get_to(exam.seed);
+  exam.seconds = std::max<std::int64_t>(in.at("seconds").get<std::int64_t>(), 0);
+  in.at("tasks").get_to(exam.tasks);
+  in.at("percent").get_to(exam.percent);
+  in.at("is_passed").get_to(exam.is_passed);
+  in.at("weakest_domain").get_to(exam.weakest_domain);
+  exam.started = in.value("started", std::int64_t{0});
+}
+
+bool is_same_sitting(const PastExam& one, const PastExam& other) {
+  if (one.id != other.id || one.seed != other.seed) return false;
+  if (start_of_exam(one) == start_of_exam(other)) return true;
+  if (one.started != 0 && other.started != 0) return false;
+  // `seconds` may leave out the grading, and the time after the end. But a learner takes one exam at a time.
+  return std::max(start_of_exam(one), start_of_exam(other)) < std::min(end_of_exam(one), end_of_exam(other));
+}
 
 PastExam past_exam_of(const Outcome& outcome) {
   PastExam exam{.id = outcome.id,
@@ -82,9 +120,7 @@ Result<std::string> set_damaged_past_exams_aside(const std::string& state_folder
 Result<void> add_past_exam(const std::string& state_folder, const PastExam& exam) {
   auto exams = load_past_exams(state_folder);
   if (!exams) return failure(exams.error());
-  std::erase_if(*exams, [&exam](const PastExam& other) {
-    return other.id == exam.id && other.seed == exam.seed && start_of_exam(other) == start_of_exam(exam);
-  });
+  std::erase_if(*exams, [&exam](const PastExam& other) { return is_same_sitting(other, exam); });
   exams->push_back(exam);
   if (exams->size() > kMaxPastExams) exams->erase(exams->begin(), exams->end() - std::ptrdiff_t{kMaxPastExams});
   const nlohmann::json file = {{"format", kPastExamsFormat}, {"exams", *exams}};

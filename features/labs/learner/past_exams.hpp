@@ -11,6 +11,7 @@
 namespace kubeloop::lab {
 
 inline constexpr std::size_t kMaxPastExams = 200;  // beyond it, the oldest is forgotten
+inline constexpr std::size_t kMaxReviews = 50;     // beyond it, the oldest exam keeps only these figures
 
 struct PastExam {
   std::string id;        // of its Outcome: "exam-cka" or "quiz-kcna"
@@ -21,12 +22,16 @@ struct PastExam {
   int percent = 0;
   bool is_passed = false;
   std::string weakest_domain;  // its title; "" if all points were earned
+  std::int64_t started = 0;    // seconds since 1970; 0: `seconds` before it finished
 
   bool operator==(const PastExam&) const = default;
 };
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PastExam, id, finished, seed, seconds, tasks, percent, is_passed, weakest_domain)
+void to_json(nlohmann::json& out, const PastExam& exam);
+void from_json(const nlohmann::json& in, PastExam& exam);
 
 PastExam past_exam_of(const Outcome& outcome);
+// Whether both are one exam: handed in twice, or still running in a copy. A running one has no `finished`.
+bool is_same_sitting(const PastExam& one, const PastExam& other);
 
 // The oldest first; none if there is no file. An error if the file is damaged or has a newer format.
 Result<std::vector<PastExam>> load_past_exams(const std::string& state_folder);

@@ -39,7 +39,7 @@ void add_question_grades(DomainStanding& domain, const std::string& exam,
     if (objective.topic.exam != exam || objective.topic.domain != domain.key) continue;
     domain.items += objective.questions;
     domain.graded += objective.right + objective.wrong;
-    right += objective.right;
+    right += objective.known;
   }
   if (domain.graded > 0) domain.percent = 100 * right / domain.graded;
 }

@@ -12,7 +12,22 @@
 
 namespace kubeloop::quiz {
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LatestAnswer, key, is_right)
+void to_json(nlohmann::json& out, const LoggedAnswer& answer) {
+  out["key"] = answer.key;
+  out["is_right"] = answer.is_right;
+  out["answered_at"] = answer.answered_at;
+  out["was_known"] = answer.was_known;
+  out["first_at"] = answer.first_at;
+}
+
+void from_json(const nlohmann::json& in, LoggedAnswer& answer) {
+  in.at("key").get_to(answer.key);
+  in.at("is_right").get_to(answer.is_right);
+  answer.answered_at = std::max<std::int64_t>(in.value("answered_at", std::int64_t{0}), 0);
+  answer.was_known = in.value("was_known", answer.is_right);
+  answer.first_at = std::max<std::int64_t>(in.value("first_at", std::int64_t{0}), 0);
+}
+
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(AnswerChoice, text, why, is_right)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Question, key, ask, choices, source, scenario)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ExamQuestion, question, domain_title, answer)
@@ -20,7 +35,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(MockExam, track, title, pass_percent, seed, s
 
 namespace {
 
-constexpr int kQuizStateFormat = 1;
+constexpr int kQuizStateFormat = 2;  // format 1 has only the latest answers, without times
 
 struct QuestionPool {
   const lab::Domain* domain = nullptr;
@@ -119,26 +134,41 @@ lab::Outcome outcome_of_mock_exam(const MockExam& exam) {
 
 std::string exam_review_text(const MockExam& exam, const std::string& options) {
   std::string text;
-  std::map<std::string, int> all;  // by domain
-  std::map<std::string, int> right;
   for (int number = 0; const auto& asked : exam.questions) {
     ++number;
-    ++all[asked.domain_title];
-    if (asked.is_right()) {
-      ++right[asked.domain_title];
-    } else {
-      text += fmt::format("\n# Question {} ({})\n{}\n{}\n{}", number, asked.question.key, question_text(asked.question),
-                          given_answer_line(asked), explanation_text(asked.question, options));
-    }
+    if (asked.is_right()) continue;
+    text += fmt::format("\n# Question {} ({})\n{}\n{}\n{}", number, asked.question.key, question_text(asked.question),
+                        given_answer_line(asked), explanation_text(asked.question, options));
+  }
+  const lab::Outcome outcome = outcome_of_mock_exam(exam);
+  return fmt::format("{}\n{}\n{}\n", text, table_text(mock_exam_domains(outcome)), mock_exam_verdict(outcome));
+}
+
+lab::Table mock_exam_domains(const lab::Outcome& outcome) {
+  std::map<std::string, int> all;  // by domain
+  std::map<std::string, int> right;
+  for (const auto& task : outcome.tasks) {
+    ++all[task.domain];
+    if (task.is_solved()) ++right[task.domain];
   }
   lab::Table table = {{"DOMAIN", "RIGHT", "RESULT"}};
   for (const auto& [domain, count] : all) {
     table.push_back(
         {domain, fmt::format("{} of {}", right[domain], count), fmt::format("{} %", 100 * right[domain] / count)});
   }
-  const lab::Outcome outcome = outcome_of_mock_exam(exam);
-  return fmt::format("{}\n{}\n{} %: {}passed (pass mark: {} %)\n", text, table_text(table), outcome.percent(),
-                     outcome.is_passed() ? "" : "not ", exam.pass_percent);
+  return table;
+}
+
+std::string mock_exam_verdict(const lab::Outcome& outcome) {
+  return fmt::format("{} %: {}passed (pass mark: {} %)", outcome.percent(), outcome.is_passed() ? "" : "not ",
+                     outcome.pass_percent);
+}
+
+void close_mock_exam(QuizState& state, const MockExam& exam, std::int64_t now) {
+  for (const auto& asked : exam.questions) {
+    if (!asked.answer.empty()) record_answer(state.answers, asked.question.key, asked.is_right(), now);
+  }
+  state.exam.reset();
 }
 
 std::string quiz_state_text(const QuizState& state) {

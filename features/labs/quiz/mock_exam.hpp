@@ -48,12 +48,16 @@ std::string exam_page_text(const MockExam& exam, std::int64_t now);
 lab::Outcome outcome_of_mock_exam(const MockExam& exam);
 // The mistakes with their explanations, the result by domain, and the verdict. `options`: as for explanation_text().
 std::string exam_review_text(const MockExam& exam, const std::string& options);
+lab::Table mock_exam_domains(const lab::Outcome& outcome);
+std::string mock_exam_verdict(const lab::Outcome& outcome);
 
 // The contents of quiz.json.
 struct QuizState {
   AnswerLog answers;
   std::optional<MockExam> exam;
 };
+// Logs the answers of the exam, and ends it. `exam` may be that of `state`.
+void close_mock_exam(QuizState& state, const MockExam& exam, std::int64_t now);
 std::string quiz_state_text(const QuizState& state);
 // 400 if the text is damaged or has a newer format. The message begins with `path`.
 Result<QuizState> parse_quiz_state(const std::string& text, const std::string& path);

@@ -1,4 +1,4 @@
-// Orders questions by the learner's latest answers, counts those, and lays out the texts.
+// Orders questions by the learner's answers, logs and counts those, and lays out the texts.
 #include "features/labs/quiz/practice.hpp"
 
 #include <fmt/format.h>
@@ -26,12 +26,43 @@ std::string hanging_text(std::string start, std::string_view text) {
   return lines;
 }
 
+bool is_forgotten(const LoggedAnswer& answer, std::int64_t now) {
+  return answer.answered_at != 0 && now - answer.answered_at > std::int64_t{kDaysToForgetAnswer} * 24 * 3600;
+}
+
+LoggedAnswer merged_answer(const LoggedAnswer& one, const LoggedAnswer& other) {
+  const bool is_one_first = std::pair(one.first_at, one.was_known) < std::pair(other.first_at, other.was_known);
+  const LoggedAnswer& earlier = is_one_first ? one : other;
+  const LoggedAnswer& later = is_one_first ? other : one;
+  LoggedAnswer both = is_forgotten(earlier, later.first_at) ? later : earlier;
+  const bool is_one_latest = std::pair(one.answered_at, !one.is_right) > std::pair(other.answered_at, !other.is_right);
+  both.is_right = (is_one_latest ? one : other).is_right;
+  both.answered_at = std::max(one.answered_at, other.answered_at);
+  return both;
+}
+
 }  // namespace
 
-void record_answer(AnswerLog& log, const std::string& key, bool is_right) {
-  std::erase_if(log, [&key](const LatestAnswer& answer) { return answer.key == key; });
+void record_answer(AnswerLog& log, const std::string& key, bool is_right, std::int64_t now) {
+  LoggedAnswer answer{key, is_right, now, is_right, now};
+  if (const auto before = std::ranges::find(log, key, &LoggedAnswer::key); before != log.end()) {
+    if (!is_forgotten(*before, now)) answer = {key, is_right, now, before->was_known, before->first_at};
+    log.erase(before);
+  }
   if (log.size() >= kMaxLoggedAnswers) log.erase(log.begin());
-  log.push_back({key, is_right});
+  log.push_back(std::move(answer));
+}
+
+void merge_answers(AnswerLog& log, const AnswerLog& added) {
+  for (LoggedAnswer answer : added) {
+    if (const auto own = std::ranges::find(log, answer.key, &LoggedAnswer::key); own != log.end()) {
+      answer = merged_answer(*own, answer);
+      if (answer == *own) continue;
+      log.erase(own);
+    }
+    log.insert(std::ranges::upper_bound(log, answer.answered_at, {}, &LoggedAnswer::answered_at), answer);
+    if (log.size() > kMaxLoggedAnswers) log.erase(log.begin());
+  }
 }
 
 std::vector<Question> questions_on(const Bank& bank, const Topic& topic) {
@@ -56,14 +87,17 @@ std::vector<Question> in_practice_order(std::vector<Question> questions, const A
 }
 
 std::vector<ObjectiveProgress> progress_by_objective(const std::vector<Question>& questions, const AnswerLog& log) {
-  std::map<std::string, bool> is_right;
-  for (const auto& answer : log) is_right[answer.key] = answer.is_right;
+  std::map<std::string, const LoggedAnswer*> answers;
+  for (const auto& answer : log) answers[answer.key] = &answer;
   std::map<std::tuple<std::string, std::string, std::string>, ObjectiveProgress> sorted;
   for (const auto& question : questions) {
     ObjectiveProgress& row = sorted[{question.exam, question.domain, question.objective}];
     row.topic = {question.exam, question.domain, question.objective};
     ++row.questions;
-    if (is_right.contains(question.key)) ++(is_right.at(question.key) ? row.right : row.wrong);
+    const auto answer = answers.find(question.key);
+    if (answer == answers.end()) continue;
+    ++(answer->second->is_right ? row.right : row.wrong);
+    if (answer->second->was_known) ++row.known;
   }
   std::vector<ObjectiveProgress> rows;
   rows.reserve(sorted.size());

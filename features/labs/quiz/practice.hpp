@@ -1,6 +1,7 @@
 // Chooses the questions to practice, and words a question and its explanation. Pure functions. Their texts contain
 // those of the question's author, so a terminal must get them through printable().
 #pragma once
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -10,14 +11,24 @@
 
 namespace kubeloop::quiz {
 
-struct LatestAnswer {
-  std::string key;  // of the question
-  bool is_right = false;
+// Times are seconds since 1970, and 0 in a log of format 1.
+struct LoggedAnswer {
+  std::string key;        // of the question
+  bool is_right = false;  // the latest answer, which decides when the question comes back
+  std::int64_t answered_at = 0;
+  bool was_known = false;  // the first answer, which decides the standing
+  std::int64_t first_at = 0;
+
+  bool operator==(const LoggedAnswer&) const = default;
 };
-using AnswerLog = std::vector<LatestAnswer>;  // one for each answered question, the oldest first
+using AnswerLog = std::vector<LoggedAnswer>;  // one for each answered question, the oldest first
 
 inline constexpr std::size_t kMaxLoggedAnswers = 10'000;  // beyond it, the oldest is forgotten
-void record_answer(AnswerLog& log, const std::string& key, bool is_right);
+// Each answer is followed by its explanation. So another one is a first answer only after so long a pause.
+inline constexpr int kDaysToForgetAnswer = 30;
+void record_answer(AnswerLog& log, const std::string& key, bool is_right, std::int64_t now);
+// Keeps the first and the latest answer to each question of both logs. Of two with the same time, the wrong one stays.
+void merge_answers(AnswerLog& log, const AnswerLog& added);
 
 // An empty member matches everything.
 struct Topic {
@@ -36,7 +47,8 @@ std::vector<Question> in_practice_order(std::vector<Question> questions, const A
 
 struct ObjectiveProgress {
   Topic topic;
-  int questions = 0, right = 0, wrong = 0;
+  int questions = 0, right = 0, wrong = 0;  // by the latest answers
+  int known = 0;                            // right at the first answer
 };
 // For each objective of these questions, sorted by exam, domain and objective.
 std::vector<ObjectiveProgress> progress_by_objective(const std::vector<Question>& questions, const AnswerLog& log);

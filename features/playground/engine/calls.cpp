@@ -4,7 +4,9 @@
 #include <fmt/format.h>
 
 #include "features/labs/learner/lab_panel.hpp"
+#include "features/labs/transcripts/typed_commands.hpp"
 #include "features/playground/engine/course.hpp"
+#include "features/playground/engine/record.hpp"
 #include "features/playground/engine/results.hpp"
 #include "features/playground/engine/scenario_runs.hpp"
 #include "features/playground/engine/work.hpp"
@@ -48,6 +50,7 @@ Result<json> call_open(Engine& engine, const json& call) {
   if (task > 0) {  // the id and the title are hints
     lab->id = fmt::format("task-{}", task);
     lab->title = fmt::format("Task {}", task);
+    lab->task = lab::with_plain_ssh(lab->task);
   }
   auto start = lab::prepare_lab(std::move(*lab), call.at("seed"));
   if (!start) return failure(start.error());
@@ -79,7 +82,11 @@ constexpr EngineCall kEngineCalls[] = {
     {"drawRound", [](Engine&, const json& call) { return draw_practice_round(call); }},
     {"recordAnswer", [](Engine&, const json& call) { return record_quiz_answer(call); }},
     {"beginMockExam", [](Engine&, const json& call) { return begin_mock_exam(call); }},
-    {"endMockExam", [](Engine&, const json& call) { return end_mock_exam(call); }},
+    {"recordLab", [](Engine&, const json& call) { return record_lab(call); }},
+    {"recordExam", [](Engine&, const json& call) { return record_exam(call); }},
+    {"mergeRecords", [](Engine&, const json& call) { return merge_records(call); }},
+    {"review", [](Engine&, const json& call) { return describe_review(call); }},
+    {"solution", [](Engine& engine, const json& call) { return transcribe_solution(engine.library, call); }},
     {"scenarios", [](Engine&, const json&) { return Result<json>(std::in_place, describe_scenarios()); }},
     {"runScenarios", [](Engine&, const json& call) { return run_scenarios(call); }},
     {"tryScenario", [](Engine&, const json& call) { return try_scenario(call); }},

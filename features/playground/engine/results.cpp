@@ -3,21 +3,23 @@
 
 #include "features/labs/contents/lab_contents.hpp"
 #include "features/labs/learner/exam_plan.hpp"
-#include "features/labs/learner/past_exams.hpp"
-#include "features/playground/engine/course.hpp"
+#include "features/labs/transcripts/typed_commands.hpp"
+#include "features/labs/virtual-time/solution_run.hpp"
+#include "features/playground/engine/record.hpp"
 
 namespace kubeloop::playground {
 namespace {
 
 using nlohmann::json;
 
-Result<lab::Outcome> outcome_of_exam(const Library& library, const json& exam, const json& graded) {
+Result<lab::Outcome> outcome_of_exam(const Library& library, const json& given) {
+  const json& exam = given.at("exam");
   lab::Outcome outcome{.id = "exam-" + exam.at("track").get<std::string>(),
                        .title = "Practice exam: " + exam.at("title").get<std::string>(),
                        .seed = exam.at("seed"),
                        .pass_percent = exam.at("passPercent")};
   for (const json& task : exam.at("tasks")) {
-    const std::string text = graded.at(outcome.tasks.size());
+    const std::string text = given.at("graded").at(outcome.tasks.size());
     lab::TaskResult result{.id = task.at("id"), .title = task.at("id"), .domain = task.at("domain")};
     result.max_points = task.at("points");
     result.weight = task.at("weight");
@@ -27,9 +29,10 @@ Result<lab::Outcome> outcome_of_exam(const Library& library, const json& exam, c
     if (const auto lab = library.load_lab(result.id, task.at("seed"))) {
       result.title = lab->title;
       result.digest = lab::digest_of_lab(lab->folder);
-      result.task = lab->task_with_rules();
-      result.debrief = lab->debrief;
-      result.solution = lab->solution;
+      result.task = lab::with_plain_ssh(lab->task_with_rules());
+      result.debrief = lab::with_plain_ssh(lab->debrief);
+      result.solution = lab::with_plain_ssh(lab->solution);
+      result.transcript = given.at("transcripts").at(outcome.tasks.size());
     }
     if (!text.empty()) {
       const auto own = lab::parse_outcome(text);
@@ -44,9 +47,16 @@ Result<lab::Outcome> outcome_of_exam(const Library& library, const json& exam, c
 }
 
 Result<lab::Outcome> outcome_of_work(const Library& library, const json& given) {
-  if (given.contains("quiz")) return grade_mock_exam(given);
-  if (given.contains("exam")) return outcome_of_exam(library, given.at("exam"), given.at("graded"));
-  return lab::parse_outcome(given.at("graded"));
+  if (given.contains("exam")) return outcome_of_exam(library, given);
+  auto record = record_of_notes(given.at("notes"));
+  if (!record) return failure(record.error());
+  if (!given.contains("graded")) {
+    if (!record->quiz.exam) return failure(409, "Conflict", "no mock exam is running");
+    return quiz::outcome_of_mock_exam(*record->quiz.exam);
+  }
+  auto outcome = lab::parse_outcome(given.at("graded"));
+  if (outcome) outcome->tasks.at(0).saw_solution |= record->labs[outcome->id].saw_solution;
+  return outcome;
 }
 
 }  // namespace
@@ -60,9 +70,9 @@ Result<json> plan_exam(const Library& library, const json& wanted) {
   const std::uint64_t seed = wanted.at("seed");
   const bool is_full = wanted.at("isFull");
   const lab::ExamSize size = is_full ? lab::kFullExam : lab::kShortExam;
-  lab::History seen;
-  for (const auto& [id, when] : wanted.at("seen").items()) seen[id].last_used = when;
-  const auto tasks = catalogue->tracks.contains(track) ? lab::draw_tasks(*catalogue, track, size, seed, seen)
+  const auto record = record_of_notes(wanted.at("notes"));
+  if (!record) return failure(record.error());
+  const auto tasks = catalogue->tracks.contains(track) ? lab::draw_tasks(*catalogue, track, size, seed, record->labs)
                                                        : std::vector<lab::PlannedTask>();
   if (tasks.empty()) return failure(404, "NotFound", "there is no lab for " + track);
   const lab::Track& about = catalogue->tracks.at(track);
@@ -88,10 +98,22 @@ Result<json> write_result(const Library& library, const json& given) {
   outcome->finished = given.at("finished");
   outcome->seconds = given.at("seconds");
   outcome->release = lab::release_in_results();
-  return json{{"json", lab::to_json_text(*outcome)},
-              {"html", lab::to_html(*outcome)},
-              {"percent", outcome->percent()},
-              {"summary", lab::past_exam_of(*outcome)}};
+  return json(lab::to_json_text(*outcome));
+}
+
+Result<json> describe_review(const json& given) {
+  auto outcome = lab::parse_outcome(given.at("result"));
+  if (!outcome) return failure(outcome.error());
+  if (outcome->id.starts_with("quiz-"))
+    return json{{"verdict", quiz::mock_exam_verdict(*outcome)}, {"domains", quiz::mock_exam_domains(*outcome)}};
+  outcome->finished = given.at("finished");
+  return json::object({{"html", lab::to_html(*outcome)}});
+}
+
+Result<json> transcribe_solution(const Library& library, const json& given) {
+  const auto lab = library.load_lab(given.at("lab"), given.at("seed"));
+  if (!lab) return failure(lab.error());
+  return json(lab::shown_solution(*lab, given.at("seed").get<std::uint64_t>()));
 }
 
 }  // namespace kubeloop::playground

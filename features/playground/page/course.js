@@ -1,13 +1,13 @@
 // The exams as a course: their domains and objectives with the learner's progress, the search, and the next lab.
-/** @import {Course, CourseExam, LabEntry, LabRecord, Objective, Place} from './types.js' */
+/** @import {Course, CourseExam, LabEntry, Objective, Place} from './types.js' */
 import {siteArchives} from './archives.js';
 import {callOnce} from './engine.js';
 import {h, linkButton, showMessage} from './parts.js';
-import {labRecords} from './results.js';
+import {readRecord} from './record.js';
 import {searchLabs} from './search.js';
-import {readNote} from './storage.js';
+import {listWorks} from './storage.js';
 
-/** @typedef {Course & {records: Record<string, LabRecord>}} Progress */
+/** @typedef {Course & {started: Set<string>}} Progress `started`: the labs that have saved work */
 
 // The exam whose page was open last. Without one, the engine takes the learner's usual one.
 let chosenTrack = '';
@@ -17,20 +17,18 @@ let chosenTrack = '';
  * @returns {Promise<Progress>}
  */
 export async function loadCourse(place) {
-  const course = await callOnce(place.left, await siteArchives(), 'course', {quiz: await readNote('quiz')});
-  return {...course, records: await labRecords()};
+  const course = await callOnce(place.left, await siteArchives(), 'course', {notes: await readRecord('labs', 'quiz')});
+  const works = await listWorks().catch(() => []);
+  return {...course, started: new Set(works.filter(({task}) => !task).map(({lab}) => lab))};
 }
 
-/** @param {LabRecord | undefined} record */
-function isSolved(record) {
-  return record?.isSolved || record?.best === 100;
-}
-
-/** @param {LabRecord | undefined} record */
-function resultText(record) {
-  if (!record) return '';
-  const percent = record.best ? `${record.best} %` : '';
-  return isSolved(record) ? `✓ ${percent || 'with the solution'}` : percent || 'started';
+/**
+ * @param {LabEntry} lab
+ * @param {Progress} progress
+ */
+function resultText({id, best, isSolved}, {started}) {
+  if (isSolved) return `✓ ${best ? `${best} %` : 'with the solution'}`;
+  return best !== undefined ? `${best} %` : started.has(id) ? 'started' : '';
 }
 
 /**
@@ -38,13 +36,13 @@ function resultText(record) {
  * @param {Progress} progress
  * @param {(lab: LabEntry) => string} [noteOf]
  */
-function labTable(labs, {records}, noteOf) {
+function labTable(labs, progress, noteOf) {
   const headings = ['Lab', 'Level', 'Minutes', 'Best'].map((text) => h('th', null, text));
   const rows = labs.map((lab) => {
     const name = lab.obstacle
       ? [lab.title, h('span.s-faint', null, ` (${lab.obstacle})`)]
       : h('a', {href: '#lab=' + encodeURIComponent(lab.id)}, lab.title);
-    const facts = [lab.level, lab.minutes || '', resultText(records[lab.id])].map((text) => h('td', null, text));
+    const facts = [lab.level, lab.minutes || '', resultText(lab, progress)].map((text) => h('td', null, text));
     return h('tr', null, h('td', null, name, noteOf && h('p.s-faint', null, noteOf(lab))), facts);
   });
   return h('table.p-table', null, h('thead', null, h('tr', null, headings)), h('tbody', null, rows));
@@ -64,7 +62,7 @@ function labsOf(objectives, {labs}) {
  */
 function progressBar(objectives, progress) {
   const labs = labsOf(objectives, progress).filter(({obstacle}) => !obstacle);
-  const solved = labs.filter(({id}) => isSolved(progress.records[id])).length;
+  const solved = labs.filter(({isSolved}) => isSolved).length;
   const total = (/** @type {'questions' | 'right'} */ key) =>
     objectives.reduce((sum, each) => sum + (each[key] ?? 0), 0);
   const [right, questions] = [total('right'), total('questions')];
@@ -202,12 +200,12 @@ export async function showQuestions(place) {
 
 /** @param {Place} place */
 export async function showNextLab(place) {
-  const given = {track: place.link.get('next') || chosenTrack, records: await labRecords()};
-  /** @type {Record<'id' | 'title' | 'objective' | 'reason', string> | null} */
+  const given = {track: place.link.get('next') || chosenTrack, notes: await readRecord('labs')};
+  /** @type {(Record<'id' | 'title' | 'objective' | 'reason', string> & {isRepeat: boolean}) | null} */
   const next = await callOnce(place.left, await siteArchives(), 'nextLab', given);
   if (!next) throw new Error('This exam has no lab that runs in the browser.');
-  // The saved work of a solved lab would open as solved.
-  const seed = isSolved(given.records[next.id]) ? '&seed=' : '';
+  // Its saved work would open as solved, or with the solution.
+  const seed = next.isRepeat ? '&seed=' : '';
   const start = linkButton(`#lab=${encodeURIComponent(next.id)}${seed}`, 'Start this lab', {class: 's-button p-main'});
   place.root.replaceChildren(
     h(

@@ -55,6 +55,7 @@ export class Engine {
     /** @type {Promise<unknown>} */
     this.queue = Promise.resolve();
     this.ending = ending;
+    this.hasEnded = false;
     ending.addEventListener('abort', () => this.end());
   }
 
@@ -73,6 +74,7 @@ export class Engine {
   }
 
   end() {
+    this.hasEnded = true;
     this.worker.terminate();
   }
 

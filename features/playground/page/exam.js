@@ -1,12 +1,12 @@
 // A practice exam. Each task has saved work of its own, and only the open one runs.
-/** @import {Exam, Place, ResultFiles} from './types.js' */
+/** @import {Exam, Place} from './types.js' */
 import {siteArchives} from './archives.js';
 import {loadCourse} from './course.js';
 import {callOnce} from './engine.js';
 import {showFinish, timeLeft, workOf} from './exam_end.js';
-import {button, clockText, download, fieldValue, h, linkButton, morph, seedOf} from './parts.js';
-import {showReport} from './reports.js';
-import {labRecords, recordLab} from './results.js';
+import {button, clockText, fieldValue, h, linkButton, morph, seedOf} from './parts.js';
+import {readRecord, recordLab} from './record.js';
+import {showReview} from './reviews.js';
 import {changeNote, readNote} from './storage.js';
 import {connectTask, taskDetails} from './task.js';
 import {Workbench} from './workbench.js';
@@ -15,7 +15,6 @@ import {Workbench} from './workbench.js';
 async function showForm(place) {
   const archives = await siteArchives();
   const exams = (await loadCourse(place)).exams.filter(({objectives}) => objectives.some(({labs}) => labs.length > 0));
-  const last = await readNote('examResult');
   const field = (/** @type {string} */ label, /** @type {HTMLElement} */ input) => h('label', null, label, input);
   place.root.replaceChildren(
     h(
@@ -25,8 +24,8 @@ async function showForm(place) {
       h(
         'p',
         null,
-        'Each task has its own cluster. There are no hints, checks or pictures until you finish. The time ' +
-          'runs on while the page is closed.',
+        'Each task has its own cluster and host. Unlike in the real exam, its terminal is already on that host. ' +
+          'There are no hints, checks or pictures until you finish. The time runs on while the page is closed.',
       ),
       field(
         'Exam',
@@ -57,19 +56,18 @@ async function showForm(place) {
         button('start', '', 'Start the exam', {class: 's-button p-main'}),
         linkButton('#questions', 'Multiple-choice exams'),
         linkButton('#standing', 'Your standing'),
-        last && linkButton('#exam=result', `Your last result: ${last.percent} %`),
+        linkButton('#reviews', 'Past exams'),
       ),
     ),
   );
   place.actions.start = async () => {
     const [track, length, seed] = ['track', 'length', 'seed'].map((name) => fieldValue(place.root, name));
-    const records = seed ? [] : Object.entries(await labRecords());
-    const seen = Object.fromEntries(records.map(([id, record]) => [id, record.lastUsed]));
+    const notes = seed ? {} : await readRecord('labs');
     const plan = await callOnce(place.left, archives, 'planExam', {
       track,
       seed: seedOf(seed),
       isFull: length === 'full',
-      seen,
+      notes,
     });
     // The site's labs may change during the exam.
     if (!(await readNote('exam'))) await changeNote('examArchives', () => archives);
@@ -139,20 +137,15 @@ async function showTask(place, exam, task) {
   };
   tick();
   await bench.open(archives);
-  await recordLab(exam.tasks[task - 1].id, {});
+  await recordLab(exam.tasks[task - 1].id);
 }
 
 /** @param {Place} place */
 export async function showExam(place) {
   const part = place.link.get('exam') ?? '';
-  /** @type {[Exam | undefined, ResultFiles | undefined]} */
-  const [exam, result] = [await readNote('exam'), await readNote('examResult')];
-  if (part === 'result' && result) {
-    const standing = linkButton('#standing', 'Your standing');
-    place.tools.replaceChildren(standing, button('download', '', 'Download the result'));
-    place.actions.download = () => download('exam.json', result.json);
-    return showReport(place, result.html, 'Your result');
-  }
+  if (part === 'result') return showReview(place);
+  /** @type {Exam | undefined} */
+  const exam = await readNote('exam');
   if (!exam) return showForm(place);
   if (part === 'finish' || timeLeft(exam) === 0) return showFinish(place, exam);
   return showTask(place, exam, exam.tasks[Number(part) - 1] ? Number(part) : 1);

@@ -1,8 +1,9 @@
 // Ends an exam: restores and grades each task that was opened, and stores the result.
 /** @import {Exam, Place, WorkChoice} from './types.js' */
+import {callOnce} from './engine.js';
 import {button, fieldValue, h, linkButton} from './parts.js';
-import {nameField, recordLab, storeExamResult, writeResult} from './results.js';
-import {Session} from './session.js';
+import {EXAM_NOTES, changeRecord, nameField, writeResult} from './record.js';
+import {Session, isLearnersWork} from './session.js';
 import {changeNote, deleteWork, listWorks, readNote} from './storage.js';
 
 const TIME_TO_SETTLE = 60e3; // ms; a real cluster would have gone on while the learner was at other tasks
@@ -22,10 +23,12 @@ export function workOf(exam, task) {
   return {key: `exam/${exam.started}/${task}`, lab: id, seed, task};
 }
 
-/** @param {Exam} exam */
+/**
+ * The one that was open last comes first.
+ * @param {Exam} exam
+ */
 async function openedTasks(exam) {
-  const saved = new Set((await listWorks()).map((work) => work.key));
-  return exam.tasks.map((task, index) => workOf(exam, index + 1)).filter(({key}) => saved.has(key));
+  return (await listWorks()).filter(({key, task}) => exam.tasks[task - 1] && key === workOf(exam, task).key);
 }
 
 /**
@@ -39,7 +42,7 @@ async function withTimes(exam) {
 }
 
 /**
- * Returns the result of the task as the engine writes it.
+ * Returns the result of the task as the engine writes it, and whether the learner has worked on it.
  * @param {Place} place
  * @param {WorkChoice} choice
  */
@@ -60,7 +63,7 @@ async function gradeTask(place, choice) {
     while (session.requests.size > 0) await session.advance(1000);
     const {text, problem} = await answer;
     if (text === undefined) throw new Error(problem);
-    return text;
+    return {text, hasWork: session.events.some(isLearnersWork)};
   } finally {
     session.engine?.end();
   }
@@ -85,26 +88,42 @@ async function removeExam(exam) {
 async function finish(place, exam, status) {
   await checkStillRunning(exam);
   const seconds = (exam.minutes * 60e3 - timeLeft(exam)) / 1000;
-  const graded = exam.tasks.map(() => '');
+  const [graded, worked] = [exam.tasks.map(() => ''), exam.tasks.map(() => false)];
   const timed = await withTimes(exam); // before grading, which would add to them
-  for (const work of await openedTasks(exam)) {
-    status.textContent = `Grading task ${work.task} of ${graded.length} …`;
-    graded[work.task - 1] = await gradeTask(place, work).catch((error) => {
-      const question = `Task ${work.task} cannot be graded: ${error.message}\nGive it no points?`;
+  for (const task of (await openedTasks(exam)).map((work) => work.task).sort((a, b) => a - b)) {
+    status.textContent = `Grading task ${task} of ${graded.length} …`;
+    const {text, hasWork} = await gradeTask(place, workOf(exam, task)).catch((error) => {
+      const question = `Task ${task} cannot be graded: ${error.message}\nGive it no points?`;
       if (place.left.aborted || !confirm(question)) throw error;
-      return '';
+      return {text: '', hasWork: false};
     });
+    [graded[task - 1], worked[task - 1]] = [text, hasWork];
   }
-  const given = {learner: fieldValue(place.root, 'learner'), seconds, graded, exam: timed};
-  const files = await writeResult(place, (await readNote('examArchives')) ?? [], given);
+  const archives = (await readNote('examArchives')) ?? [];
+  /** @type {string[]} */
+  const transcripts = [];
+  for (const {id, seed} of exam.tasks) {
+    status.textContent = `Running the solution of task ${transcripts.length + 1} of ${graded.length} …`;
+    // Without one, the review has the script.
+    transcripts.push(await callOnce(place.left, archives, 'solution', {lab: id, seed}).catch(() => ''));
+  }
+  const given = {learner: fieldValue(place.root, 'learner'), seconds, graded, transcripts, exam: timed};
+  const result = await writeResult(place, archives, given);
   await checkStillRunning(exam);
   // The result is stored before the work is deleted.
-  await storeExamResult(files);
-  // The result shows every task, so all count as seen.
-  for (const {id, checks, points, max_points: most} of JSON.parse(files.json).tasks)
-    await recordLab(id, checks.length > 0 && most > 0 ? {best: Math.floor((100 * points) / most)} : {});
+  await changeRecord(['labs', ...EXAM_NOTES], 'recordExam', {result, worked, started: Math.floor(exam.started / 1000)});
   await removeExam(exam);
   location.hash = '#exam=result';
+}
+
+/**
+ * Nothing if there are no such tasks.
+ * @param {string} text
+ * @param {number[]} tasks
+ */
+function taskLinks(text, tasks) {
+  const links = tasks.sort((a, b) => a - b).map((task) => linkButton(`#exam=${task}`, `Task ${task}`));
+  return links.length > 0 && h('p.s-buttons', null, text, links);
 }
 
 /**
@@ -112,19 +131,24 @@ async function finish(place, exam, status) {
  * @param {Exam} exam
  */
 export async function showFinish(place, exam) {
+  const opened = await openedTasks(exam);
+  const flagged = exam.tasks.flatMap(({isFlagged}, index) => (isFlagged ? [index + 1] : []));
+  const editing = opened.filter(({draft}) => draft !== undefined).map(({task}) => task);
   const status = h('p', {role: 'status'});
   place.root.replaceChildren(
     h(
       'div.p-sheet.p-form',
       null,
       h('h1', null, timeLeft(exam) > 0 ? 'Finish the exam' : 'The time is up'),
-      h('p', null, `You have opened ${(await openedTasks(exam)).length} of ${exam.tasks.length} tasks.`),
+      h('p', null, `You have opened ${opened.length} of ${exam.tasks.length} tasks.`),
+      timeLeft(exam) > 0 && taskLinks('Flagged:', flagged),
+      taskLinks('The editor is still open, and unsaved text is not graded:', editing),
       nameField((await readNote('learner')) ?? ''),
       h(
         'p.s-buttons',
         null,
         button('finish', '', 'Grade my work', {class: 's-button p-main'}),
-        timeLeft(exam) > 0 && linkButton('#exam=1', 'Back to the tasks'),
+        timeLeft(exam) > 0 && linkButton(`#exam=${opened[0]?.task ?? 1}`, 'Back to the tasks'),
         button('abandon', '', 'Abandon the exam'),
       ),
       status,

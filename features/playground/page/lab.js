@@ -4,8 +4,8 @@ import {siteArchives} from './archives.js';
 import {callOnce} from './engine.js';
 import {labPanel} from './lab_panel.js';
 import {download, fieldValue, morph, seedOf, showMessage} from './parts.js';
+import {presentRecord, readRecord, recordLab, writeResult} from './record.js';
 import {reportFrame, showReport} from './reports.js';
-import {labRecords, recordLab, writeResult} from './results.js';
 import {listWorks, readNote} from './storage.js';
 import {connectTask} from './task.js';
 import {Workbench} from './workbench.js';
@@ -31,7 +31,8 @@ function updatePanel(side, fresh) {
  * @param {number} seed
  */
 async function showReplay(place, id, seed) {
-  if (!(await labRecords())[id]?.sawDebrief) throw new Error('First solve the lab.');
+  const past = (await presentRecord('labs')).labs[id];
+  if (!past?.was_solved && !past?.saw_solution) throw new Error('First solve the lab.');
   const html = await callOnce(place.left, await siteArchives(), 'replayLab', {lab: id, seed});
   showReport(place, html, 'Replay');
 }
@@ -51,6 +52,53 @@ async function playAnswer(bench) {
   }
 }
 
+/**
+ * Returns the function that tells the learner's record the state of the lab, if that has changed.
+ * @param {Workbench} bench
+ */
+function labRecorder(bench) {
+  let told = '';
+  return (isHandedIn = false) => {
+    const {lab, session} = bench;
+    if (!lab || !session.isLive) return;
+    const {points, maxPoints, solved, sawPlay} = lab;
+    const workedAt = session.head.workedAt && Math.floor(session.head.workedAt / 1000);
+    const help = {hints: lab.hints?.length, sawSolution: lab.solution !== undefined, sawPlay};
+    const news = {...help, points, maxPoints, solved, workedAt};
+    if (!isHandedIn && told === JSON.stringify(news)) return;
+    told = JSON.stringify(news);
+    void recordLab(session.head.lab, {...news, isHandedIn});
+  };
+}
+
+/**
+ * Returns the function that draws the panel.
+ * @param {Workbench} bench
+ * @param {string} learner
+ */
+function labDrawer(bench, learner) {
+  const {session, place} = bench;
+  /** @type {Promise<unknown> | undefined} */
+  let playing;
+  /** @type {Promise<unknown> | undefined} */
+  let transcribing;
+  /** @type {string | undefined} */
+  let transcript;
+  const draw = () => {
+    const {lab} = bench;
+    if (!lab) return;
+    const {lab: id, seed} = session.head;
+    session.head.title = lab.title ?? id;
+    updatePanel(bench.side, labPanel({...lab, transcript}, learner, '#' + new URLSearchParams({lab: id, seed: ''})));
+    if (lab.sawPlay) playing ??= playAnswer(bench);
+    if (lab.solution === undefined) return;
+    transcribing ??= callOnce(place.left, session.archives, 'solution', {lab: id, seed})
+      .catch(() => '')
+      .then((text) => ((transcript = text), draw()));
+  };
+  return draw;
+}
+
 /** @param {Place} place */
 export async function showLab(place) {
   const id = place.link.get('lab') ?? '';
@@ -61,46 +109,35 @@ export async function showLab(place) {
   const [archives, learner] = [await siteArchives(), (await readNote('learner')) ?? ''];
   place.left.throwIfAborted();
   history.replaceState(null, '', '#' + new URLSearchParams({lab: id, seed: String(seed)}));
-  const again = '#' + new URLSearchParams({lab: id, seed: ''});
-  /** @type {Promise<void> | undefined} */
-  let answer;
-  const bench = new Workbench(place, {key: `lab/${id}/${seed}`, lab: id, seed, task: 0}, (lab) => {
-    session.head.title = lab.title ?? id;
-    updatePanel(bench.side, labPanel(lab, learner, again));
-    if (lab.sawPlay) answer ??= playAnswer(bench);
-    const best = Math.round(((lab.points ?? 0) / (lab.maxPoints ?? 1)) * 100);
-    const seen = {sawSolution: lab.solution !== undefined, sawPlay: lab.sawPlay, sawDebrief: lab.debrief !== undefined};
-    void recordLab(id, {...seen, isSolved: lab.solved, hints: lab.hints?.length, best});
-  });
+  const bench = new Workbench(place, {key: `lab/${id}/${seed}`, lab: id, seed, task: 0});
+  const record = labRecorder(bench);
+  bench.onLab = labDrawer(bench, learner);
+  bench.onNews = () => record();
   const {session} = bench;
   connectTask(bench);
   // A click on the checks or the buttons below them enlarges the checks, and one on the task gives it the room back.
   bench.side.addEventListener('click', ({target}) =>
     bench.side.toggleAttribute('data-shows-checks', target instanceof Element && !target.closest('.p-task')),
   );
-  const ask = (/** @type {Record<string, string>} */ help) => (
-    void session.request('help', help),
-    bench.terminals.focus()
-  );
+  const ask = (/** @type {Record<string, string>} */ help) => (bench.terminals.focus(), session.request('help', help));
   Object.assign(place.actions, {
-    check: () => ask({}),
+    check: () => ask({}).then(() => record(true)),
     step: () => bench.terminals.run('kubeloop lab check'),
     predict: async () => {
       const {problem} = await session.request('play');
       if (problem) throw new Error(problem);
     },
     hint: (/** @type {string} */ hints) => ask({hints}),
-    solution: () => confirm('Your result will say that you saw the solution. Show it?') && ask({solution: 'true'}),
+    solution: () => confirm('This attempt will no longer count; a new one will. Show it?') && ask({solution: 'true'}),
     result: async () => {
       const {text, problem} = await session.request('result');
       if (text === undefined) throw new Error(problem);
       const given = {learner: fieldValue(bench.side, 'learner'), seconds: session.head.seconds, graded: text};
-      download(`${id}.json`, (await writeResult(place, [], given)).json);
+      download(`${id}.json`, await writeResult(place, [], {...given, notes: await readRecord('labs')}));
     },
   });
   if (!(await bench.open(archives))) return;
-  // Help that was taken in an earlier attempt still counts.
-  const {hints, sawSolution, sawPlay} = await recordLab(id, {});
-  const knowsSolution = sawSolution || (session.isNew && sawPlay === true);
-  if (hints > 0 || knowsSolution) ask({hints: String(hints), solution: String(knowsSolution)});
+  // The hints of earlier attempts still cost their points.
+  const hints = await recordLab(id);
+  if (hints > 0) void session.request('help', {hints: String(hints)});
 }

@@ -4,7 +4,7 @@ import {counted} from '../../web/stage/page/model/words.js';
 import {section} from '../../web/stage/page/view/elements.js';
 import {checkItem} from '../../web/stage/page/view/lab_details.js';
 import {button, h, linkButton} from './parts.js';
-import {nameField} from './results.js';
+import {nameField} from './record.js';
 import {copyableProse, taskDetails} from './task.js';
 
 /**
@@ -30,6 +30,19 @@ function resultButtons(lab, learner) {
   );
 }
 
+/**
+ * @param {string} script
+ * @param {string | undefined} transcript "" if it cannot be made
+ */
+function solutionPart(script, transcript) {
+  const output = (/** @type {string} */ text) => h('pre.s-output', null, text);
+  const shown = transcript === undefined ? h('p', null, 'Running the solution …') : output(transcript || script);
+  return [
+    h('section.s-section', {'data-key': 'transcript'}, h('h3', null, 'Solution'), shown),
+    h('section', {'data-key': 'solution'}, folded('script', 'The solution as a script', output(script))),
+  ];
+}
+
 /** @param {LabNews} lab */
 function taskPart(lab) {
   const replay = linkButton(location.hash + '&replay', 'Replay how it came to this', {target: '_blank'});
@@ -42,7 +55,7 @@ function taskPart(lab) {
     lab.story && verbatim('story', 'What happened', lab.story.replace(/\n+Timeline: [^]*/, '')),
     lab.debrief !== undefined && section(lab.solved ? 'Solved' : 'Debrief', copyableProse(lab.debrief), replay),
     lab.solved ? folded('task', 'The task', ...taskDetails(lab)) : taskDetails(lab).flat(),
-    lab.solution !== undefined && verbatim('solution', 'Solution', lab.solution),
+    lab.solution !== undefined && solutionPart(lab.solution, lab.transcript),
   );
 }
 
@@ -108,7 +121,7 @@ function scoreBar(lab, again) {
       ? button('step', '', 'Next step', {'class': 's-button p-main', 'data-key': 'step'})
       : !solved && !hasPlay && button('check', '', 'Check now', {'data-key': 'check'}),
     isOver && linkButton('#next', 'Next lab', {class: 's-button p-main'}),
-    isOver && linkButton(again, 'Again with other names'),
+    (isOver || lab.solution !== undefined) && linkButton(again, 'Again with other names'),
   );
 }
 

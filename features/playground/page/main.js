@@ -8,6 +8,7 @@ import {showLab} from './lab.js';
 import {keepOffline} from './offline.js';
 import {h, linkButton, showMessage} from './parts.js';
 import {showMockExam, showPractice, showQuestionScenario} from './quiz.js';
+import {showReview, showReviews} from './reviews.js';
 import {showOwnScenario, showScenario, showScenarios} from './scenarios.js';
 import {showStanding} from './standing.js';
 import {showWelcome} from './welcome.js';
@@ -25,6 +26,8 @@ const PARTS = new Map([
   ['question', showQuestionScenario],
   ['mock', showMockExam],
   ['exam', showExam],
+  ['reviews', showReviews],
+  ['review', showReview],
   ['standing', showStanding],
   ['scenarios', showScenarios],
   ['scenario', showScenario],

@@ -46,6 +46,22 @@ export function download(name, text) {
   setTimeout(() => URL.revokeObjectURL(url), 60e3);
 }
 
+/**
+ * In the browser's time zone.
+ * @param {number | string} time milliseconds since 1970, or RFC 3339
+ */
+export function dateText(time) {
+  return new Date(time).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
+}
+
+/** @param {Content[][]} table the first row has the headings */
+export function textTable([headings, ...rows]) {
+  const head = headings.map(String).map((text) => h('th', null, text[0] + text.slice(1).toLowerCase()));
+  const cells = (/** @type {Content[]} */ row) => row.map((text) => h('td', null, text));
+  const body = rows.map((row) => h('tr', null, cells(row)));
+  return h('table.p-table.p-standing', null, h('thead', null, h('tr', null, head)), h('tbody', null, body));
+}
+
 /** @param {Uint8Array} bytes */
 export function toBase64(bytes) {
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));

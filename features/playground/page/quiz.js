@@ -1,11 +1,11 @@
 // Multiple-choice questions: a round of practice, and a mock exam. The note "quiz" has the format of quiz.json.
 /** @import {MockExam, Place, QuizQuestion} from './types.js' */
 import {inline} from '../../web/stage/page/view/lab_details.js';
-import {Engine, callOnce} from './engine.js';
+import {callOnce} from './engine.js';
 import {button, choiceField, clockText, fieldValue, h, linkButton, morph, seedOf, showMessage} from './parts.js';
+import {EXAM_NOTES, askRecorder, changeRecord, nameField, readRecord, writeResult} from './record.js';
 import {showReport} from './reports.js';
-import {nameField, storeExamResult, writeResult} from './results.js';
-import {changeNote, readNote} from './storage.js';
+import {SITE, changeNote, readNote} from './storage.js';
 
 const MAIN = {class: 's-button p-main'};
 
@@ -42,16 +42,41 @@ function explanation({key, choices, source, scenario}, chosen) {
   return [h('ul.p-explanation', null, items), h('p.s-buttons', null, links)];
 }
 
+/** @typedef {{link: string, round: QuizQuestion[], right: number, wrong: number}} Round */
+
+/**
+ * The round lasts as long as its tab. Without that storage, a reload begins a new one.
+ * @param {Round} round
+ */
+function keepRound(round) {
+  try {
+    sessionStorage.setItem(SITE, JSON.stringify(round));
+  } catch {
+    // The answers are saved elsewhere.
+  }
+}
+
+/**
+ * @param {string} link
+ * @returns {Round | undefined}
+ */
+function unfinishedRound(link) {
+  try {
+    const kept = JSON.parse(sessionStorage.getItem(SITE) ?? '{}');
+    return kept.link === link && kept.round.length > 0 ? kept : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 /** @param {Place} place */
 export async function showPractice(place) {
   const [track, domain, objective] = ['quiz', 'domain', 'objective'].map((name) => place.link.get(name) ?? '');
-  const engine = await Engine.start(place.left);
-  /** @type {QuizQuestion[]} */
-  let round = [];
-  let [right, wrong] = [0, 0];
-  /** @type {Promise<unknown>} */
-  let saving = Promise.resolve();
+  const link = String(place.link);
+  /** @type {Omit<Round, 'link'>} */
+  let {round, right, wrong} = unfinishedRound(link) ?? {round: [], right: 0, wrong: 0};
   const ask = () => {
+    keepRound({link, round, right, wrong});
     const progress = linkButton('#labs=' + encodeURIComponent(track), 'Your progress');
     if (round.length === 0)
       return showSheet(
@@ -72,27 +97,23 @@ export async function showPractice(place) {
       others,
     );
   };
-  const record = async (/** @type {string} */ key, /** @type {boolean} */ isRight) => {
-    const {answers, format} = await engine.call('recordAnswer', {quiz: await readNote('quiz'), key, isRight});
-    await changeNote('quiz', (stored) => ({...stored, answers, format}));
-  };
   place.actions.round = async () => {
-    await saving;
     const seed = seedOf(place.link.get('seed'));
-    round = await engine.call('drawRound', {quiz: await readNote('quiz'), track, domain, objective, seed});
+    round = await askRecorder('drawRound', {notes: await readRecord('quiz'), track, domain, objective, seed});
     [right, wrong] = [0, 0];
     ask();
   };
   place.actions.choose = (index) => {
     const [question] = round.splice(0, 1);
     const isRight = question.choices[Number(index)].is_right;
-    saving = saving
-      .then(() => record(question.key, isRight))
-      .catch((error) => showMessage(`Your answer is not saved: ${error.message}`));
+    changeRecord(['quiz'], 'recordAnswer', {key: question.key, isRight}).catch((error) =>
+      showMessage(`Your answer is not saved: ${error.message}`),
+    );
     if (isRight) ++right;
     else ++wrong;
     // Its choices come back in another order.
     if (!isRight) round.push({...question, choices: [...question.choices.slice(1), question.choices[0]]});
+    keepRound({link, round, right, wrong});
     const [choices, links] = explanation(question, Number(index));
     links.prepend(button('next', '', 'Next', MAIN));
     const verdict = isRight ? 'Right' : 'Wrong. This question will come back.';
@@ -100,7 +121,9 @@ export async function showPractice(place) {
   };
   place.actions.skip = () => (round.shift(), ask());
   place.actions.next = ask;
-  await place.actions.round('');
+  if (round.length === 0) return place.actions.round('');
+  await askRecorder('mergeRecords', {notes: {}, added: {}}); // so that the first answer is saved at once
+  ask();
 }
 
 /** @param {Place} place */
@@ -126,9 +149,7 @@ function showMockForm(place, track) {
     h('p', null, button('start', '', 'Start the exam', MAIN)),
   );
   place.actions.start = async () => {
-    const given = {track, seed: seedOf(fieldValue(place.root, 'seed')), now: Math.floor(Date.now() / 1000)};
-    const begun = await callOnce(place.left, [], 'beginMockExam', {...given, quiz: await readNote('quiz')});
-    await changeNote('quiz', (stored) => ({...begun, ...stored}));
+    await changeRecord(['quiz'], 'beginMockExam', {track, seed: seedOf(fieldValue(place.root, 'seed'))});
     await showMockExam(place);
   };
 }
@@ -141,11 +162,8 @@ async function finishMockExam(place, exam) {
   const quiz = await readNote('quiz');
   if (quiz?.exam?.started !== exam.started) throw new Error('Another tab has ended this exam.');
   const seconds = Math.min(Date.now() / 1000, exam.ends) - exam.started;
-  const files = await writeResult(place, [], {learner: fieldValue(place.root, 'learner'), seconds, quiz});
-  const ended = await callOnce(place.left, [], 'endMockExam', {quiz});
-  // The result is stored before the answers are deleted.
-  await storeExamResult(files);
-  await changeNote('quiz', () => ended);
+  const result = await writeResult(place, [], {learner: fieldValue(place.root, 'learner'), seconds, notes: {quiz}});
+  await changeRecord(['quiz', ...EXAM_NOTES], 'recordExam', {result, started: exam.started});
   location.hash = '#exam=result';
 }
 
@@ -163,6 +181,7 @@ function mockOverview({questions}, isOver, learner) {
     h('p', null, `You have answered ${questions.length - open.length} of ${questions.length} questions.`),
     h('p', null, nameField(learner)),
     h('p', null, button('finish', '', 'Finish, and grade my answers', MAIN)),
+    h('p', null, button('abandon', '', 'Abandon the exam')),
     h('p.s-buttons', null, numbers),
   ];
 }
@@ -225,6 +244,11 @@ export async function showMockExam(place) {
     return saved;
   };
   place.actions.finish = () => finishMockExam(place, exam);
+  place.actions.abandon = async () => {
+    if (!confirm('Delete this exam and your answers in it, without a result?')) return;
+    await changeNote('quiz', (stored) => (stored?.exam?.started === exam.started && delete stored.exam, stored));
+    location.hash = '#questions';
+  };
   draw();
   tick();
 }

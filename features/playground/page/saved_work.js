@@ -9,13 +9,16 @@ import {exportedText, importFile} from './work_file.js';
 
 const MAY_DELETE =
   'This browser may delete your work: when space is short, with a private window, or after a week in Safari.';
+const CONFLICT =
+  'The file and this browser have different work in these clusters. ' +
+  "OK takes the file's. Cancel keeps this browser's, and imports the rest.";
 
 let hasClosedWarning = false;
 /** @type {Promise<boolean> | undefined} Firefox asks the user, so the page asks only once */
 let isPersistent;
 
 function exportButton() {
-  const name = () => `kubeloop-work-${new Date().toISOString().slice(0, 10)}.json`;
+  const name = () => `kubeloop-work-${new Date().toLocaleDateString('sv')}.json`; // Swedish dates are 2027-01-31
   return actionButton('Export all work', async () => download(name(), await exportedText()));
 }
 
@@ -66,11 +69,11 @@ export function savedWorkSection(hasWork, imported) {
     input.value = '';
     if (!file) return;
     try {
-      const count = await importFile(file, (replaced) => confirm(`The file replaces:\n${replaced.join('\n')}`));
-      if (count === undefined) return;
+      const {count, leftOut} = await importFile(file, (titles) => confirm([CONFLICT, ...titles].join('\n')));
       showMessage('');
       await imported();
-      showNotice('imported', `Imported ${file.name}: its progress, and ${count} cluster${count === 1 ? '' : 's'}.`, []);
+      const text = `Imported ${file.name}: its progress, and ${count} cluster${count === 1 ? '' : 's'}.`;
+      showNotice('imported', [text, ...leftOut].join(' '), []);
     } catch (error) {
       const {message, name} = /** @type {Error} */ (error);
       showMessage(`${file.name} was not imported: ${message || name}.`);

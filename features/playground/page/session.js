@@ -4,6 +4,7 @@
 import {ENGINE_DIGEST, Engine} from './engine.js';
 import {engineFor} from './offline.js';
 import {TakenOver, WORK_FORMAT, describeSaveFailure, saveWork, takeWork} from './storage.js';
+import {keepUnsaved, takeUnsaved} from './unsaved.js';
 
 // All times are in milliseconds.
 export const MAX_CLUSTER_TIME = 8 * 3600e3;
@@ -23,6 +24,16 @@ const IDLE_LIMIT = 10 * 60e3;
 /** @param {WorkEvent} event */
 function isCommand([, kind, value]) {
   return kind === 'keys' ? /[\r\n]/.test(String(value)) : kind !== 'size';
+}
+
+/**
+ * A line counts once it is entered. Those that the page types begin with Ctrl-U.
+ * @param {WorkEvent} event
+ */
+export function isLearnersWork([, kind, value]) {
+  if (kind === 'request') return String(value).includes(',/answer?');
+  if (kind !== 'keys') return kind === 'file' || kind === 'edited';
+  return String(value).includes('\r') && !String(value).startsWith('\x15');
 }
 
 /**
@@ -61,12 +72,14 @@ export class Session {
     this.events = [];
     /** @type {WorkEvent[]} */
     this.waiting = [];
+    /** @type {WorkEvent[]} those that the engine is working on */
+    this.running = [];
     this.eventBytes = 0;
     this.savedEvents = 0;
     this.slice = FIRST_SLICE;
     this.isNew = false;
-    this.isRunningCommand = false;
     this.hasNewDraft = false;
+    this.isSaving = false;
     this.hasStorage = true;
     this.isFull = false;
     this.lastId = 0;
@@ -81,12 +94,13 @@ export class Session {
 
   /** @param {Archive[]} archives for new work; saved work has its own */
   async open(archives) {
-    const taken = await takeWork(this.head, archives).catch((error) => {
+    const {lastOwner, ...taken} = await takeWork(this.head, archives).catch((error) => {
       this.hasStorage = false;
       this.listener.warning(`This work is not saved: ${error.message || 'the storage of the browser is full'}.`);
-      return {head: this.head, events: [], archives};
+      return {head: this.head, events: [], archives, lastOwner: undefined};
     });
     Object.assign(this, taken, {savedEvents: taken.events.length, eventBytes: JSON.stringify(taken.events).length});
+    this.recoverInput(lastOwner);
     const {head} = this;
     const digest = await engineFor(head.engine);
     this.engine = await Engine.start(this.ending, this.archives, digest);
@@ -101,6 +115,46 @@ export class Session {
     Object.assign(head, {engine: digest, fingerprint});
     this.isPaused = head.isPaused ?? false;
     this.isLive = true;
+  }
+
+  /** @param {string | undefined} lastOwner */
+  recoverInput(lastOwner) {
+    const unsaved = takeUnsaved(this.head.key);
+    if (!unsaved || unsaved.head.owner !== lastOwner || unsaved.head.savedAt < this.head.savedAt) return;
+    this.events.push(...unsaved.events.slice(this.events.length - unsaved.first));
+    this.head = {...unsaved.head, owner: this.head.owner};
+    this.hasNewDraft = true;
+  }
+
+  // Returns what is not saved yet, also if the engine has not taken it; nothing if all is saved.
+  keepInput() {
+    const {head, savedEvents: first} = this;
+    const pending = [...this.running, ...this.waiting].map(
+      ([, kind, value]) => /** @type {WorkEvent} */ ([head.until, kind, value]),
+    );
+    const events = [...this.events.slice(first), ...pending];
+    const isSaved = events.length === 0 && !this.hasNewDraft && !this.isSaving && !this.isFull;
+    if (isSaved || !this.isLive || !this.hasStorage) return undefined;
+    const ahead = pending.length > 0 && {until: Math.min(head.until + COMMAND_TIME, MAX_CLUSTER_TIME), fingerprint: ''};
+    const unsaved = {head: {...head, ...ahead, savedAt: Date.now()}, first, events};
+    keepUnsaved(unsaved);
+    return unsaved;
+  }
+
+  keepInputOnLeaving() {
+    const {ending: signal} = this;
+    addEventListener('pagehide', () => this.keepInput(), {signal});
+    // A phone ends a hidden page without another event.
+    document.addEventListener('visibilitychange', () => document.hidden && this.keepInput(), {signal});
+    signal.addEventListener('abort', () => {
+      const unsaved = this.keepInput();
+      if (!unsaved) return;
+      const {head, first, events} = unsaved;
+      saveWork(head, [...this.events.slice(0, first), ...events], first).then(
+        () => takeUnsaved(head.key),
+        () => {}, // it stays in localStorage
+      );
+    });
   }
 
   /**
@@ -135,6 +189,7 @@ export class Session {
 
   // Ends only with an error.
   async run() {
+    this.keepInputOnLeaving();
     for (let last = performance.now(); ;) {
       this.ending.throwIfAborted();
       const passed = Math.min(performance.now() - last, LONGEST_TICK);
@@ -168,9 +223,9 @@ export class Session {
     this.eventBytes += events.length > 0 ? JSON.stringify(events).length : 0;
     if (until > MAX_CLUSTER_TIME || this.eventBytes > MAX_EVENT_BYTES)
       throw new Error('This cluster has reached its limit of 8 hours, or of 16 MiB of input.');
-    this.isRunningCommand = events.some(isCommand);
+    this.running = events;
     const news = await this.runSlice(events, until);
-    this.isRunningCommand = false;
+    this.running = [];
     this.events.push(...events);
     Object.assign(head, {until, fingerprint: news.fingerprint});
     for (const {id, ...answer} of news.answers) {
@@ -185,7 +240,7 @@ export class Session {
     if (!this.hasStorage) return;
     const count = this.events.length;
     this.head.savedAt = Date.now();
-    this.hasNewDraft = false;
+    [this.hasNewDraft, this.isSaving] = [false, true];
     try {
       await saveWork({...this.head}, this.events, this.savedEvents);
       this.savedEvents = count;
@@ -195,12 +250,15 @@ export class Session {
       if (error instanceof TakenOver) throw error;
       if (!this.isFull) this.listener.warning(describeSaveFailure(error));
       this.isFull = true;
+    } finally {
+      this.isSaving = false;
     }
   }
 
   // After a crash: removes the last command, with all that came after it, from the saved work.
   async forgetLastCommand() {
-    if (this.isRunningCommand) return; // that one was never saved
+    takeUnsaved(this.head.key);
+    if (this.running.some(isCommand)) return; // that one was never saved
     const last = this.events.findLastIndex(isCommand);
     const until = this.events[last]?.[0] ?? 0;
     await saveWork({...this.head, until, fingerprint: ''}, this.events.slice(0, Math.max(last, 0)), 0);
@@ -213,6 +271,7 @@ export class Session {
   send(kind, value) {
     if (!this.isLive) return;
     this.waiting.push([0, kind, value]);
+    if (isLearnersWork([0, kind, value])) this.head.workedAt = Date.now();
     this.touch();
   }
 

@@ -2,17 +2,9 @@
 /** @import {Place, Standing} from './types.js' */
 import {siteArchives} from './archives.js';
 import {callOnce} from './engine.js';
-import {h, linkButton} from './parts.js';
-import {labRecords} from './results.js';
-import {readNote} from './storage.js';
-
-/** @param {string[][]} table the first row has the headings, in capitals */
-function standingTable([headings, ...rows]) {
-  const head = headings.map((text) => h('th', null, text[0] + text.slice(1).toLowerCase()));
-  const cells = (/** @type {string[]} */ row) => row.map((text) => h('td', null, text));
-  const body = rows.map((row) => h('tr', null, cells(row)));
-  return h('table.p-table.p-standing', null, h('thead', null, h('tr', null, head)), h('tbody', null, body));
-}
+import {h, linkButton, textTable} from './parts.js';
+import {EXAM_NOTES, presentRecord} from './record.js';
+import {reviewLink} from './reviews.js';
 
 /** @param {Standing} standing */
 function nextButton({track, nextLab, nextDomain}) {
@@ -22,14 +14,13 @@ function nextButton({track, nextLab, nextDomain}) {
 
 /** @param {Place} place */
 export async function showStanding(place) {
+  const {reviews, ...notes} = await presentRecord('labs', 'quiz', ...EXAM_NOTES);
+  const track = place.link.get('standing') ?? '';
   /** @type {Standing} */
-  const standing = await callOnce(place.left, await siteArchives(), 'standing', {
-    track: place.link.get('standing') ?? '',
-    records: await labRecords(),
-    pastExams: (await readNote('pastExams')) ?? [],
-    quiz: await readNote('quiz'),
-  });
-  const {title, passPercent, domains, exams, advice, caveat} = standing;
+  const standing = await callOnce(place.left, await siteArchives(), 'standing', {track, notes});
+  const {title, passPercent, domains, pastExams, advice, caveat} = standing;
+  const [headings, ...rows] = standing.exams;
+  const exams = rows.map((row, at) => [reviewLink(pastExams.slice(-rows.length)[at], reviews), ...row.slice(1)]);
   const adviceLines = advice.split('\n').filter(Boolean);
   place.root.replaceChildren(
     h(
@@ -37,9 +28,10 @@ export async function showStanding(place) {
       null,
       h('h1', null, 'Your standing'),
       h('p', null, `${title} (pass mark: ${passPercent} %)`),
-      standingTable(domains),
+      textTable(domains),
       h('h2', null, 'Past exams'),
-      exams.length > 1 ? standingTable(exams) : h('p', null, 'You have not finished a practice exam yet.'),
+      exams.length > 0 ? textTable([headings, ...exams]) : h('p', null, 'You have not finished a practice exam yet.'),
+      reviews.length > 0 && h('p', null, h('a', {href: '#reviews'}, 'All reviews')),
       adviceLines.length > 0 && h('h2', null, 'Practice next'),
       adviceLines.map((line) => h('p', null, line)),
       h('p.s-buttons', null, adviceLines.length > 0 && nextButton(standing), linkButton('#labs', 'All exams')),

@@ -2,6 +2,7 @@
 /** @import {Archive, WorkEvent, WorkHead} from './types.js' */
 
 export const WORK_FORMAT = 1;
+const DATABASE_FORMAT = 2; // a page of format 1 would overwrite the records of labs, and not see the reviews
 // Playgrounds at several paths of one server keep apart.
 export const SITE = 'kubeloop ' + new URL('.', location.href).pathname;
 export const MAX_WORKS = 200;
@@ -12,6 +13,10 @@ export class TakenOver extends Error {}
 
 /** @typedef {Record<'works' | 'parts' | 'notes', IDBObjectStore>} Stores */
 /** @typedef {{head: WorkHead, archives: Archive[], events: WorkEvent[]}} Work */
+/**
+ * @typedef {'exam' | 'examArchives' | 'examResult' | 'labs' | 'learner' | 'pastExams' | 'quiz' | 'reviews' |
+ *   'screenReader' | 'vimKeys'} NoteName
+ */
 
 // Sends the event "restored" when the browser has lost work that this page has then saved again.
 export const storageEvents = new EventTarget();
@@ -67,8 +72,10 @@ async function restoreKnown(stores) {
 }
 
 async function open() {
-  const request = indexedDB.open(SITE, WORK_FORMAT);
-  request.onupgradeneeded = () => ['works', 'parts', 'notes'].forEach((name) => request.result.createObjectStore(name));
+  const request = indexedDB.open(SITE, DATABASE_FORMAT);
+  request.onupgradeneeded = ({oldVersion}) => {
+    if (oldVersion === 0) for (const name of ['works', 'parts', 'notes']) request.result.createObjectStore(name);
+  };
   const opened = await resultOf(request).catch((error) => {
     throw error.name === 'VersionError' ? new Error('a newer playground has written the saved work') : error;
   });
@@ -154,7 +161,7 @@ export async function listWorks() {
  * Reads the work, or stores `fresh` if there is none. From now on only `fresh.owner` may save it.
  * @param {WorkHead} fresh
  * @param {Archive[]} archives
- * @returns {Promise<{head: WorkHead, events: WorkEvent[], archives: Archive[], isNew: boolean}>}
+ * @returns {Promise<Work & {isNew: boolean, lastOwner?: string}>}
  */
 export async function takeWork(fresh, archives) {
   const taken = await transact(async ({works, parts}) => {
@@ -166,7 +173,7 @@ export async function takeWork(fresh, archives) {
     const head = {...(saved ?? fresh), owner};
     works.put(head, key);
     const [itsArchives, ...events] = await resultOf(parts.getAll(partsOf(key)));
-    return {head, events: events.flat(), archives: itsArchives, isNew: !saved};
+    return {head, events: events.flat(), archives: itsArchives, isNew: !saved, lastOwner: saved?.owner};
   });
   knownWorks.set(fresh.key, {...taken, head: {...taken.head}, count: taken.events.length});
   return taken;
@@ -206,8 +213,7 @@ export function deleteWork(key) {
 }
 
 /**
- * @param {'exam' | 'examArchives' | 'examResult' | 'labs' | 'learner' | 'pastExams' | 'quiz' | 'screenReader' |
- *   'vimKeys'} name
+ * @param {NoteName} name
  * @returns {Promise<any>} undefined if there is none, or no storage
  */
 export async function readNote(name) {
@@ -221,7 +227,7 @@ export async function readNote(name) {
 }
 
 /**
- * @param {Parameters<typeof readNote>[0]} name
+ * @param {NoteName} name
  * @param {(old: any) => unknown} change
  */
 export async function changeNote(name, change) {
@@ -231,6 +237,33 @@ export async function changeNote(name, change) {
     return value;
   });
   knownNotes.set(name, changed);
+}
+
+/**
+ * @param {Stores} stores
+ * @param {Record<string, unknown>} before
+ * @param {Record<string, unknown>} after
+ */
+async function replaceUnchanged({notes}, before, after) {
+  for (const [name, value] of Object.entries(before)) {
+    if (JSON.stringify(await resultOf(notes.get(name))) !== JSON.stringify(value)) return false;
+  }
+  for (const name of Object.keys(before)) {
+    if (after[name] === undefined) notes.delete(name);
+    else notes.put(after[name], name);
+  }
+  return true;
+}
+
+/**
+ * Gives each note of `before` its value in `after`. Returns false, and stores nothing, if one of them has changed.
+ * @param {Record<string, unknown>} before
+ * @param {Record<string, unknown>} after
+ */
+export async function replaceNotes(before, after) {
+  const isReplaced = await transact((stores) => replaceUnchanged(stores, before, after));
+  if (isReplaced) for (const name of Object.keys(before)) knownNotes.set(name, after[name]);
+  return isReplaced;
 }
 
 /** @param {Stores} stores */
@@ -259,22 +292,16 @@ export function readEverything() {
 /**
  * Stores all of it, or nothing. A tab that has one of these works open can no longer save it.
  * @param {Work[]} added
- * @param {(old: Record<string, any>) => Record<string, unknown>} changeNotes returns those that change
- * @param {(head: WorkHead) => boolean} isObsolete says which of the present works to delete
+ * @param {Record<string, unknown>} before as for replaceNotes()
+ * @param {Record<string, unknown>} after
  */
-export async function addEverything(added, changeNotes, isObsolete) {
+export async function addEverything(added, before, after) {
   await transact(async (stores) => {
-    for (const {key} of (await resultOf(stores.works.getAll())).filter(isObsolete)) {
-      stores.works.delete(key);
-      stores.parts.delete(partsOf(key));
-    }
+    if (!(await replaceUnchanged(stores, before, after))) throw new Error('another tab is in use; try again');
     for (const work of added) putWork(stores, {...work, head: {...work.head, owner: ''}});
     if ((await resultOf(stores.works.count())) > MAX_WORKS)
       throw new Error(`there would be more than ${MAX_WORKS} saved clusters; delete some first`);
-    for (const [name, value] of Object.entries(changeNotes(await notesIn(stores)))) stores.notes.put(value, name);
   });
   knownNotes.clear();
-  for (const [key, {head}] of knownWorks) {
-    if (isObsolete(head) || added.some((work) => work.head.key === key)) knownWorks.delete(key);
-  }
+  for (const {head} of added) knownWorks.delete(head.key);
 }

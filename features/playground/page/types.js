@@ -22,7 +22,8 @@
 
 /**
  * @typedef {object} LabAdditions
- * @property {string} [solution]
+ * @property {string} [solution] as a script
+ * @property {string} [transcript] of the solution; the page adds it
  * @property {boolean} [hasPlay] it asks for a prediction
  * @property {boolean} [sawPlay]
  * @property {string} [story] what the play has shown
@@ -68,6 +69,7 @@
  * @property {string} fingerprint at that time
  * @property {number} savedAt milliseconds since 1970
  * @property {number} seconds that the learner has spent
+ * @property {number} [workedAt] when the learner last entered a line, saved a file or answered; like `savedAt`
  * @property {string} [draft] what the open editor holds
  * @property {string} [manifests] what was last written under "Paste manifests"
  * @property {boolean} [isPaused] the learner has paused the clock
@@ -83,6 +85,8 @@
  * @property {string} text of its task, debrief and solution, for the search
  * @property {boolean} isOwn it comes from an archive
  * @property {string} obstacle why it cannot run here, or ""
+ * @property {boolean} isSolved in any attempt
+ * @property {number} [best] percent
  */
 
 /**
@@ -162,18 +166,6 @@
  */
 
 /**
- * What the learner has done with a lab, in all attempts.
- * @typedef {object} LabRecord
- * @property {number} lastUsed seconds since 1970
- * @property {number} hints
- * @property {boolean} sawSolution
- * @property {boolean} [sawPlay] the answers to its questions, which then count as its solution in a new attempt
- * @property {boolean} [sawDebrief]
- * @property {boolean} [isSolved] at least once
- * @property {number} [best] percent
- */
-
-/**
  * The answer to the call "planExam", and what the page adds.
  * @typedef {object} Exam
  * @property {string} track
@@ -187,17 +179,9 @@
  */
 
 /**
- * The answer to the call "writeResult".
- * @typedef {object} ResultFiles
- * @property {string} json
- * @property {string} html
- * @property {number} percent
- * @property {PastExam} [summary] the note "examResult" does not keep it
- */
-
-/**
- * An entry of the note "pastExams" (features/labs/learner/past_exams.hpp). The page only orders them.
- * @typedef {{id: string, finished: string, seed: number}} PastExam
+ * Entries of the notes "pastExams" and "reviews" (features/labs/learner/whole_record.hpp).
+ * @typedef {{id: string, finished: string, seed: number, percent: number}} PastExam
+ * @typedef {{exam: PastExam, result: string}} Review
  */
 
 /**
@@ -207,7 +191,8 @@
  * @property {string} title
  * @property {number} passPercent
  * @property {string[][]} domains
- * @property {string[][]} exams
+ * @property {string[][]} exams the last of `pastExams`
+ * @property {PastExam[]} pastExams
  * @property {string} nextLab "" for an exam of questions
  * @property {string} nextDomain
  * @property {string} advice lines; "" if there is nothing to practice

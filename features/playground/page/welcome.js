@@ -1,10 +1,11 @@
 // The first page. Its cluster is a recording, so it plays before the engine has loaded.
 /** @import {Place, WorkHead} from './types.js' */
 import {recorded} from './engine.js';
-import {button, h} from './parts.js';
+import {button, dateText, h} from './parts.js';
+import {readRecord} from './record.js';
 import {reportFrame} from './reports.js';
 import {savedWorkSection} from './saved_work.js';
-import {deleteWork, listWorks, readNote} from './storage.js';
+import {deleteWork, listWorks} from './storage.js';
 
 const WAYS_IN = [
   ['#scenarios', 'See how Kubernetes works', 'Watch a rollout, a node failure, or a pod that does not start.'],
@@ -16,12 +17,11 @@ const WAYS_IN = [
 /** @param {WorkHead} work */
 function savedWork({key, lab, seed, title, savedAt}) {
   const href = lab ? '#' + new URLSearchParams({lab, seed: String(seed)}) : '#cluster';
-  const when = new Date(savedAt).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
   return h(
     'li',
     null,
     h('a', {href}, lab ? title || lab : 'Your cluster'),
-    h('span', null, when),
+    h('span', null, dateText(savedAt)),
     button('delete', key, 'Delete'),
   );
 }
@@ -32,12 +32,15 @@ function savedWork({key, lab, seed, title, savedAt}) {
  */
 async function showSavedWork(place, root) {
   const works = (await listWorks().catch(() => [])).filter((work) => !work.task).map(savedWork);
-  if (await readNote('exam')) works.unshift(h('li', null, h('a', {href: '#exam'}, 'Your exam')));
-  const progress = await Promise.all([readNote('labs'), readNote('quiz'), readNote('examResult')]);
+  const {exam, quiz, labs, pastExams, examResult} = await readRecord('exam', 'quiz', 'labs', 'pastExams', 'examResult');
+  const entry = (/** @type {string} */ href, /** @type {string} */ text) => h('li', null, h('a', {href}, text));
+  if (pastExams?.length > 0 || examResult) works.push(entry('#reviews', 'Past exams'));
+  if (quiz?.exam) works.unshift(entry('#mock', `Your mock exam: ${quiz.exam.track.toUpperCase()}`));
+  if (exam) works.unshift(entry('#exam', 'Your exam'));
   const showAgain = () => showSavedWork(place, root);
   root.replaceChildren(
     ...(works.length > 0 ? [h('h2', null, 'Continue'), h('ul.p-list', null, works)] : []),
-    savedWorkSection(works.length > 0 || progress.some(Boolean), showAgain),
+    savedWorkSection(works.length > 0 || Boolean(labs || quiz), showAgain),
   );
   place.actions.delete = (key) => confirm('Delete this saved work?') && deleteWork(key).then(showAgain);
 }

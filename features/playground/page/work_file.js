@@ -1,16 +1,20 @@
 // The file that carries all work and progress to another browser. docs/reference/saved-state.md describes its format.
 /** @import {Work} from './storage.js' */
-/** @import {LabRecord} from './types.js' */
-import {h} from './parts.js';
-import {mergedExams} from './results.js';
+/** @import {Exam, WorkEvent} from './types.js' */
+import {askRecorder, readRecord} from './record.js';
 import {MAX_CLUSTER_TIME} from './session.js';
 import {WORK_FORMAT, addEverything, readEverything} from './storage.js';
 
 const KIND = 'kubeloop playground work';
-const FILE_FORMAT = 1;
+const FILE_FORMAT = 2;
 const MAX_BYTES = 64 << 20;
-/** @type {Record<string, string>} the notes that hold progress, which an import replaces */
-const PROGRESS = {exam: 'the exam in progress', examResult: 'the last exam result', quiz: 'your answers to questions'};
+const RECORD = ['labs', 'quiz', 'pastExams', 'reviews', 'examResult'];
+const SETTINGS = ['learner', 'screenReader', 'vimKeys'];
+/** @type {Record<string, string>} why an exam that is running in the file is not imported */
+const FATES = {
+  finished: 'you have finished it since',
+  leftOut: 'another one is running here; import the file again when that has ended',
+};
 
 /** @typedef {{works: Work[], notes: Record<string, any>}} Everything */
 /** @typedef {(value: any) => boolean} Check */
@@ -31,7 +35,6 @@ const listOf = (check) => (value) => Array.isArray(value) && value.every(check);
 const having = (checks) => (value) => isObject(value) && Object.entries(checks).every(([key, is]) => is(value[key]));
 
 const areArchives = listOf(having({name: isText, bytes: isText}));
-const isLabRecord = having({lastUsed: isNumber, hints: isNumber, sawSolution: isFlag, best: optional(isNumber)});
 const areTasks = listOf(having({id: isText, seed: isNumber, domain: isText, points: isNumber, weight: isNumber}));
 const isPastExam = having({
   id: isText,
@@ -40,6 +43,7 @@ const isPastExam = having({
   seconds: isNumber,
   tasks: isNumber,
   percent: isNumber,
+  started: optional(isNumber),
   is_passed: isFlag,
   weakest_domain: isText,
 });
@@ -57,6 +61,7 @@ const WORK_CHECKS = {
     task: isNumber,
     savedAt: isNumber,
     seconds: isNumber,
+    workedAt: optional(isNumber),
     draft: optional(isText),
     manifests: optional(isText),
   }),
@@ -65,15 +70,21 @@ const WORK_CHECKS = {
 };
 /** @type {Record<string, Check>} */
 const NOTE_CHECKS = {
-  exam: having({started: isNumber, minutes: isNumber, tasks: (tasks) => areTasks(tasks) && tasks.length > 0}),
+  exam: having({
+    track: isText,
+    seed: isNumber,
+    started: isNumber,
+    minutes: isNumber,
+    tasks: (tasks) => areTasks(tasks) && tasks.length > 0,
+  }),
   examArchives: areArchives,
-  examResult: having({json: (json) => isText(json) && isResult(parsed(json)), percent: isNumber}),
-  labs: (labs) => isObject(labs) && Object.values(labs).every(isLabRecord),
+  examResult: having({json: isText}),
+  labs: isObject,
   learner: isText,
   pastExams: listOf(isPastExam),
   quiz: isObject,
+  reviews: listOf(having({exam: isPastExam, result: isText})),
 };
-const isResult = having({tasks: listOf(isObject)});
 
 /** @param {string} text */
 function parsed(text) {
@@ -85,6 +96,7 @@ function parsed(text) {
 }
 
 export async function exportedText() {
+  await readRecord();
   const {works, notes} = await readEverything();
   if (notes.examResult) notes.examResult.html = undefined;
   const text = JSON.stringify({kind: KIND, format: FILE_FORMAT, works, notes});
@@ -101,8 +113,8 @@ async function readChecked(file) {
   if (file.size > MAX_BYTES) throw new Error('it has more than 64 MiB');
   const content = parsed(await file.text());
   if (content?.kind !== KIND) throw new Error('it is not a complete file from "Export all work"');
-  if (content.format !== FILE_FORMAT)
-    throw new Error(`it does not have format ${FILE_FORMAT}; a newer playground may have written it`);
+  if (content.format !== 1 && content.format !== FILE_FORMAT)
+    throw new Error(`it does not have format 1 or ${FILE_FORMAT}; a newer playground may have written it`);
   if (!having({works: listOf(isObject), notes: isObject})(content)) throw new Error('it lacks its works or its notes');
   /** @type {Everything} */
   const {works, notes} = content;
@@ -118,71 +130,74 @@ async function readChecked(file) {
 }
 
 /**
- * A file must not bring markup, so the report of an imported result is made here, from its text.
- * @param {{json: string, percent: number}} result
+ * The others are also sent when work is only opened.
+ * @param {WorkEvent} event
  */
-function plainReport({json, percent}) {
-  const {title, tasks} = JSON.parse(json);
-  const rows = tasks.map((/** @type {any} */ task) =>
-    h('li', null, `${task.title}: ${task.points} of ${task.max_points}`),
-  );
-  const report = h(
-    'main',
-    {style: 'font: 16px/1.6 system-ui'},
-    h('h1', null, `${title}: ${percent} %`),
-    h('ol', null, rows),
-  );
-  const head = '<!doctype html><meta charset="utf-8"><meta name="color-scheme" content="light dark">';
-  return head + new XMLSerializer().serializeToString(report);
+function isInput([, kind, value]) {
+  return kind === 'request' ? !String(value).includes(',/help?') : kind !== 'size' && kind !== 'terminal';
 }
 
 /**
- * Keeps the best score of each lab, and all help that was taken.
- * @param {Record<string, LabRecord>} old
- * @param {Record<string, LabRecord>} added
+ * Whether `later` has all the input of `earlier`, so that it can take its place.
+ * @param {Work} later
+ * @param {Work} earlier
  */
-function mergedLabs(old = {}, added = {}) {
-  const merged = new Map(Object.entries(old));
-  for (const [id, record] of Object.entries(added)) {
-    const other = /** @type {Record<string, unknown>} */ (merged.get(id) ?? {});
-    const greater = Object.entries(record).filter(([field, value]) => !(Number(other[field]) >= Number(value)));
-    merged.set(id, {...record, ...other, ...Object.fromEntries(greater)});
+function continues(later, earlier) {
+  const [more, less] = [later, earlier].map(({events}) => events.filter(isInput).map(String));
+  if (later.head.seed !== earlier.head.seed || less.some((input, index) => input !== more[index])) return false;
+  const isKept = (/** @type {'draft' | 'manifests'} */ text) =>
+    [undefined, later.head[text]].includes(earlier.head[text]);
+  return more.length > less.length || (isKept('draft') && isKept('manifests'));
+}
+
+/**
+ * The file's works that the browser lacks, or of which it has an earlier state.
+ * @param {Work[]} added
+ * @param {Work[]} own
+ * @param {(titles: string[]) => boolean} mayReplace
+ */
+function worksToStore(added, own, mayReplace) {
+  const [taken, conflicts] = /** @type {Work[][]} */ ([[], []]);
+  for (const work of added) {
+    const present = own.find(({head}) => head.key === work.head.key);
+    if (present && continues(present, work)) continue;
+    (!present || continues(work, present) ? taken : conflicts).push(work);
   }
-  return Object.fromEntries(merged);
+  const titles = conflicts.map(({head}) => (head.task ? `task ${head.task}` : head.title || 'your cluster'));
+  return titles.length > 0 && mayReplace(titles) ? [...taken, ...conflicts] : taken;
 }
 
 /**
- * Adds the file's work to that of this browser: all of it, or nothing. Returns the number of its clusters, or undefined
- * if the user declines.
+ * The notes of the running exam. `added` has the same exam, unless `own` has none.
+ * @param {{exam?: Exam, examArchives?: unknown}} own
+ * @param {{exam?: Exam, examArchives?: unknown}} added
+ */
+function runningExam(own, added) {
+  if (!own.exam) return {exam: added.exam, examArchives: added.examArchives};
+  const tasks = own.exam.tasks.map((task, at) => (added.exam?.tasks[at]?.isFlagged ? added.exam.tasks[at] : task));
+  return {exam: {...own.exam, tasks}, examArchives: own.examArchives};
+}
+
+/**
+ * Merges the file with the work of this browser: all of it, or nothing. Returns the number of clusters that it has
+ * stored, and a sentence for each running exam that it has left out.
  * @param {Blob} file
- * @param {(replaced: string[]) => boolean} mayReplace is asked if the browser has other versions of some of it
+ * @param {(titles: string[]) => boolean} mayReplace is asked if both have gone on differently in the same clusters
  */
 export async function importFile(file, mayReplace) {
-  const {works, notes} = await readChecked(file);
-  const old = await readEverything();
-  if (notes.examResult) {
-    const isSame = notes.examResult.json === old.notes.examResult?.json;
-    notes.examResult = isSame ? old.notes.examResult : {...notes.examResult, html: plainReport(notes.examResult)};
-  }
-  // The archives belong to the exam.
-  if (!notes.exam) delete notes.examArchives;
-  const differ = (/** @type {unknown} */ a, /** @type {unknown} */ b) =>
-    a && b && JSON.stringify(a) !== JSON.stringify(b);
-  const inputOf = (/** @type {Work=} */ work) => work && [work.events, work.head.draft, work.head.manifests];
-  const replaced = old.works
-    .filter((work) => differ(inputOf(work), inputOf(works.find(({head}) => head.key === work.head.key))))
-    .map(({head}) => head.title || head.lab || 'your cluster')
-    .concat(Object.keys(PROGRESS).flatMap((name) => (differ(old.notes[name], notes[name]) ? [PROGRESS[name]] : [])));
-  if (replaced.length > 0 && !mayReplace(replaced)) return undefined;
-  const endsExam = notes.exam !== undefined && notes.exam.started !== old.notes.exam?.started;
-  await addEverything(
-    works,
-    ({labs, pastExams}) => ({
-      ...notes,
-      labs: mergedLabs(labs, notes.labs),
-      ...(notes.pastExams && {pastExams: mergedExams(pastExams, notes.pastExams)}),
-    }),
-    (head) => endsExam && head.task > 0,
-  );
-  return works.length;
+  const added = await readChecked(file);
+  await readRecord();
+  const own = await readEverything();
+  const names = [...RECORD, ...SETTINGS, 'exam', 'examArchives'];
+  const before = Object.fromEntries(names.map((name) => [name, own.notes[name]]));
+  const {notes, examFate, mockFate} = await askRecorder('mergeRecords', {notes: before, added: added.notes});
+  for (const name of SETTINGS) notes[name] = before[name] ?? added.notes[name];
+  Object.assign(notes, runningExam(before, examFate === 'taken' ? added.notes : {}));
+  const isWanted = (/** @type {Work} */ {head}) => !head.task || head.key.startsWith(`exam/${notes.exam?.started}/`);
+  const works = worksToStore(added.works.filter(isWanted), own.works, mayReplace);
+  await addEverything(works, before, notes);
+  const leftOut = Object.entries({'exam': examFate, 'mock exam': mockFate})
+    .filter(([, fate]) => fate !== 'taken')
+    .map(([name, fate]) => `The ${name} that is running in the file was left out: ${FATES[fate]}.`);
+  return {count: works.length, leftOut};
 }

@@ -1,11 +1,11 @@
 // The screen of an open cluster: the task at the side, the picture, the terminal with its editor, and the clock.
-/** @import {Archive, EditRequest, LabNews, News, Place, WorkChoice, WorkEvent} from './types.js' */
+/** @import {Archive, EditRequest, LabNews, News, Place, WorkChoice} from './types.js' */
 import {divider} from './divider.js';
 import {answerEditor, openEditor} from './editor.js';
 import {button, clockText, download, h, morph, showMessage} from './parts.js';
 import {Picture} from './picture.js';
 import {announceOldVersion, protectWork} from './saved_work.js';
-import {Session} from './session.js';
+import {Session, isLearnersWork} from './session.js';
 import {TakenOver, deleteWork} from './storage.js';
 import {Terminals} from './terminals.js';
 
@@ -14,15 +14,6 @@ const SKIPS = {'+1 min': 60e3, '+5 min': 300e3};
 const NARROW_WINDOW = 960; // px, as in style.css
 const PHONE_WINDOW = 600; // px, likewise
 const TALL_WINDOW = 900; // px; a lower one begins a lab without the picture
-
-/**
- * The commands that the page types begin with Ctrl-U, and are no work of the learner's.
- * @param {WorkEvent} event
- */
-function isLearnersWork([, kind, value]) {
-  if (kind !== 'keys') return kind === 'file' || kind === 'edited';
-  return String(value).includes('\r') && !String(value).startsWith('\x15');
-}
 
 export class Workbench {
   /**
