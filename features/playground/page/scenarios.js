@@ -127,8 +127,9 @@ export async function showOwnScenario(place) {
     markLines(editor, marks);
     const told = marks.slice(0, TOLD_MARKS);
     const lines = [...new Set(told.map(({line}) => line))].filter(Boolean);
+    const sentences = [...told.map((mark) => mark.text.split('\n')[0]), trial.note && `Note: ${trial.note}.`];
     showMessage(
-      [...told.map((mark) => mark.text.split('\n')[0]), trial.note && `Note: ${trial.note}.`].filter(Boolean).join('\n'),
+      sentences.filter(Boolean).join('\n'),
       lines.map((line) => button('edit', line, `Line ${line}`)),
     );
     if (!trial.html || marks[0]?.isError) return edit(String(marks[0]?.line));

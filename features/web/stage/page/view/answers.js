@@ -65,9 +65,11 @@ export class Answers {
     const began = performance.now();
     const change = this.timeline.steps.findLast((step) => !step.quiet)?.t;
     if (!this.known.has(id) && this.known.size >= MAX_ANSWERS) this.known.clear();
-    const kept = this.known.get(id) ?? {answer: {}, at: now, change, changeSeenAt: now, pausedUntil: 0, isExpired: true};
+    const first = {answer: {}, at: now, change, changeSeenAt: now, pausedUntil: 0, isExpired: true};
+    const kept = this.known.get(id) ?? first;
     const due = kept.at < kept.changeSeenAt + SETTLING ? kept.changeSeenAt + SETTLING : kept.at + lasts;
-    const isWanted = (kept.change !== change || now >= due) && began >= kept.pausedUntil && began < this.activeAt + IDLE;
+    const mayAsk = began >= kept.pausedUntil && began < this.activeAt + IDLE;
+    const isWanted = mayAsk && (kept.change !== change || now >= due);
     if (kept.pausedUntil === Infinity || !(kept.isExpired || isWanted)) return;
     if (kept.change !== change) kept.changeSeenAt = now;
     this.known.set(id, Object.assign(kept, {change, pausedUntil: Infinity, isExpired: false}));
