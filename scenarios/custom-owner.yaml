@@ -42,7 +42,7 @@ spec:
         template:
           metadata: {labels: {site: shop}}
           spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
-  - wait: {objects: pods, selector: site=shop, condition: Ready, count: 2, within: 60s}
+  - wait: {object: deployment/shop, rolledOut: true, within: 60s}
   steps:
   - delete: {object: site/shop}
   - wait: {object: deployment/shop, absent: true, within: 60s}

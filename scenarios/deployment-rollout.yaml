@@ -28,18 +28,19 @@ spec:
             spec: {containers: [{name: nginx, image: "nginx:1.26"}]}
   - apply: {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
   - wait: {object: deployment/default/web, condition: Available, within: 60s}
-  - wait: {object: deployment/default/web, matches: {status: {replicas: 3, readyReplicas: 3, updatedReplicas: 3, availableReplicas: 3}}, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   - wait: {objects: replicasets, selector: app=web, count: 1, within: 5s}
   - wait: {object: deployment/default/web, matches: {metadata: {annotations: {deployment.kubernetes.io/revision: "1"}}}, within: 5s}
-  - wait: {objects: endpointslices, count: 1, matches: {endpoints: [{conditions: {ready: true}}, {conditions: {ready: true}}, {conditions: {ready: true}}]}, within: 30s}
+  - wait: {objects: endpointslices, selector: kubernetes.io/service-name=web, count: 1, matches: {endpoints: {$all: {conditions: {ready: true}}}}, within: 30s}
   steps:
   - always: {noDowntime: {selector: app=web, minReady: 3}}
   - patch: {object: deployment/default/web, with: {spec: {template: {spec: {containers: [{name: nginx, image: "nginx:1.27"}]}}}}}
   - wait: {object: deployment/default/web, matches: {metadata: {annotations: {deployment.kubernetes.io/revision: "2"}}}, within: 30s}
   - wait:
       object: deployment/default/web
-      matches: {status: {replicas: 3, updatedReplicas: 3, availableReplicas: 3, conditions: [{type: Available, status: "True"}, {type: Progressing, status: "True", reason: NewReplicaSetAvailable}]}}
+      rolledOut: true
+      matches: {status: {conditions: [{type: Available, status: "True"}, {type: Progressing, status: "True", reason: NewReplicaSetAvailable}]}}
       within: 120s
-  - wait: {objects: pods, selector: app=web, count: 3, matches: {spec: {containers: [{image: "nginx:1.27"}]}}, condition: Ready, within: 60s}
+  - wait: {objects: pods, selector: app=web, count: 0, matches: {metadata: {deletionTimestamp: null}, spec: {containers: [{image: "nginx:1.26"}]}}, within: 60s}
   - wait: {objects: replicasets, selector: app=web, count: 2, within: 5s}
   - wait: {objects: replicasets, selector: app=web, count: 1, matches: {spec: {replicas: 0}, status: {replicas: 0}}, within: 5s}

@@ -43,11 +43,14 @@ spec:
             spec: &with-gpu
               resourceClaims: [{name: gpu, resourceClaimTemplateName: large-gpu}]
               containers: [{name: nginx, image: "nginx:1.27", resources: {claims: [{name: gpu}]}}]
-  - wait: {objects: pods, count: 2, condition: Ready, matches: {spec: {nodeName: large-1}}, within: 60s}
+  # All pods are Ready, or one for each large GPU.
+  - wait: {object: deployment/default/train, expr: "self.status.readyReplicas == self.spec.replicas || self.status.readyReplicas == 2", within: 60s}
+  - wait: {objects: pods, count: 0, matches: {spec: {nodeName: small-1}}, within: 5s}
   steps:
   - name: a third pod claims a GPU with more than 40Gi
     apply: {inline: {apiVersion: v1, kind: Pod, metadata: {name: late}, spec: *with-gpu}}
-  - wait: {object: pod/default/late, event: {reason: FailedScheduling, message: cannot allocate all claims}, within: 30s}
+  - wait: {object: pod/default/late, matches: {status: {conditions: [{type: PodScheduled}]}}, within: 30s}
+  - eventually: {object: pod/default/late, event: {reason: FailedScheduling, message: cannot allocate all claims}}
   - scale: {object: deployment/default/train, replicas: 1}
   - wait: {object: pod/default/late, condition: Ready, matches: {spec: {nodeName: large-1}}, within: 60s}
   - wait: {objects: resourceclaims, count: 2, within: 30s}

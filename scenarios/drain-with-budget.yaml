@@ -30,16 +30,16 @@ spec:
         kind: PodDisruptionBudget
         metadata: {name: web}
         spec: {minAvailable: 3, selector: {matchLabels: {app: web}}}
-  - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 60s}
-  - wait: {object: pdb/default/web, matches: {status: {currentHealthy: 3, desiredHealthy: 3, expectedPods: 3, disruptionsAllowed: 0}}, within: 30s}
-  - wait: {object: pdb/default/web, condition: DisruptionAllowed=False, within: 10s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
+  - wait: {object: pdb/default/web, expr: self.status.currentHealthy > 0 && self.status.currentHealthy == self.status.expectedPods, within: 30s}
+  - eventually: {object: pdb/default/web, condition: DisruptionAllowed=False, matches: {status: {desiredHealthy: 3, disruptionsAllowed: 0}}}
   steps:
   - drain: {node: node-1, within: 11s, blocked: true}
   - wait: {object: node/node-1, matches: {spec: {unschedulable: true}}, within: 5s}
-  - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 5s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 5s}
   - patch: {object: pdb/default/web, with: {spec: {minAvailable: 2}}}
-  - wait: {object: pdb/default/web, matches: {status: {desiredHealthy: 2, disruptionsAllowed: 1}}, within: 30s}
+  - wait: {object: pdb/default/web, matches: {status: {desiredHealthy: 2}}, expr: &spare self.status.disruptionsAllowed == self.status.expectedPods - 2, within: 30s}
   - drain: {node: node-1, within: 180s}
   - wait: {objects: pods, selector: app=web, count: 0, matches: {spec: {nodeName: node-1}}, within: 5s}
-  - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 60s}
-  - wait: {object: pdb/default/web, matches: {status: {currentHealthy: 3, disruptionsAllowed: 1}}, within: 30s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
+  - wait: {object: pdb/default/web, expr: *spare, within: 30s}

@@ -26,16 +26,16 @@ spec:
           template:
             metadata: {labels: {app: web}}
             spec: {containers: [{name: app, image: nginx:1.27}]}
-  - wait: {objects: pods, selector: app=web, condition: Ready, count: 2, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   steps:
   - component: {kill: apiserver-1}
   - component: {kill: etcd-1}
   - scale: {object: deployment/default/web, replicas: 3}
-  - wait: {objects: pods, selector: app=web, condition: Ready, count: 3, within: 90s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 90s}
   - component: {kill: etcd-2}
   - underFaults: false
     apply: {apiVersion: v1, kind: ConfigMap, metadata: {name: note}}
     refused: {code: 503, message: no leader}
   - component: {start: etcd}
   - apply: {apiVersion: v1, kind: ConfigMap, metadata: {name: note}}
-  - wait: {objects: pods, selector: app=web, condition: Ready, count: 3, within: 90s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 90s}

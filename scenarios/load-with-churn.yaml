@@ -41,13 +41,13 @@ spec:
           spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
   setup:
   - create: {template: web, name: web, set: {spec.replicas: 3}}
-  - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   steps:
   - load: {template: job, rate: 2/s, distribution: poisson, for: 20s, lifetime: 6s±3s, background: true}
   - at: 8s
     scale: {object: deployment/default/web, replicas: 12}
-  - wait: {objects: pods, selector: app=web, count: 12, condition: Ready, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   - wait: {objects: pods, selector: app=web, count: 0, matches: {spec: {nodeName: batch-1}}, within: 5s}
   - at: 40s
     wait: {objects: pods, selector: app=job, count: 0, within: 60s}
-  - wait: {objects: pods, selector: app=web, count: 12, condition: Ready, within: 5s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 5s}

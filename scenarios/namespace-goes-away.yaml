@@ -32,7 +32,7 @@ spec:
       - {apiVersion: v1, kind: Service, metadata: {name: web, namespace: team}, spec: {selector: {app: web}, ports: [{port: 80}]}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: team}, data: {color: blue}}
       - {apiVersion: v1, kind: ConfigMap, metadata: {name: held, namespace: team, finalizers: [example.com/holds-on]}}
-  - wait: {objects: pods, namespace: team, selector: app=web, count: 2, condition: Ready, within: 60s}
+  - wait: {object: deployment/team/web, rolledOut: true, within: 60s}
   steps:
   - delete: {object: namespace/team}
   - wait: {object: namespace/team, matches: {status: {phase: Terminating}}, within: 10s}

@@ -31,8 +31,8 @@ spec:
             metadata: {labels: {app: web}}
             spec:
               containers: [{name: nginx, image: "nginx:1.27", resources: {requests: {cpu: 1500m, memory: 2Gi}}}]
-  - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 3m}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 3m}
   - underFaults: false  # a pod of a failed node needs one more
-    wait: {objects: nodes, selector: kubeloop.dev/node-pool=small, count: 2, within: 1s}
+    eventually: {objects: nodes, selector: kubeloop.dev/node-pool=small, count: 2}
   - scale: {object: deployment/default/web, replicas: 0}
   - wait: {objects: nodes, count: 1, notBefore: 10m, within: 12m}

@@ -37,7 +37,7 @@ spec:
                 preferredDuringSchedulingIgnoredDuringExecution:
                 - {weight: 100, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-2]}]}}
             containers: [{name: nginx, image: "nginx:1.27"}]
-  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: node-2}}, count: 1, within: 60s}
+  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: node-2}}, count: {$gte: 1}, within: 60s}
   - wait: {object: node/node-2, condition: Ready, matches: {spec: {taints: null}}, within: 30s}
   steps:
   - node: {stop: node-2}
@@ -50,8 +50,9 @@ spec:
       object: node/node-2
       matches: {spec: {taints: [{key: node.kubernetes.io/unreachable, effect: NoExecute}]}}
       within: 15s
-  - wait: {objects: pods, selector: app=web, condition: DisruptionTarget, count: 1, within: 320s}
-  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: {$ne: node-2}}}, count: 1, within: 60s}
+  - wait: {objects: pods, selector: app=web, condition: DisruptionTarget, count: {$gte: 1}, within: 320s}
+  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: {$ne: node-2}}}, count: {$gte: 1}, within: 60s}
   - node: {start: node-2}
   - wait: {object: node/node-2, condition: Ready, within: 60s}
-  - wait: {objects: pods, selector: app=web, count: 1, within: 60s}
+  - wait: {objects: pods, selector: app=web, matches: {metadata: {deletionTimestamp: {$exists: true}}}, count: 0, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}

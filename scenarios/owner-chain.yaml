@@ -26,8 +26,8 @@ spec:
           template:
             metadata: {labels: {app: web}}
             spec: {containers: [{name: nginx, image: "nginx:1.26"}]}
-  - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 60s}
-  - wait: {objects: pods, selector: app=web, count: 3, matches: {metadata: {ownerReferences: [{kind: ReplicaSet, controller: true, blockOwnerDeletion: true}]}}, within: 5s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
+  - wait: {objects: pods, selector: app=web, expr: "objects.all(p, p.metadata.ownerReferences.exists(o, o.kind == 'ReplicaSet' && o.controller && o.blockOwnerDeletion))", within: 5s}
   - wait: {objects: replicasets, selector: app=web, count: 1, matches: {metadata: {ownerReferences: [{kind: Deployment, name: web, controller: true}]}}, within: 5s}
   steps:
   - delete: {object: deployment/default/web, propagationPolicy: Orphan}
@@ -37,7 +37,7 @@ spec:
   - apply: {inline: *web}
   - wait: {objects: replicasets, selector: app=web, count: 1, matches: {metadata: {ownerReferences: [{kind: Deployment, name: web, controller: true}]}}, within: 30s}
   - wait: {object: deployment/default/web, condition: Available, within: 30s}
-  - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 5s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 5s}
   - delete: {object: deployment/default/web}
   - wait: {object: deployment/default/web, absent: true, within: 5s}
   - wait: {objects: replicasets, selector: app=web, count: 0, within: 60s}

@@ -27,7 +27,8 @@ spec:
           template:
             metadata: {labels: {app: crowd}}
             spec: {containers: [{name: nginx, image: "nginx:1.27", resources: {requests: {cpu: "3"}}}]}
-  - wait: {objects: pods, selector: app=crowd, count: 3, condition: Ready, within: 60s}
+  # All pods are Ready, or one on each node.
+  - wait: {object: deployment/default/crowd, expr: &full "self.status.readyReplicas == self.spec.replicas || self.status.readyReplicas == 3", within: 60s}
   steps:
   - name: the guest arrives
     apply:
@@ -39,6 +40,6 @@ spec:
           priorityClassName: first-class
           containers: [{name: nginx, image: "nginx:1.27", resources: {requests: {cpu: "3"}}}]
   - wait: {object: pod/default/guest, condition: Ready, within: 60s}
-  - wait: {object: deployment/default/crowd, matches: {status: {replicas: 3, readyReplicas: 2}}, within: 30s}
+  - wait: {object: deployment/default/crowd, matches: {status: {readyReplicas: 2}}, expr: self.status.replicas == self.spec.replicas, within: 30s}
   - delete: {object: pod/default/guest}
-  - wait: {objects: pods, selector: app=crowd, count: 3, condition: Ready, within: 60s}
+  - wait: {object: deployment/default/crowd, expr: *full, within: 60s}

@@ -26,7 +26,8 @@ spec:
         template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: main, image: "nginx:1.27"}]}
-  - wait: {object: replicationcontroller/web, matches: {status: {readyReplicas: 3}}, within: 60s}
+  - wait: {object: replicationcontroller/web, expr: self.status.readyReplicas == self.spec.replicas, within: 60s}
   - underFaults: false  # with a late watch, the controller creates one pod too many and may then delete this one
     wait: {object: pod/stray, matches: {metadata: {ownerReferences: [{kind: ReplicationController}]}}, within: 5s}
-  - wait: {objects: pods, count: 3, within: 60s}
+  - wait: {object: replicationcontroller/web, expr: self.status.replicas == self.spec.replicas, within: 60s}
+  - wait: {objects: pods, expr: "objects.all(p, has(p.metadata.ownerReferences) && !has(p.metadata.deletionTimestamp))", within: 60s}

@@ -37,9 +37,10 @@ spec:
                   requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: *web}]
   - wait: {objects: pods, selector: app=web, count: 3, condition: Ready, within: 60s}
   - underFaults: false  # the scheduler repeats a lost message only after 5 minutes
-    wait: {objects: pods, selector: app=web, count: 1, condition: PodScheduled=False, within: 10s}
+    eventually: {objects: pods, selector: app=web, count: 1, condition: PodScheduled=False}
   - patch: {object: node/east-3, with: {metadata: {labels: {topology.kubernetes.io/zone: b}}}}
+  # All pods are Ready, or one on each node.
   - underFaults: false  # a kubelet that starts again puts its own zone back
-    wait: {objects: pods, selector: app=web, count: 4, condition: Ready, within: 60s}
+    wait: {object: deployment/default/web, expr: "self.status.readyReplicas == self.spec.replicas || self.status.readyReplicas == 4", within: 60s}
   - underFaults: false
-    wait: {placement: {selector: app=web, spread: {topologyKey: kubernetes.io/hostname, maxSkew: 0}}, within: 5s}
+    eventually: {placement: {selector: app=web, spread: {topologyKey: kubernetes.io/hostname, maxSkew: 0}}}

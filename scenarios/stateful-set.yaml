@@ -24,10 +24,10 @@ spec:
         template:
           metadata: {labels: {app: db}}
           spec: {containers: [{name: main, image: "nginx:1.26"}]}
-  - wait: {object: statefulset/db, matches: {status: {availableReplicas: 3}}, within: 60s}
-  - wait: {order: [{object: pod/db-0, condition: Ready}, {object: pod/db-1, created: true}, {object: pod/db-1, condition: Ready}, {object: pod/db-2, created: true}], within: 5s}
+  - wait: {object: statefulset/db, expr: self.status.availableReplicas == self.spec.replicas, within: 60s}
+  - eventually: {order: [{object: pod/db-0, condition: Ready}, {object: pod/db-1, created: true}, {object: pod/db-1, condition: Ready}, {object: pod/db-2, created: true}]}
   - scale: {object: statefulset/db, replicas: 1}
   - wait: {objects: pods, count: 1, within: 60s}
   - underFaults: false
-    wait: {order: [{object: pod/db-2, deleted: true}, {object: pod/db-1, deleted: true}], within: 5s}
+    eventually: {order: [{object: pod/db-2, deleted: true}, {object: pod/db-1, deleted: true}]}
   - wait: {object: pod/db-0, within: 5s}

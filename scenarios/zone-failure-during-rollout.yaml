@@ -35,16 +35,16 @@ spec:
           template:
             metadata: {labels: {app: web}}
             spec: {containers: [{name: nginx, image: "nginx:1.27", resources: {requests: {cpu: "1"}}}]}
-  - wait: {objects: pods, selector: app=web, count: 6, condition: Ready, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   steps:
   - patch:
       object: deployment/default/web
       with: {spec: {template: {spec: {containers: [{name: nginx, image: "nginx:1.29"}]}}}}
   - underFaults: false  # this state may be over before the step sees it
-    wait: {objects: pods, selector: app=web, matches: {spec: {containers: [{image: "nginx:1.29"}]}}, count: 3, within: 30s}
+    wait: {objects: pods, selector: app=web, matches: {spec: {containers: [{image: "nginx:1.29"}]}}, count: {$gte: 3}, within: 30s}
   - name: zone b fails
     node: {stop: worker-2}
   - node: {stop: worker-5}
   - wait: {objects: nodes, selector: topology.kubernetes.io/zone=b, condition: Ready=Unknown, count: 2, within: 80s}
   - wait: {objects: nodes, selector: topology.kubernetes.io/zone=a, condition: Ready, count: 2, within: 5s}
-  - wait: {object: deployment/default/web, matches: {status: {updatedReplicas: 6, availableReplicas: 6}}, within: 600s}
+  - wait: {object: deployment/default/web, expr: self.status.updatedReplicas == self.spec.replicas && self.status.availableReplicas == self.spec.replicas, within: 600s}

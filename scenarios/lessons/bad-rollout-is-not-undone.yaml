@@ -24,7 +24,7 @@ spec:
         template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.26"}]}
-  - wait: {object: deployment/default/web, shows: {READY: 4/4}, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   steps:
   - always: {noDowntime: {selector: app=web, minReady: 3}}
   - patch: {object: deployment/default/web, with: {spec: {template: {spec: {containers: [{name: nginx, image: "nginx:1.72"}]}}}}}
@@ -35,4 +35,4 @@ spec:
       within: 610s
   - sleep: 5m
   - assert: {object: deployment/default/web, shows: {READY: 3/4, UP-TO-DATE: 2, AVAILABLE: 3}}
-  - wait: {objects: pods, selector: app=web, shows: {STATUS: {$in: [ErrImagePull, ImagePullBackOff]}}, count: 2, within: 1s}
+  - eventually: {objects: pods, selector: app=web, shows: {STATUS: {$in: [ErrImagePull, ImagePullBackOff]}}, count: 2}

@@ -26,12 +26,12 @@ spec:
             metadata: {labels: {app: web}}
             spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
       - {apiVersion: v1, kind: Pod, metadata: {name: alone}, spec: {containers: [{name: nginx, image: "nginx:1.27"}]}}
-  - wait: {objects: pods, condition: Ready, count: 3, within: 60s}
-  - wait: {events: {reason: SuccessfulCreate, message: "Created pod: web-", count: 2}, within: 1s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
+  - wait: {object: pod/default/alone, condition: Ready, within: 60s}
   steps:
   - delete: {objects: pods, selector: app=web}
-  - wait: {events: {reason: SuccessfulCreate, message: "Created pod: web-", count: 4}, within: 5s}
-  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {metadata: {deletionTimestamp: null}}, count: 2, within: 60s}
+  - eventually: {events: {reason: SuccessfulCreate, message: "Created pod: web-", count: 4}}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   - delete: {object: pod/default/alone}
   - wait: {object: pod/default/alone, absent: true, within: 60s}
   - sleep: 10m

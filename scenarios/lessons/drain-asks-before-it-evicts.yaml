@@ -30,8 +30,8 @@ spec:
                 - {weight: 100, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-1]}]}}
             containers: [{name: nginx, image: "nginx:1.27"}]
   - apply: {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web}, spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}}
-  - wait: {objects: pods, condition: Ready, count: 2, within: 60s}
-  - wait: {object: pdb/default/web, shows: {ALLOWED DISRUPTIONS: 1}, within: 30s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
+  - wait: {object: pdb/default/web, expr: self.status.disruptionsAllowed == self.status.expectedPods - 1, within: 30s}
   steps:
   - name: kubectl cordon node-1
     patch: {object: node/node-1, with: {spec: {unschedulable: true}}}
@@ -40,7 +40,7 @@ spec:
   - assert: {placement: {selector: app=web, on: node-1}}
   - drain: {node: node-1, within: 1m}
   - wait: {objects: pods, matches: {spec: {nodeName: node-1}}, count: 0, within: 1s}
-  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: node-2}}, count: 2, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   - name: kubectl uncordon node-1
     patch: {object: node/node-1, with: {spec: {unschedulable: null}}}
   - wait: {object: node/node-1, shows: {STATUS: Ready}, matches: {spec: {taints: null}}, within: 10s}

@@ -26,16 +26,16 @@ spec:
         template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
-  - wait: {object: replicaset/default/web, shows: {DESIRED: 3, CURRENT: 3, READY: 3}, within: 30s}
+  - wait: {object: replicaset/default/web, expr: &complete self.status.replicas == self.spec.replicas && self.status.readyReplicas == self.spec.replicas, within: 30s}
   - wait: {object: pod/default/web-mine, matches: {metadata: {ownerReferences: [{kind: ReplicaSet, name: web, controller: true}]}}, within: 1s}
-  - wait: {objects: pods, count: 3, within: 1s}
   steps:
   - name: kubectl label pod web-mine app-
     patch: {object: pod/default/web-mine, with: {metadata: {labels: {app: null}}}}
-  - wait: {objects: pods, condition: Ready, count: 4, within: 30s}
+  - wait: {object: replicaset/default/web, expr: *complete, within: 30s}
   - wait: {object: pod/default/web-mine, shows: {STATUS: Running}, matches: {metadata: {ownerReferences: null}}, within: 1s}
-  - wait: {objects: pods, selector: app=web, count: 3, within: 1s}
+  - wait: {objects: pods, condition: Ready=False, count: 0, within: 1s}
   - name: kubectl label pod web-mine app=web
     patch: {object: pod/default/web-mine, with: {metadata: {labels: {app: web}}}}
-  - wait: {objects: pods, count: 3, within: 60s}
+  - wait: {object: replicaset/default/web, expr: *complete, within: 60s}
+  - wait: {objects: pods, selector: app=web, matches: {metadata: {deletionTimestamp: {$exists: true}}}, count: 0, within: 60s}
   - wait: {object: replicaset/default/web, event: {reason: SuccessfulDelete, message: "Deleted pod: web-", count: 1}, within: 1s}

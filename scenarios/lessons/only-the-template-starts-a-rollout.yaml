@@ -24,14 +24,14 @@ spec:
         template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.26"}]}
-  - wait: {object: deployment/default/web, shows: {READY: 2/2}, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   steps:
   - scale: {object: deployment/default/web, replicas: 3}
-  - wait: {object: deployment/default/web, shows: {READY: 3/3}, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   - patch: {object: deployment/default/web, with: {metadata: {labels: {team: shop}}}}
   - sleep: 1m
   - wait: {objects: replicasets, selector: app=web, count: 1, within: 1s}
   - wait: {events: {reason: SuccessfulCreate, count: 3}, within: 1s}
   - patch: {object: deployment/default/web, with: {spec: {template: {metadata: {labels: {team: shop}}}}}}
-  - wait: {object: deployment/default/web, shows: {READY: 3/3, UP-TO-DATE: 3}, matches: {status: {replicas: 3}, metadata: {annotations: {deployment.kubernetes.io/revision: "2"}}}, within: 2m}
+  - wait: {object: deployment/default/web, rolledOut: true, matches: {metadata: {annotations: {deployment.kubernetes.io/revision: "2"}}}, within: 2m}
   - wait: {objects: replicasets, selector: app=web, count: 2, within: 1s}

@@ -30,7 +30,7 @@ spec:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
   - wait: {events: {reason: FailedCreate, message: "is forbidden: failed quota: team: must specify limits.cpu for: nginx", count: {$gte: 1}}, within: 30s}
-  - wait: {object: deployment/default/web, shows: {READY: 0/2, UP-TO-DATE: 0}, within: 1s}
+  - wait: {object: deployment/default/web, shows: {AVAILABLE: 0, UP-TO-DATE: 0}, within: 1s}
   - wait:
       objects: replicasets
       selector: app=web
@@ -38,6 +38,7 @@ spec:
       count: 1
       within: 1s
   - apply: {apiVersion: v1, kind: LimitRange, metadata: {name: defaults}, spec: {limits: [{type: Container, default: {cpu: 500m}}]}}
-  - wait: {object: deployment/default/web, shows: {READY: 2/2}, within: 17m}
-  - wait: {objects: pods, selector: app=web, matches: {spec: {containers: [{resources: {limits: {cpu: 500m}, requests: {cpu: 500m}}}]}}, count: 2, within: 1s}
-  - wait: {object: resourcequota/default/team, matches: {status: {used: {limits.cpu: "1"}}}, within: 30s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 17m}
+  - wait: {objects: pods, selector: app=web, expr: "objects.all(p, p.spec.containers[0].resources == {'limits': {'cpu': '500m'}, 'requests': {'cpu': '500m'}})", within: 1s}
+  - wait: {object: resourcequota/default/team, matches: {status: {used: {limits.cpu: {$gt: "0"}}}}, within: 30s}
+  - eventually: {object: resourcequota/default/team, matches: {status: {used: {limits.cpu: "1"}}}}

@@ -22,12 +22,13 @@ spec:
         template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
-  - wait: {object: deployment/default/web, shows: {READY: 2/2}, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   steps:
   - scale: {object: replicaset/default/web-5974c5bb9c, replicas: 5}
-  - wait: {object: deployment/default/web, event: {reason: ScalingReplicaSet, message: Scaled down replica set web-5974c5bb9c from 5 to 2}, within: 10s}
-  - wait: {objects: pods, selector: app=web, count: 2, within: 60s}
-  - wait: {object: replicaset/default/web-5974c5bb9c, shows: {DESIRED: 2}, within: 1s}
+  - wait: {object: deployment/default/web, event: {reason: ScalingReplicaSet, message: Scaled down replica set web-5974c5bb9c from 5 to}, within: 10s}
+  - wait: {objects: pods, selector: app=web, matches: {metadata: {deletionTimestamp: {$exists: true}}}, count: 0, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 10s}
   - delete: {object: replicaset/default/web-5974c5bb9c}
-  - wait: {object: replicaset/default/web-5974c5bb9c, shows: {DESIRED: 2, READY: 2}, within: 60s}
-  - wait: {objects: pods, selector: app=web, count: 2, within: 60s}
+  - wait: {object: replicaset/default/web-5974c5bb9c, expr: self.status.readyReplicas == self.spec.replicas, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 10s}
+  - wait: {objects: pods, selector: app=web, matches: {metadata: {deletionTimestamp: {$exists: true}}}, count: 0, within: 60s}

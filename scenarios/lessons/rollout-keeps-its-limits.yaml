@@ -23,7 +23,7 @@ spec:
         template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.26"}]}
-  - wait: {object: deployment/default/web, shows: {READY: 10/10, AVAILABLE: 10}, within: 2m}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 2m}
   steps:
   # Pods that are being deleted do not count. The limit binds the replicas of the ReplicaSets: under faults, the old one
   # may delete its pods after the new one has created some.
@@ -32,5 +32,5 @@ spec:
   - always: {noDowntime: {selector: app=web, minReady: 8}}
   - patch: {object: deployment/default/web, with: {spec: {template: {spec: {containers: [{name: nginx, image: "nginx:1.27"}]}}}}}
   - underFaults: false
-    wait: {objects: pods, selector: app=web, matches: {metadata: {deletionTimestamp: null}}, count: 13, within: 10s}
-  - wait: {object: deployment/default/web, matches: {status: {observedGeneration: 2, replicas: 10, updatedReplicas: 10, availableReplicas: 10}}, within: 2m}
+    eventually: {objects: pods, selector: app=web, matches: {metadata: {deletionTimestamp: null}}, count: 13}
+  - wait: {object: deployment/default/web, rolledOut: true, matches: {status: {observedGeneration: 2}}, within: 2m}

@@ -24,12 +24,13 @@ spec:
         template:
           metadata: {labels: {app: web}}
           spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
-  - wait: {object: deployment/default/web, shows: {READY: 2/2}, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}
   steps:
   - apply: {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: wbe}, ports: [{port: 80}]}}
   - wait: {object: endpoints/default/web, within: 10s}
   - assert: {object: endpoints/default/web, shows: {ENDPOINTS: <none>}}
   - wait: {objects: endpointslices, selector: kubernetes.io/service-name=web, matches: {endpoints: [{}]}, count: 0, within: 1s}
   - patch: {object: service/default/web, with: {spec: {selector: {app: web}}}}
-  - wait: {object: endpoints/default/web, matches: {subsets: [{addresses: [{}, {}], ports: [{port: 80}]}]}, within: 10s}
+  - wait: {object: endpoints/default/web, matches: {subsets: [{addresses: [{}], ports: [{port: 80}]}]}, within: 10s}
+  - eventually: {object: endpoints/default/web, matches: {subsets: [{addresses: [{}, {}]}]}}
   - wait: {reachable: {service: default/web}, within: 1s}

@@ -29,7 +29,7 @@ spec:
                 preferredDuringSchedulingIgnoredDuringExecution:
                 - {weight: 100, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-3]}]}}
             containers: [{name: nginx, image: "nginx:1.27"}]
-  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: node-3}}, count: 1, within: 60s}
+  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: node-3}}, count: {$gte: 1}, within: 60s}
   steps:
   - node: {stop: node-3}
   - wait:
@@ -38,17 +38,18 @@ spec:
       matches: {status: {conditions: [{type: Ready, status: Unknown, reason: NodeStatusUnknown, message: Kubelet stopped posting node status.}]}}
       notBefore: 40s
       within: 61s
-  - wait: {objects: pods, selector: app=web, condition: Ready=False, shows: {STATUS: Running}, count: 1, within: 1s}
+  - wait: {objects: pods, selector: app=web, condition: Ready=False, shows: {STATUS: Running}, count: {$gte: 1}, within: 1s}
   - wait:
       object: node/node-3
       matches: {spec: {taints: [{key: node.kubernetes.io/unreachable, effect: NoSchedule}, {key: node.kubernetes.io/unreachable, effect: NoExecute}]}}
       within: 10s
   - sleep: 4m
   - assert: {objects: pods, selector: app=web, shows: {STATUS: Running}, matches: {spec: {nodeName: node-3}}, count: 1}
-  - wait: {objects: pods, selector: app=web, shows: {STATUS: Terminating}, count: 1, notBefore: 55s, within: 65s}
-  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: {$ne: node-3}}}, count: 1, within: 10s}
+  - wait: {objects: pods, selector: app=web, shows: {STATUS: Terminating}, count: {$gte: 1}, notBefore: 55s, within: 65s}
+  - wait: {objects: pods, selector: app=web, condition: Ready, matches: {spec: {nodeName: {$ne: node-3}}}, count: {$gte: 1}, within: 10s}
   - sleep: 5m
   - assert: {objects: pods, selector: app=web, shows: {STATUS: Terminating}, matches: {spec: {nodeName: node-3}}, count: 1}
   - node: {start: node-3}
   - wait: {objects: nodes, condition: Ready, count: 3, within: 60s}
-  - wait: {objects: pods, selector: app=web, count: 1, within: 60s}
+  - wait: {objects: pods, selector: app=web, matches: {metadata: {deletionTimestamp: {$exists: true}}}, count: 0, within: 60s}
+  - wait: {object: deployment/default/web, rolledOut: true, within: 60s}

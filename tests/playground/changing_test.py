@@ -28,10 +28,11 @@ class Changing(VisitTest):
         return str(report.run("document.querySelector('.s-sentence').textContent"))
 
     def test_each_mistake_leads_to_its_line(self) -> None:
-        for wrong, words in (("replcas: 3", 'did you mean "replicas"'), ("minReadySeconds: -1", "spec.minReadySeconds")):
-            self.run_text(ROLLOUT.replace("replicas: 3", wrong, 1))
+        for right, wrong, words in (("replicas: 3", "replcas: 3", 'did you mean "replicas"'),
+                                    ("port: 80", "port: 80,\n      nodePort: 3", "nodePort: Forbidden")):
+            self.run_text(ROLLOUT.replace(right, wrong, 1))
             self.tab.until_text("#message", words)
-            self.tab.until_text(".cm-activeLine.p-fault", wrong)
+            self.tab.until_text(".cm-activeLine.p-fault", wrong[-10:])
             self.tab.until(EDITOR)
 
     def test_the_answer_goes_with_a_change_and_comes_back_with_undo(self) -> None:
