@@ -21,6 +21,8 @@ embed_tables(kubeloop_toolbox features/toolbox/console/*.files features/toolbox/
              kubeloop::kubelet_sim EmbeddedNodeFiles embedded_node_files)
 embed_tables(kubeloop_toolbox features/toolbox/addons/manifests/*.yaml features/toolbox/kubeadm/addons.hpp
              kubeloop::kubelet_sim::kubeadm EmbeddedAddon embedded_addons)
+embed_tables(kubeloop_toolbox features/toolbox/catalogue/*.yaml features/toolbox/catalogue/catalogue.hpp
+             kubeloop::kubelet_sim::stand_ins EmbeddedCatalogue embedded_catalogue)
 embed_tables(kubeloop_toolbox features/toolbox/kubectl/*.help features/toolbox/kubectl/help.hpp
              kubeloop::kubelet_sim::kubectl EmbeddedHelp embedded_kubectl_help)
 embed_tables(kubeloop_toolbox features/toolbox/helm/*.chart features/toolbox/helm/commands.hpp

@@ -30,6 +30,15 @@ constexpr std::pair<std::string_view, std::string_view> kKnownPackages[] = {
     {"telnet busybox-extras", "telnet"},
     {"wget", "wget"}};
 
+// A node cannot be assumed to get any program, as a container is.
+bool is_available(Shell& shell, const std::string& package) {
+  const auto has_it = [&](const auto& row) { return std::ranges::count(split(row.first, ' '), package) > 0; };
+  if (!shell.container().is_machine || std::ranges::any_of(kKnownPackages, has_it)) return true;
+  if (kAllPrograms.find_command(package)) return true;
+  const auto provides = toolbox_programs().provides_package;
+  return provides != nullptr && provides(shell, package);
+}
+
 void install_package(Shell& shell, const std::string& package) {
   shell.print(fmt::format("Setting up {} ...\n", package));
   for (const auto& [names, programs] : kKnownPackages) {
@@ -40,11 +49,8 @@ void install_package(Shell& shell, const std::string& package) {
     return;
   }
   if (shell.container().is_machine) {
-    if (package == "docker.io" || package == "podman") return;  // each node has both
-    if (!shell.has_program(package) && !package.contains('/'))
+    if (kAllPrograms.find_command(package) && !shell.has_program(package))
       shell.find_file("/")->add("usr/bin/" + package, File::Kind::kProgram);
-    shell.fail(fmt::format(
-        "kubeloop: the contents of the package {} are not simulated; `help` lists the programs that are", package));
     return;
   }
   shell.container().has_every_program = true;
@@ -93,6 +99,10 @@ int play_install(Shell& shell, const Words& line) {
                                                      : "mirrors.fedoraproject.org";
     const auto dialed = dial(shell, mirror, is_apt ? 80 : 443, 30s);
     if (!dialed.connection) return fail_by_rule(shell, "Failed to fetch from " + mirror, dialed.error.rule, failed);
+  }
+  for (std::size_t i = 1; installs && i < words.size(); ++i) {
+    const std::string package = words[i].substr(0, words[i].find('='));
+    if (!is_available(shell, package)) return shell.fail("E: Unable to locate package " + package, failed);
   }
   if (options.has('s')) return 0;
   shell.process().sleep(3s);

@@ -30,6 +30,10 @@ struct ToolboxPrograms {
   TryCommand* play_interpreter = nullptr;
   decltype(Programs::next_words) next_words = nullptr;
   decltype(Programs::find_tls) find_tls = nullptr;  // of the control plane
+  // The stand-in for a file of the internet, or else a list of the similar files that have one.
+  std::expected<std::string, std::string> (*download)(Shell& shell, const std::string& url) = nullptr;
+  // Whether a node can have that package. It says why not, or what stands in for it.
+  bool (*provides_package)(Shell& shell, const std::string& name) = nullptr;
 };
 ToolboxPrograms& toolbox_programs();
 // Fails, and says that this build lacks the toolbox.

@@ -10,7 +10,7 @@
 #include <span>
 
 #include "features/labs/mutants/script_steps.hpp"
-#include "features/toolbox/addon_manifests.hpp"
+#include "features/toolbox/catalogue/catalogue.hpp"
 #include "features/toolbox/node_support.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
@@ -42,7 +42,7 @@ constexpr std::string_view kWellKnownPrograms =
     "nerdctl tree trivy velero";
 constexpr std::string_view kPublicDomains = "ai app cloud co com de dev edu gov io me net org sh";
 // Nodes have them, or all that they do.
-constexpr std::string_view kPresentPackages = "apparmor-utils ca-certificates dnsutils docker.io etcd-client net-tools";
+constexpr std::string_view kPresentPackages = "ca-certificates dnsutils etcd-client net-tools";
 
 bool is_public_url(std::string_view word, const IsProvided& is_provided) {
   if (!word.starts_with("https://") && !word.starts_with("http://")) return false;
@@ -228,9 +228,12 @@ class NeedFinder {
       const std::string value = words[i].substr(has_flag ? words[i].find('=') + 1 : 0);
       const bool is_source = has_flag || is_kustomize || is_among(words[i - 1], "-f --filename -k --kustomize");
       if (!is_source || (!value.contains("://") && !value.starts_with("github.com/"))) continue;
-      const auto stand_in = kubelet_sim::find_stand_in(value);
-      if (!stand_in) return add(Need::Kind::kDownload, value);
-      add(Need::Kind::kStandIn, stand_in->description);
+      using kubelet_sim::stand_ins::Entry;
+      const bool is_directory = is_kustomize || is_among(words[i - 1], "-k --kustomize");
+      const auto* entry =
+          kubelet_sim::stand_ins::find_address(is_directory ? &Entry::kustomizations : &Entry::urls, value);
+      if (entry == nullptr) return add(Need::Kind::kDownload, value);
+      add(Need::Kind::kStandIn, entry->description());
     }
     std::string part = kubelet_sim::unsimulated_part_of_kubectl(words);
     if (!part.empty()) add(Need::Kind::kProgram, std::move(part));
@@ -254,7 +257,8 @@ class NeedFinder {
     for (const auto& word : std::span(install + 1, words.end())) {
       const std::string package = word.substr(0, word.find('='));
       if (word.starts_with('-') || package.contains('$') || is_among(package, kPresentPackages)) continue;
-      if (!kubelet_sim::is_simulated_on_nodes(package)) add(Need::Kind::kDownload, "the package " + package);
+      if (!kubelet_sim::is_simulated_on_nodes(package) && !kubelet_sim::stand_ins::find_package(package))
+        add(Need::Kind::kDownload, "the package " + package);
     }
   }
 

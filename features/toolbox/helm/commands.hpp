@@ -61,6 +61,14 @@ struct EmbeddedChart {
 };
 const std::vector<EmbeddedChart>& embedded_charts();  // cmake/embed_tables.cmake generates this function
 
+// stand_in_charts.cpp
+// Null unless the catalogue has that repository.
+Json stand_in_index(const std::string& repository);
+std::string stand_in_archive(const std::string& repository, const std::string& name, const std::string& constraint);
+// Both do nothing for other charts. A value that a stand-in lacks is refused, since the real chart may use it.
+void warn_of_stand_in(Shell& shell, const Chart& chart);
+void check_stand_in_values(const Chart& chart, const Json& values);
+
 // records.cpp. A revision of a release is the JSON that Helm keeps in a Secret, with that Secret's labels as "labels".
 // The oldest revision comes first. An empty name or namespace stands for all.
 std::vector<Json> load_revisions(Run& run, const std::string& namespace_, const std::string& name);

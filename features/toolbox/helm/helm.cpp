@@ -1,6 +1,7 @@
 // The program helm: its commands with their flags, their help, and how they print.
 #include <algorithm>
 
+#include "features/toolbox/catalogue/catalogue.hpp"
 #include "features/toolbox/console/tools.hpp"
 #include "features/toolbox/helm/commands.hpp"
 #include "features/toolbox/kubectl/go_format.hpp"
@@ -113,7 +114,9 @@ void print_helm_help(Shell& shell, const Words& words) {
     give_up(fmt::format("kubeloop: \"helm {}\" is unknown or not simulated; see helm --help", fmt::join(words, " ")));
   shell.print("Usage:\n" + aligned_rows(rows));
   const HelmCommand* command = find_helm_command(words);
-  if (!command) return shell.print(fmt::format("\nThe built-in charts: helm repo add demo {}\n", kBuiltInRepository));
+  if (!command)
+    return shell.print(fmt::format("\nThe built-in charts: helm repo add demo {}\n{}\n", kBuiltInRepository,
+                                   stand_ins::list_of_charts()));
   shell.print("\nFlags:\n");
   const std::string flags = flags_of_command(*command);
   for (const auto flag : split(trim(flags), ' ')) {

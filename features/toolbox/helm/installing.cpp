@@ -81,6 +81,7 @@ Chart installable_chart(Run& run, const std::string& reference) {
 // The chart's dependencies have been resolved.
 Rendered checked_rendering(Run& run, const Chart& chart, const Json& given, const RenderSettings& settings) {
   const Json values = computed_values(chart, given);
+  check_stand_in_values(chart, values);
   if (!run.flags.is_on("skip-schema-validation")) {
     for (const auto& warning : check_values(chart, values)) run.shell.fail(warning);
   }
@@ -365,6 +366,8 @@ bool lint_chart(Run& run, const std::string& path) {
 }  // namespace
 
 void print_templates(Run& run, const Words& words) {
+  if (is_dry_run(run.flags) && run.flags.value("dry-run") == "server")
+    give_up("kubeloop: template does not ask the cluster here; use helm install --dry-run=server");
   const RenderSettings settings = settings_without_cluster(run, release_name(run, words, "release-name"));
   Chart chart = installable_chart(run, words.back());
   const Json values = values_of_flags(run.shell, run.flags);

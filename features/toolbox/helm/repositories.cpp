@@ -1,7 +1,8 @@
-// The commands for chart repositories and for the files of charts. A repository is the built-in one, or a web server
-// in the simulated network.
+// The commands for chart repositories and for the files of charts. A repository is the built-in one, one of the
+// catalogue, or a web server in the simulated network.
 #include <algorithm>
 
+#include "features/toolbox/catalogue/catalogue.hpp"
 #include "features/toolbox/helm/commands.hpp"
 #include "features/toolbox/helm/versions.hpp"
 #include "kubelet-sim/programs/clients/clients.hpp"
@@ -32,7 +33,8 @@ std::string download(Shell& shell, const std::string& address) {
   }
   const auto url = traffic::WebAddress::parse(address);
   const std::string advice =
-      fmt::format("The simulation has no internet. Its own charts: helm repo add demo {}", kBuiltInRepository);
+      fmt::format("The simulation has no internet. Its own charts: helm repo add demo {}\n{}", kBuiltInRepository,
+                  stand_ins::list_of_charts());
   if (url.scheme != "http") give_up(fmt::format("kubeloop: only http:// is simulated, not {}\n{}", address, advice));
   auto dialed = dial(shell, url.host, url.port_or_default().value_or(0), 30s);
   if (dialed.ip.empty())
@@ -47,7 +49,11 @@ std::string download(Shell& shell, const std::string& address) {
 }
 
 Json download_index(Shell& shell, const std::string& url) {
-  Json index;
+  Json index = stand_in_index(url);
+  if (!index.is_null()) {
+    shell.fail(fmt::format("kubeloop: nothing is downloaded; {} has only built-in stand-ins here", url));
+    return index;
+  }
   const auto refusal =
       refusal_of([&] { index = parse_yaml_value(download(shell, path_below(url, "index.yaml")), "index.yaml"); });
   if (!refusal && index.contains("apiVersion")) return index;
@@ -57,7 +63,9 @@ Json download_index(Shell& shell, const std::string& url) {
 
 // `use` is "CONFIG" or "CACHE".
 std::string helm_directory(Shell& shell, const std::string& use) {
-  return shell.value_of("HELM_" + use + "_HOME").value_or(shell.variable("HOME") + "/." + to_lower(use) + "/helm");
+  const std::string base =
+      shell.value_of("XDG_" + use + "_HOME").value_or(shell.variable("HOME") + "/." + to_lower(use));
+  return shell.value_of("HELM_" + use + "_HOME").value_or(base + "/helm");
 }
 
 // Each has a name and a URL.
@@ -105,6 +113,11 @@ std::vector<Json> matching_entries(const Json& entries, const std::string& const
 
 // `url` is that of the repository. Without it, the reference is a URL or REPOSITORY/NAME.
 std::string download_chart(Shell& shell, std::string reference, std::string url, const std::string& constraint) {
+  if (reference.starts_with("oci://")) {
+    const auto parts = split(base_name(reference), ':');
+    return stand_in_archive(reference.substr(0, reference.rfind('/')), std::string(parts.at(0)),
+                            parts.size() > 1 ? std::string(parts[1]) : constraint);
+  }
   if (url.empty() && reference.contains("://")) return download(shell, reference);
   Json index;
   if (url.empty()) {
@@ -118,6 +131,7 @@ std::string download_chart(Shell& shell, std::string reference, std::string url,
   } else {
     index = download_index(shell, url);
   }
+  if (!stand_ins::charts_in(url).empty()) return stand_in_archive(url, reference, constraint);
   const auto entries = matching_entries(member_of(member_of(index, "entries"), reference), constraint);
   if (entries.empty())
     give_up(fmt::format("chart \"{}\" matching {} not found in the index of {} (try 'helm repo update')", reference,
@@ -144,12 +158,14 @@ std::string dependency_archive(Shell& shell, const std::string& directory, const
 }  // namespace
 
 Chart find_chart(Run& run, const std::string& reference) {
-  if (!run.flags.has("repo") && run.shell.find_file(reference))
-    return load_chart(read_chart_files(run.shell, reference));
-  if (reference.starts_with('.') || reference.starts_with('/'))
+  const bool is_local = !run.flags.has("repo") && run.shell.find_file(reference);
+  if (!is_local && (reference.starts_with('.') || reference.starts_with('/')))
     give_up(fmt::format("path \"{}\" not found", reference));
-  return load_chart(
-      unpack_chart(download_chart(run.shell, reference, run.flags.value("repo"), version_constraint(run.flags))));
+  Chart chart = load_chart(is_local ? read_chart_files(run.shell, reference)
+                                    : unpack_chart(download_chart(run.shell, reference, run.flags.value("repo"),
+                                                                  version_constraint(run.flags))));
+  warn_of_stand_in(run.shell, chart);
+  return chart;
 }
 
 void add_repository(Run& run, const Words& words) {
@@ -233,6 +249,9 @@ void search_repositories(Run& run, const Words& words) {
       }
     }
   }
+  const auto is_stand_in = [](const Json& one) { return !stand_ins::charts_in(text_at(one, "url")).empty(); };
+  if (std::ranges::any_of(list, is_stand_in))
+    run.shell.fail("kubeloop: of a public repository, only the built-in stand-ins are listed, in a few versions");
   if (rows.empty() && !run.flags.has("output")) return run.shell.print("No results found\n");
   run.print_table(
       {{"NAME", "name"}, {"CHART VERSION", "version"}, {"APP VERSION", "app_version"}, {"DESCRIPTION", "description"}},
@@ -245,6 +264,7 @@ void pull_charts(Run& run, const Words& words) {
     const std::string bytes =
         download_chart(run.shell, reference, run.flags.value("repo"), version_constraint(run.flags));
     const Chart chart = load_chart(unpack_chart(bytes));
+    warn_of_stand_in(run.shell, chart);
     const std::string directory =
         absolute_path(run.shell.absolute(destination), run.flags.value("untardir", ".") + "/" + chart.name());
     if (!run.flags.is_on("untar")) {
@@ -290,6 +310,8 @@ void package_charts(Run& run, const Words& words) {
 void update_dependencies(Run& run, const Words& words) {
   const std::string directory = words.empty() ? "." : words[0];
   const Chart chart = load_chart(read_chart_files(run.shell, directory));
+  if (chart.files->contains("Chart.lock") && run.flags.operands[1] == "build")
+    give_up("kubeloop: Chart.lock is not simulated; helm dependency update takes the versions of Chart.yaml");
   if (chart.files->contains("Chart.lock"))
     run.shell.fail("kubeloop: Chart.lock is not simulated; the versions are those of Chart.yaml");
   ChartFiles archives;

@@ -1,8 +1,9 @@
-// The programs apt, apt-get, apt-cache and apt-mark, for the packages of package_database.cpp. Any other package is
-// installed as in a container.
+// The programs apt, apt-get, apt-cache and apt-mark, for the packages of package_database.cpp and of the catalogue.
+// Any other package is left to play_install.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "features/toolbox/catalogue/catalogue.hpp"
 #include "features/toolbox/kubeadm/node_packages.hpp"
 #include "features/toolbox/kubeadm/node_programs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
@@ -13,6 +14,7 @@ namespace kubeloop::kubelet_sim::kubeadm {
 namespace {
 
 constexpr int kAptFailed = 100;
+constexpr const char* kStandInVersion = "0+kubeloop";
 constexpr std::size_t kMaxAptOperands = 200;
 constexpr const char* kReadingLists =
     "Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n";
@@ -90,8 +92,12 @@ class Apt {
     Words others = {"apt-get", "install"};
     for (const auto& wanted : names_) {
       if (wanted.ends_with(".deb")) give_up("kubeloop: apt is not simulated for a file; `dpkg -i` installs it");
-      if (!is_known(wanted.substr(0, wanted.find('=')))) {
-        others.push_back(wanted);
+      if (const std::string package = wanted.substr(0, wanted.find('=')); !is_known(package)) {
+        const auto* entry = stand_ins::find_package(package);
+        if (entry == nullptr) others.push_back(wanted);
+        if (entry == nullptr || options_.has("only-upgrade")) continue;
+        shell_.fail(entry->warning());
+        changes[package] = kStandInVersion;
         continue;
       }
       const auto [name, version] = resolve(wanted);
@@ -106,8 +112,10 @@ class Apt {
         shell_.print(fmt::format("{} is already the newest version ({}).\n", name, version));
       }
     }
-    if (others.size() == 2 || !changes.empty()) apply(changes);
-    if (others.size() > 2 && code_ == 0 && !options_.has("s")) code_ = play_install(shell_, others);
+    const bool has_others = others.size() > 2;
+    if (options_.has("s")) others.emplace_back("-s");
+    if (has_others) code_ = play_install(shell_, others);
+    if (code_ == 0 && (!has_others || !changes.empty())) apply(changes);
   }
   void upgrade() {
     shell_.print(kReadingLists);

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "features/toolbox/catalogue/catalogue.hpp"
 #include "features/toolbox/console/programs.hpp"
 #include "features/toolbox/kubeadm/node_programs.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
@@ -26,6 +27,7 @@ Words programs_of(const std::string& package) {
   if (const auto* known = find_known_package(package)) {
     for (const auto program : split(known->programs, ' ')) programs.emplace_back(program);
   }
+  if (const auto* entry = stand_ins::find_package(package)) programs = entry->packages.at(package);
   std::erase(programs, "");
   return programs;
 }

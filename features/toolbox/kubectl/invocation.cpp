@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "features/toolbox/addon_manifests.hpp"
+#include "features/toolbox/catalogue/downloads.hpp"
 #include "features/toolbox/kubectl/kustomize/kustomize.hpp"
 #include "features/toolbox/kubectl/record_sizes.hpp"
 #include "libs/api/selectors/label_selector.hpp"
@@ -73,11 +73,12 @@ Target Invocation::target_in_namespace(Kind kind, std::string name) const {
 
 void Invocation::add_manifests(const std::string& path, int depth, std::vector<Target>& found) {
   constexpr int kMaxDepth = 20;
-  const auto stand_in = find_stand_in(path);
-  if (stand_in) shell.fail("kubeloop: nothing is downloaded; this is " + stand_in->description);
-  if (!stand_in && path.contains("://"))
-    give_up("kubeloop: manifests from a URL are not simulated\n" + advice_to_paste(path));
-  if (!stand_in && path != "-" && !shell.has_file(path)) give_up(fmt::format("the path \"{}\" does not exist", path));
+  if (const auto* entry = stand_ins::find_address(&stand_ins::Entry::urls, path))
+    return add_manifest_text(stand_ins::manifest_of(shell, *entry, path), path, found);
+  if (path.contains("://"))
+    give_up(fmt::format("kubeloop: manifests from this URL are not simulated\n{}\n{}", advice_to_paste(path),
+                        stand_ins::list_of_manifests()));
+  if (path != "-" && !shell.has_file(path)) give_up(fmt::format("the path \"{}\" does not exist", path));
   if (const auto folder = shell.find_file(path); path != "-" && folder && folder->is_folder()) {
     for (const auto& name : shell.names_in(path)) {
       shell.take_step();
@@ -90,7 +91,7 @@ void Invocation::add_manifests(const std::string& path, int depth, std::vector<T
     }
     return;
   }
-  add_manifest_text(stand_in ? stand_in->manifest : read_file(shell, path), path == "-" ? "STDIN" : path, found);
+  add_manifest_text(read_file(shell, path), path == "-" ? "STDIN" : path, found);
 }
 
 void Invocation::add_manifest_text(const std::string& text, const std::string& file, std::vector<Target>& found) {

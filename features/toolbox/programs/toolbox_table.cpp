@@ -64,6 +64,7 @@ constexpr const char* own_syntax = nullptr;
 #define ON_NODES(names, node_program) {{names}, function_in_row<NodeProgram>(node_program, #node_program), true},
 #define IMAGE_PROGRAM(names_, command) {{.names = (names_), .image_program = (command)}},
 constexpr ToolboxRow kToolboxRows[] = {
+#include "features/toolbox/catalogue/downloads.hpp"
 #include "features/toolbox/programs/programs.inc"
 };
 #undef PROGRAM
@@ -154,6 +155,8 @@ void kubeloop::register_toolbox_programs() {
                         .play_network_addon = run_network_addon,
                         .play_interpreter = run_as_language,
                         .next_words = words_of_program,
-                        .find_tls = tls_of_control_plane};
+                        .find_tls = tls_of_control_plane,
+                        .download = stand_ins::download_file,
+                        .provides_package = stand_ins::provides_package};
   node_machines() = {.make = make_node_machine, .boot = boot_node_machine};
 }

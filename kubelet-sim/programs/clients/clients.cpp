@@ -7,6 +7,7 @@
 
 #include "kubelet-sim/programs/clients/certificate_check.hpp"
 #include "kubelet-sim/programs/clients/recorded_calls.hpp"
+#include "kubelet-sim/programs/program_table.hpp"
 #include "kubelet-sim/runtime/web_server.hpp"
 #include "kubelet-sim/traffic/routing.hpp"
 #include "libs/base/crypto/encoding.hpp"
@@ -88,16 +89,24 @@ int fail_by_rule(Shell& shell, const std::string& error, const std::string& rule
   return rule.empty() || is_hidden ? code : shell.fail("kubeloop: refused: " + rule, code);
 }
 
-bool refuses_download(Shell& shell, const traffic::WebAddress& url, const std::string& ip, const std::string& output) {
+bool refuses_download(Shell& shell, const traffic::WebAddress& url, const std::string& ip, const std::string& output,
+                      std::string& body) {
   if (!traffic::is_public_address(ip) || output == "/dev/null") return false;
   const std::string name = url_file_name(url);
   const bool is_saved = output != "-" && !output.starts_with("/dev/");
   const bool wants_file = !name.empty() && (is_saved || (name.contains('.') && !name.ends_with(".html")));
   const bool is_machine = shell.container().is_machine;
   if (!wants_file && !is_machine) return false;
+  const auto download = is_machine ? toolbox_programs().download : nullptr;
+  const auto stand_in = download ? download(shell, url_text(url)) : std::unexpected("");
+  if (stand_in) {
+    body = *stand_in;
+    return false;
+  }
   const bool fails = wants_file && is_machine;
   shell.fail("kubeloop: nothing is downloaded; the simulated internet has the same placeholder page at every URL" +
              (fails ? ". " + advice_to_paste(url_text(url)) : ""));
+  if (!stand_in.error().empty()) shell.fail(stand_in.error());
   return fails;
 }
 

@@ -52,8 +52,10 @@ std::expected<WebPage, std::string> fetch_page(Shell& shell, Connection& connect
                                                Instant deadline);
 // Call it before the response to a GET is written to `output`, which is "-" for stdout. If that is the placeholder page
 // of the internet and may be taken for a download, it says so. True: the command must fail, as on a node when it asks
-// for a file. In a container it goes on, so that manifests with downloads can be checked.
-bool refuses_download(Shell& shell, const traffic::WebAddress& url, const std::string& ip, const std::string& output);
+// for a file. In a container it goes on, so that manifests with downloads can be checked. On a node, `body` becomes
+// the toolbox's stand-in for the file, if there is one.
+bool refuses_download(Shell& shell, const traffic::WebAddress& url, const std::string& ip, const std::string& output,
+                      std::string& body);
 std::string url_text(const traffic::WebAddress& url);
 // The last part of its path; "" for a folder.
 std::string url_file_name(const traffic::WebAddress& url);

@@ -113,7 +113,8 @@ class CurlTransfer {
       if (page_.code < 307) body_.clear();
       url_ = *next;
     }
-    if (request().method == "GET" && refuses_download(shell_, url_, ip_, output_)) return {22, "nothing was saved"};
+    if (request().method == "GET" && refuses_download(shell_, url_, ip_, output_, page_.body))
+      return {22, "nothing was saved"};
     const bool fails = page_.code >= 400 && (options_.has("f") || options_.has("fail-with-body"));
     const auto text =
         (options_.has("i") || options_.has("I") ? heads : "") + (fails && options_.has("f") ? "" : page_.body);

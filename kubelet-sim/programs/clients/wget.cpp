@@ -130,7 +130,8 @@ class WgetDownload {
   int save() {
     if (options_.has("spider")) return say("remote file exists\n", "Remote file exists.\n\n"), 0;
     const auto wanted = options_.value("O", options_.has("P") ? options_.value("P") + "/" + name_ : name_);
-    if (!options_.has("post-data") && !options_.has("post-file") && refuses_download(shell_, url_, ip_, wanted))
+    if (!options_.has("post-data") && !options_.has("post-file") &&
+        refuses_download(shell_, url_, ip_, wanted, page_.body))
       return 1;
     auto path = wanted;
     if (options_.has("nc") && shell_.find_file(path)) {

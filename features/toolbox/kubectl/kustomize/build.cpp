@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "features/toolbox/catalogue/downloads.hpp"
 #include "features/toolbox/kubectl/kustomize/kustomize.hpp"
 #include "features/toolbox/kubectl/kustomize/steps.hpp"
 #include "libs/api/codec/yaml.hpp"
@@ -144,6 +145,8 @@ void sort_resources(const Json& options, Resources& resources) {
 }  // namespace
 
 std::string build_directory(Shell& shell, const std::string& directory, bool may_read_outside) {
+  if (const auto* entry = stand_ins::find_address(&stand_ins::Entry::kustomizations, directory))
+    return stand_ins::manifest_of(shell, *entry, directory);
   Build build(shell, may_read_outside);
   enter_directory(build, directory);
   const Json kustomization = read_kustomization(build);
