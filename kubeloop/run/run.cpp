@@ -270,6 +270,10 @@ int select_and_run(const RunCommand& command, ReportFiles& wanted, std::vector<F
     manifests->point_to_declare(command, runs.front(), terminal);
   auto written = wanted.write(reports, is_complete ? "" : kInterruptedMessage);
   if (!written) terminal.error(written.error().message());
+  for (const RunReport& report : reports) {
+    if (!report.stage.cut.empty())
+      terminal.line("note: " + (reports.size() > 1 ? "for " + report.scenario + ", " : "") + report.stage.cut);
+  }
   auto failed = std::ranges::find_if(reports, [](const auto& r) { return verdict_label(r.verdict) == "FAIL"; });
   if (is_complete && !command.shrink_to.empty() && failed != reports.end()) {
     const SelectedRun& run = runs[static_cast<std::size_t>(failed - reports.begin())];

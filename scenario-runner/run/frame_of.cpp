@@ -309,6 +309,8 @@ void add_step(const Scenario& scenario, std::size_t index, const StepOutcome& ou
 StoryFrame frame_of(const std::vector<StepOutcome>& steps, const Scenario& scenario, const std::string& store,
                     const ObjectRecord& objects) {
   StoryFrame frame{.store = store, .first_step = WallTime::max()};
+  frame.apiservers = scenario.control_plane.apiservers;
+  frame.etcd_members = scenario.control_plane.etcd_members;
   if (!steps.empty()) frame.first_step = std::chrono::floor<std::chrono::microseconds>(steps.front().started);
   if (!steps.empty()) frame.last_step = steps.back().ended;
   frame.is_about_start = scenario.setup_steps == 0 && is_only_a_start(scenario.steps);

@@ -125,6 +125,7 @@ std::string notes(const RunReport& report) {
   for (const auto& name : report.skipped_checks) {
     out += fmt::format("<p class=\"note\">The check {} is skipped under fault injection.</p>\n", escape_markup(name));
   }
+  if (!report.stage.cut.empty()) out += fmt::format("<p class=\"note\">To stay small, {}.</p>\n", report.stage.cut);
   if (report.is_truncated) {
     out += "<p class=\"note\">More events happened than were recorded: the story has gaps.</p>\n";
   }

@@ -47,7 +47,9 @@ class RunPage {
     put(R"(,"story":{)");
     put_story();
     put(R"(},"log":{)");
-    put_lines(report_.story.size(), [this](std::size_t index) { return line_json(report_.story[index]); });
+    PageLimits of_log = limits_;
+    if (!report_.stage.cut.empty()) of_log.line_bytes = limits_.line_bytes_if_cut;
+    put_lines(report_.story.size(), of_log, [this](std::size_t index) { return line_json(report_.story[index]); });
     put(R"(},"pods":[)");
     put_pods();
     put(R"(,"stage":{)");
@@ -113,6 +115,8 @@ class RunPage {
     }
     return {{"began", report_.began.time_since_epoch() / 1us},
             {"store", report_.stage.store},
+            {"daemons", report_.stage.daemons},
+            {"isCut", !report_.stage.cut.empty()},
             {"logs", std::move(logs)}};
   }
 
@@ -156,10 +160,10 @@ class RunPage {
 
   // As many of `total` lines as the limits allow. `json_of` gets the index of a line.
   template <typename JsonOf>
-  void put_lines(std::size_t total, const JsonOf& json_of) {
+  void put_lines(std::size_t total, const PageLimits& limits, const JsonOf& json_of) {
     put(R"("lines":[)");
     std::size_t bytes = 0, count = 0;
-    for (; count < std::min(total, limits_.lines) && bytes < limits_.line_bytes; ++count) {
+    for (; count < std::min(total, limits.lines) && bytes < limits.line_bytes; ++count) {
       const ordered line = json_of(count);
       put(count == 0 ? "" : ",");
       put(ascii_json(line));
@@ -192,7 +196,8 @@ class RunPage {
   void put_story() {
     const PlainStory& story = report_.plain_story;
     const SequenceLayout layout = lay_out_sequence({&report_, 1});
-    put_lines(layout.rows.size(), [&](std::size_t i) { return sentence_json(layout.rows[i], i); });
+    put_lines(layout.rows.size(), {.lines = SIZE_MAX, .line_bytes = SIZE_MAX},
+              [&](std::size_t i) { return sentence_json(layout.rows[i], i); });
     ordered out;
     for (const Lane& lane : layout.lanes)
       out["lanes"].push_back({{"family", lane.family}, {"group", lane.group}, {"name", lane.name}});

@@ -10,9 +10,10 @@
 namespace kubeloop::simulator {
 
 struct PageLimits {
-  std::size_t lines = 20'000;         // lines of the story, and of the raw log
-  std::size_t line_bytes = 6u << 20;  // of all lines together, approximately
-  std::size_t details = 12;           // per line: the first ones and the last
+  std::size_t lines = 20'000;                  // of the raw log; the story is always whole
+  std::size_t line_bytes = 6u << 20;           // of all lines together, approximately
+  std::size_t line_bytes_if_cut = 192U << 10;  // where the steps of the stage are cut too
+  std::size_t details = 12;                    // per line: the first ones and the last
   std::size_t pods = 2'000;
 };
 

@@ -24,7 +24,7 @@ namespace {
 using api::member_of;
 using nlohmann::json;
 
-constexpr std::size_t kMaxListed = 50;  // containers, volumes, taints, ports or endpoints on one card
+constexpr std::size_t kMaxListed = 50;  // containers, volumes, taints or ports on one card
 
 void add_listed(json& list, json entry) {
   if (list.size() < kMaxListed) list.push_back(std::move(entry));
@@ -165,9 +165,9 @@ void add_slice_fields(json& card, const ObjectParts& name, const json& slice) {
   if (!service.empty()) card["service"] = "services/" + name.namespace_ + "/" + service;
   for (const auto& endpoint : member_of(slice, "endpoints")) {
     const json& addresses = member_of(endpoint, "addresses");
-    add_listed(card["endpoints"], {{"address", addresses.empty() ? json("") : addresses.front()},
-                                   {"pod", text_at(endpoint, {"targetRef", "name"})},
-                                   {"ready", member_of(member_of(endpoint, "conditions"), "ready") != false}});
+    card["endpoints"].push_back({{"address", addresses.empty() ? json("") : addresses.front()},
+                                 {"pod", text_at(endpoint, {"targetRef", "name"})},
+                                 {"ready", member_of(member_of(endpoint, "conditions"), "ready") != false}});
   }
 }
 
@@ -179,14 +179,20 @@ const json& element_with(const json& list, const char* member, const std::string
   return found == list.end() ? kNone : *found;
 }
 
+std::string owner_on_card(const json& object) {
+  std::string uid;
+  for (const auto& owner : nested(object, {"metadata", "ownerReferences"})) {
+    if (member_of(owner, "controller") == true || uid.empty()) uid = api::text_at(owner, "uid");
+  }
+  return uid;
+}
+
 json card_of(const ObjectParts& name, const json& object, const PrintedRow& row, std::string_view phase) {
   const json& metadata = member_of(object, "metadata");
   json card = {{"kind", api::text_at(object, "kind")}, {"uid", api::text_at(metadata, "uid")}};
   card["columns"] = row.columns;
   card["cells"] = row.cells;
-  for (const auto& owner : member_of(metadata, "ownerReferences")) {
-    if (member_of(owner, "controller") == true || !card.contains("owner")) card["owner"] = api::text_at(owner, "uid");
-  }
+  set_word(card, "owner", owner_on_card(object));
   if (is_system_object(name, object)) card["system"] = true;
   if (metadata.contains("deletionTimestamp")) card["deleting"] = true;
   if (name.resource == "pods") {

@@ -14,5 +14,7 @@ nlohmann::json card_of(const ObjectParts& name, const nlohmann::json& object, co
 
 // The first element of the list whose member has that value; a null value if there is none.
 const nlohmann::json& element_with(const nlohmann::json& list, const char* member, const std::string& value);
+// The UID of its controller, or else of its first owner; "" if it has none.
+std::string owner_on_card(const nlohmann::json& object);
 
 }  // namespace kubeloop::simulator

@@ -56,8 +56,11 @@ void Director::take_reading(const Happening& happening, const Reading& reading) 
     if (moment.is<fact::Refused>()) take_refusal(event, moment);
     if (moment.is<fact::Placement>()) take_decision(event, moment);
     if (moment.is<fact::KubeletStep, fact::BackOff>()) take_deed(event, moment);
-    if (moment.is<fact::Decided>() && !is_brief_ && !moment.is_decided(api::Decision::Outcome::kSettled))
-      emit({.time = event.time, .kind = "remark", .text = caption_of(moment), .about = moment.key});
+    if (moment.is<fact::Decided>() && !is_brief_ && !moment.is_decided(api::Decision::Outcome::kSettled)) {
+      StageStep step{.time = event.time, .kind = "remark", .text = caption_of(moment), .about = moment.key};
+      if (api::text_at(moment.reason, "rule") == "toleration") step.details["tolerates"] = moment.announced_seconds();
+      emit(std::move(step));
+    }
     if (moment.is<fact::Proxy>()) emit(remark_step(event.time, caption_of(moment)));
   }
   // A kubelet's Events wait for its note, and this was the note.
@@ -132,6 +135,7 @@ json Director::card_for(const std::string& key, const json& object, WallTime now
   if (!is_brief_ || !key.starts_with("pods/")) return whole_card(key, object);
   json card;
   card["uid"] = text_at(object, {"metadata", "uid"});
+  if (const std::string owner = owner_on_card(object); !owner.empty()) card["owner"] = owner;
   card["phase"] = known->second.progress.phase();
   return card;
 }

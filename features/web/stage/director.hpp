@@ -31,8 +31,8 @@ class Director {
   // Takes a state whose write is not told. It is shown with the next step, or by flush().
   void absorb(std::uint64_t revision, const RecordedChange& change, WallTime now);
   void flush(WallTime now);
-  // From now on, only the cards of the steps count, and that of a pod has only its uid and its phase.
-  void be_brief() { is_brief_ = true; }
+  // While it is brief, only the cards of the steps count, and that of a pod has only its uid, its owner and its phase.
+  void set_brief(bool is_brief) { is_brief_ = is_brief; }
   // Replaces the cards of pods, which must be their latest, by whole ones.
   void complete(std::map<std::string, nlohmann::json>& cards);
   // Calls `visit` with each pod that exists, in the order of their keys, until it returns false.

@@ -19,8 +19,9 @@ constexpr std::size_t kMaxShownYamlBytes = 64U << 10;
 constexpr std::size_t kMaxShownEventBytes = 1000;
 constexpr std::size_t kMaxRecordedYamlBytes = 1U << 20;
 constexpr std::size_t kMaxRecordedEventBytes = 512U << 10;
+constexpr std::size_t kShareIfCut = 4;  // of both, one part in so many
 
-json recorded_yaml(const ObjectRecord& objects, std::uint64_t first_revision) {
+json recorded_yaml(const ObjectRecord& objects, std::uint64_t first_revision, std::size_t room) {
   std::map<std::string, std::map<std::uint64_t, std::string>> states;
   std::size_t bytes = 0;
   // Last states go before earlier ones, and within each, pods go last: there may be thousands.
@@ -34,17 +35,17 @@ json recorded_yaml(const ObjectRecord& objects, std::uint64_t first_revision) {
       ranked.emplace(std::pair(next != 0, change.key.starts_with("pods/")), &entry);
   }
   for (const auto& [rank, entry] : ranked) {
-    if (bytes >= kMaxRecordedYamlBytes) break;
+    if (bytes >= room) break;
     bytes += (states[entry->second.key][entry->first] = shown_yaml(entry->second)).size();
   }
   return states;
 }
 
-json recorded_events(const ObjectRecord& objects) {
+json recorded_events(const ObjectRecord& objects, std::size_t room) {
   std::map<std::string, std::map<std::uint64_t, std::string>> lines;
   std::size_t bytes = 0;
   for (const auto& [revision, change] : std::views::reverse(objects.changes())) {
-    if (bytes >= kMaxRecordedEventBytes) break;
+    if (bytes >= room) break;
     if (!change.key.starts_with("events/") || change.type != "ADDED") continue;
     const json event = change.parsed();
     auto& own = lines[api::text_at(api::member_of(event, "involvedObject"), "uid")];
@@ -70,8 +71,10 @@ std::string shown_event(const json& event) {
                      utf8_prefix(api::text_at(event, "message"), kMaxShownEventBytes));
 }
 
-json recorded_documents(const ObjectRecord& objects, std::uint64_t first_revision) {
-  return {{"yaml", recorded_yaml(objects, first_revision)}, {"events", recorded_events(objects)}};
+json recorded_documents(const ObjectRecord& objects, std::uint64_t first_revision, bool is_cut) {
+  const std::size_t share = is_cut ? kShareIfCut : 1;
+  return {{"yaml", recorded_yaml(objects, first_revision, kMaxRecordedYamlBytes / share)},
+          {"events", recorded_events(objects, kMaxRecordedEventBytes / share)}};
 }
 
 }  // namespace kubeloop::simulator

@@ -16,7 +16,7 @@ std::string shown_event(const nlohmann::json& event);
 
 // For a recording: {"yaml": {KEY: [[revision, text], ...]}, "events": {UID: [[revision, text], ...]}}, the oldest
 // first. Where room is short, the last state of an object goes before its earlier ones. Those that were replaced
-// before `first_revision`, while the cluster started, are left out.
-nlohmann::json recorded_documents(const ObjectRecord& objects, std::uint64_t first_revision);
+// before `first_revision`, while the cluster started, are left out. A recording that is cut has less room.
+nlohmann::json recorded_documents(const ObjectRecord& objects, std::uint64_t first_revision, bool is_cut);
 
 }  // namespace kubeloop::simulator

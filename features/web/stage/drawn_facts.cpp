@@ -33,7 +33,8 @@ json drawn_changes(const Moment& moment) {
 }
 
 DrawnFacts drawn_write(const Moment& moment) {
-  if (const auto* f = moment.as<fact::Created>()) return drawn_as("created", {{"is_mirror", f->is_mirror}});
+  if (const auto* f = moment.as<fact::Created>())
+    return drawn_as("created", {{"is_mirror", f->is_mirror}, {"node", f->node}});
   if (const auto* f = moment.as<fact::Changed>()) {
     return drawn_as("changed", {{"changes", drawn_changes(moment)},
                                 {"cordoned", f->cordoned ? json(*f->cordoned) : json()},

@@ -13,8 +13,9 @@
 namespace kubeloop::simulator {
 
 struct RecordingLimits {
-  // Beyond either, one last step leads to the state at the end of the run.
-  std::size_t steps = 20'000, bytes = 8u << 20;
+  // A run beyond either is cut: it has its whole short story with the state at each sentence, and few other steps.
+  std::size_t steps = 20'000, bytes = 4U << 20;
+  std::size_t bytes_if_cut = 384U << 10;  // of the steps from the story's beginning on
   std::size_t quiet_bytes = 1u << 20;  // beyond it, quiet steps only change the picture
   std::size_t logs = 50;
 };

@@ -17,11 +17,11 @@ namespace {
 
 using nlohmann::json;
 
-// A kubelet writes the status a second after it has acted, so a step shows the cluster this long after its moment,
-// unless the next sentence comes sooner.
+// A kubelet writes the status a second after it has acted, and other components write within one turn.
 constexpr Duration kSettling = 1500ms;
+constexpr Duration kSettlingOfTurn = 200ms;
 constexpr std::size_t kMaxFactBytes = 8000;
-constexpr std::size_t kMaxSubjects = 50;
+constexpr std::size_t kMaxSubjects = 5000;
 
 // Anybody who may post notes decides how large a moment's facts are.
 json bounded_facts(const json& facts) {
@@ -64,6 +64,15 @@ StepPlace place_after(const Sentence& sentence) {
   return {last.first, last.second == UINT64_MAX ? last.second : last.second + 1};
 }
 
+// How long after its moment a step shows the cluster, unless the next sentence comes sooner. A write shows at once,
+// but a new pod gets its node first, since the story leaves most bindings out.
+Duration settling_of(const Sentence& sentence) {
+  const Moment& moment = *sentence.moment;
+  if (is_summary(sentence) || moment.is<fact::Check, fact::Silence, fact::Output>()) return 0s;
+  if (moment.is_write()) return moment.is<fact::Created>() && moment.key.starts_with("pods/") ? kSettlingOfTurn : 0ms;
+  return moment.actor.starts_with("kubelet-sim") ? kSettling : kSettlingOfTurn;
+}
+
 // A check that names no object, connection or user would only show the picture once more.
 bool has_picture(const Sentence& sentence) {
   if (!sentence.moment) return false;
@@ -101,14 +110,14 @@ void add_sentences(const std::vector<const Sentence*>& played, std::vector<Place
       continue;
     }
     const StepPlace own = place_after(sentence);
-    StepPlace settled{own.first + kSettling, 0};
+    StepPlace settled{own.first + settling_of(sentence), 0};
     if (next) settled = std::min(settled, place_before(*next));
     StageStep step{.time = place_before(sentence).first, .kind = "story", .actor = sentence.actor};
     step.about = sentence.moment->key;
     step.text = bounded_caption(std::exchange(lead_in, "") + sentence_text(sentence));
     step.details["moment"] = moment_facts(sentence);
     if (!sentence.quoted.empty()) step.details["output"] = sentence.quoted;
-    steps.push_back({std::max({own, settled, steps.back().place}), std::move(step)});
+    steps.push_back({std::max({own, settled, steps.back().place}), std::move(step), sentence.moment->id});
   }
 }
 
@@ -130,13 +139,13 @@ void WaitLog::take(const Moment& moment) {
                     {"until", stage_time(moment.end == WallTime::max() ? moment.begin + 1s * seconds : moment.end)}});
 }
 
-std::vector<PlacedStep> story_steps(const StoryToPlay& told, const StoryFrame& frame, const WaitLog& waits) {
+std::vector<PlacedStep> story_steps(const StoryToPlay& told, const StoryFrame& frame, bool are_steps_cut) {
   if (!told.story || frame.first_step == WallTime::max()) return {};
   const PlainStory& story = *told.story;
   const auto played = played_sentences(story.sentences);
-  const bool is_played = !frame.is_about_start && !played.empty() && played.size() <= kMaxStorySteps;
+  const bool is_played = (!frame.is_about_start || are_steps_cut) && !played.empty();
   StageStep opening{.time = story.origin, .kind = "question"};
-  opening.details = {{"question", told.question}, {"given", bounded_caption(story.given)}, {"waits", waits.waits()}};
+  opening.details = {{"question", told.question}, {"given", bounded_caption(story.given)}};
   StepPlace beginning{story.origin + kSettling, 0};
   if (!played.empty()) beginning = std::min(beginning, place_before(*played.front()));
   std::vector<PlacedStep> steps;

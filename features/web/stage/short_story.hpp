@@ -13,7 +13,6 @@
 
 namespace kubeloop::simulator {
 
-inline constexpr std::size_t kMaxStorySteps = 300;  // a longer story is no short one, and is not played
 inline constexpr std::size_t kMaxStoryWaits = 1000;
 
 struct StoryToPlay {
@@ -28,6 +27,7 @@ using StepPlace = std::pair<WallTime, std::uint64_t>;
 struct PlacedStep {
   StepPlace place;  // it comes before all other steps of this place
   StageStep step;
+  std::size_t moment = 0;  // the ID of the one that it tells
 };
 
 // Gathers the waits whose length is known when they begin, such as back-offs: also those that the story only sums up.
@@ -43,7 +43,7 @@ class WaitLog {
 };
 
 // In order. A story that is only about the start of a pod has just its question and its answer: all steps are its
-// point.
-std::vector<PlacedStep> story_steps(const StoryToPlay& told, const StoryFrame& frame, const WaitLog& waits);
+// point, unless they are cut. The caller gives the question its `waits`.
+std::vector<PlacedStep> story_steps(const StoryToPlay& told, const StoryFrame& frame, bool are_steps_cut);
 
 }  // namespace kubeloop::simulator

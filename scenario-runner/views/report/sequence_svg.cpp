@@ -11,7 +11,9 @@
 #include <vector>
 
 #include "libs/base/printable.hpp"
+#include "libs/base/text.hpp"
 #include "libs/base/utf8.hpp"
+#include "scenario-runner/views/moments/moment.hpp"
 #include "scenario-runner/views/report/formats.hpp"
 #include "scenario-runner/views/report/lanes.hpp"
 
@@ -27,6 +29,7 @@ constexpr int kSvgClockWidth = 64;
 constexpr int kSvgLaneWidth = 96;
 constexpr int kSvgSentenceWidth = 560;
 constexpr int kSvgRowGap = 12;
+constexpr std::size_t kMaxSvgQuotedLines = 12;
 
 // The light colours of the HTML report.
 constexpr std::string_view kSvgInk = "#1b2130";
@@ -78,6 +81,20 @@ std::vector<std::string> lines_within(std::u32string_view text, int width, const
     text.remove_prefix(length);
   }
   return lines;
+}
+
+// The word on an arrow. The sentence beside it has the object.
+std::string word_on_arrow(const LaneMark& mark, const Moment* moment) {
+  if (mark.kind == LaneMark::Kind::kEvent) return "watch";
+  if (moment == nullptr) return "request";
+  if (moment->is<fact::Bound>()) return "bind";
+  if (moment->object.subresource == "eviction") return "evict";
+  if (moment->is<fact::Created>()) return "create";
+  if (moment->is<fact::Terminating, fact::Removed>()) return "delete";
+  if (moment->is<fact::Scaled>()) return "scale";
+  if (moment->is_write_of_object() || moment->is<fact::Endpoints>()) return "update";
+  if (moment->is_write()) return "status";
+  return moment->is<fact::Event>() ? "Event" : "request";
 }
 
 class SequenceSvg {
@@ -155,6 +172,7 @@ class SequenceSvg {
       for (const LaneMark& mark : row.marks | std::views::reverse) draw_mark(mark, sentence, y_ + 9);
       y_ += draw_text(drawn_text(sentence), end_of_lanes(), y_, kSvgSentenceWidth,
                       {.colour = sentence.tone == Tone::kTrouble ? kSvgBad : kSvgInk});
+      draw_quoted(sentence.quoted);
     }
     y_ += kSvgRowGap;
     std::string lifelines;
@@ -162,6 +180,15 @@ class SequenceSvg {
       lifelines += fmt::format("<path d=\"M{} {}V{}\" stroke=\"#d3cdbf\"/>\n", middle_of(lane), top, y_);
     out_.insert(below_rows, lifelines);
     y_ += kSvgRowGap;
+  }
+
+  void draw_quoted(const std::string& quoted) {
+    std::size_t count = 0;
+    for (const std::string_view line : split(quoted, '\n')) {
+      if (line.empty() || ++count > kMaxSvgQuotedLines + 1) continue;
+      y_ += draw_text(count > kMaxSvgQuotedLines ? "..." : std::string(line), end_of_lanes() + kSvgRowGap, y_,
+                      kSvgSentenceWidth - kSvgRowGap, {.size = 12, .colour = kSvgSoft});
+    }
   }
 
   void draw_heads() {
@@ -188,6 +215,10 @@ class SequenceSvg {
     if (mark.kind == kStore) return draw_arrow(mark.from, mark.to, y + 5, kSvgSoft, "");
     const Lane& own = layout_.lanes[mark.kind == kEvent ? mark.to : mark.from];
     const std::string_view colour = sentence.arrow == Arrow::kRefused ? kSvgBad : colour_of_lane(own);
+    if (mark.kind != kWork) {
+      const int beside = middle_of(mark.from) + (mark.to > mark.from ? 1 : -1) * kSvgLaneWidth / 2;
+      draw_text(word_on_arrow(mark, sentence.moment.get()), beside, y - 16, kSvgLaneWidth, {11, colour, false, true});
+    }
     if (mark.kind == kEvent) return draw_arrow(mark.from, mark.to, y, colour, " stroke-dasharray=\"5 4\"");
     if (mark.kind != kWork) return draw_arrow(mark.from, mark.to, y, colour, "", mark.kind == kRejected);
     out_ += fmt::format("<path d=\"M{} {}l7 7l-7 7l-7 -7z\" fill=\"#ffffff\" stroke=\"{}\" stroke-width=\"2\"/>\n",
