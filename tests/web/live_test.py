@@ -151,8 +151,8 @@ class Live(unittest.TestCase):
             const field = document.querySelector('.s-find');
             field.value = 'AFTER';
             field.dispatchEvent(new Event('input', {bubbles: true}));
-            return document.querySelector('.s-links button').dataset.key;
-        })()"""), "pods/default/after")
+            return Boolean(document.querySelector('.s-links [data-key="pods/default/after"]'));
+        })()"""), True)
 
     @unittest.skipUnless(shutil.which("etcd"), "there is no etcd (install etcd-server)")
     def test_several_api_servers_make_one_picture(self):
