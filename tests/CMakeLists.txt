@@ -4,7 +4,7 @@
 
 # ./check leaves these suites to CI, which runs them if their inputs have changed: they take long, or need what
 # `tools/install_packages --ci` installs.
-set(left_to_ci e2e/html_page web/diagnosis web/live web/recording web/sharing web/story
+set(left_to_ci e2e/html_page web/diagnosis web/live web/picture web/recording web/sharing web/story
                tools/benchmark tools/coverage tools/lint e2e/beside_kubectl e2e/kubectl_reading e2e/kubectl_writing
                persistence/crash_life persistence/crash_snapshots persistence/crash_labs persistence/crash_upgrades)
 
@@ -211,7 +211,7 @@ set_tests_properties(authentication PROPERTIES LABELS e2e ENVIRONMENT
                      "APISERVER=$<TARGET_FILE:apiserver>;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/authentication")
 
 add_test(NAME web/model COMMAND node --test ${CMAKE_CURRENT_SOURCE_DIR}/web/model_test.mjs)
-foreach(suite web/diagnosis web/recording web/live web/sharing web/story)
+foreach(suite web/diagnosis web/recording web/live web/picture web/sharing web/story)
   kubeloop_script_test(${suite} ENVIRONMENT SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots)
 endforeach()
 

@@ -50,10 +50,10 @@ def large(home):
     home.kubectl("create", "deployment", "many", "--image=nginx", "--replicas=10000")
     home.kubectl("rollout", "status", "deployment", "many", seconds=1200)
     tab = home.tab(home.serve("ui"))
-    tab.wait_for(".s-tree", "10000/10000", 50)
+    tab.wait_for(".s-store", "10000 wanted, 10000 ready", 50)
     home.kubectl("create", "deployment", "few", "--image=nginx", "--replicas=10")
-    tab.wait_for(".s-tree", "10/10", 50)
-    assert tab.run("document.querySelectorAll('.s-tile').length") == 1000
+    tab.wait_for(".s-store", "10 wanted, 10 ready", 50)
+    assert tab.run("document.querySelectorAll('.s-zone').length") == 4
     print("one step:", summary([tab.run(STEP % key) for key in ["ArrowLeft"] * 60 + ["ArrowRight"] * 60]))
     print("layout:", tab.layout_faults() or "nothing overlaps", "; memory of `kubeloop ui`:", resident(home.servers[0].pid))
 

@@ -135,7 +135,7 @@ class Live(unittest.TestCase):
     def test_the_page_goes_on_after_a_restart_of_the_hub(self):
         tab = self.watch()
         self.home.kubectl("create", "configmap", "before")
-        tab.wait_for(".s-tree", "before")
+        tab.wait_for(".s-store", "before")
         record = json.loads((self.home.folder / "state/kubeloop/cluster.json").read_text())
         os.kill(record["daemons"]["apiserver"]["pid"], signal.SIGKILL)
         tab.wait_for(".s-hub", "stopped")
@@ -157,9 +157,10 @@ class Live(unittest.TestCase):
     @unittest.skipUnless(shutil.which("etcd"), "there is no etcd (install etcd-server)")
     def test_several_api_servers_make_one_picture(self):
         tab = self.watch("--store", "etcd", "--apiservers", "2", "--nodes", "6")
-        tab.wait_for(".s-map", "6 nodes")
+        tab.wait("document.querySelectorAll('.s-node').length === 6")
+        tab.wait_for(".s-processes", "apiserver-2")
         self.home.kubectl("create", "deployment", "web", "--image=nginx", "--replicas=2")
-        tab.wait_for(".s-tree", "2/2")
+        tab.wait_for(".s-store", "2 wanted, 2 ready")
         self.assertEqual(settled_differences(self.home, tab), [])
         self.assertEqual(tab.layout_faults(), [])
 
@@ -173,7 +174,7 @@ class Live(unittest.TestCase):
             pod("leaks", "echo $KEY; sleep 999", envFrom=[{"secretRef": {"name": "key"}}]))
         self.home.kubectl("wait", "--for=condition=Ready", "pods", "--all")
         tab.wait("document.querySelectorAll('.s-node .s-pod[data-phase=ready]').length === 2")
-        self.assertIn(MARKUP, tab.text(".s-tree"))
+        self.assertIn(MARKUP, tab.text(".s-store"))
         tab.click(".s-node [data-key='pods/default/talks']")
         tab.wait_for("[data-route=log]", "\\x1b[31m" + MARKUP)
         tab.key("Escape")

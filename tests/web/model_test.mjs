@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 
-import {layOut, treeOf} from '../../features/web/stage/page/model/layout.js';
+import {podGroups, zonesOf} from '../../features/web/stage/page/model/groups.js';
+import {layOut} from '../../features/web/stage/page/model/layout.js';
 import {pictureAfter} from '../../features/web/stage/page/model/picture.js';
 import {Player} from '../../features/web/stage/page/model/player.js';
 import {beginningOf} from '../../features/web/stage/page/model/problems.js';
@@ -148,7 +149,7 @@ test('nodes are in natural order, and fill with the requests of pods that have n
       ['nodes/node-10', card('a')],
       ['nodes/node-2', card('b')],
       ['pods/a/runs', card('c', {phase: 'ready', node: 'node-2', cpu: 250})],
-      ['pods/a/done', card('d', {phase: 'done', node: 'node-2', cpu: 900})],
+      ['pods/a/done', card('d', {phase: 'terminating', statusPhase: 'Succeeded', node: 'node-2', cpu: 900})],
       ['pods/a/waits', card('e', {phase: 'waiting'})],
       ['roles/a/own', card('f', {system: true})],
       ['@off/nodes/node-10', {}],
@@ -161,16 +162,26 @@ test('nodes are in natural order, and fill with the requests of pods that have n
       ['node-10', 0, true],
     ],
   );
-  assert.deepEqual([layout.queue.map(({key}) => key), layout.ownObjects], [['pods/a/waits'], 1]);
+  assert.deepEqual(layout.objects.map(({key}) => key), ['pods/a/runs', 'pods/a/done', 'pods/a/waits']);
 });
 
-test('a large tree keeps the wanted object, and counts the others', () => {
-  const pods = Array.from({length: 500}, (_, n) => ({key: 'pods/a/' + (1000 + n), card: card('p' + n, {owner: 'r'})}));
-  const rows = treeOf([...pods, {key: 'replicasets/a/r', card: card('r')}], 'pods/a/1400');
-  assert.deepEqual(
-    rows.map(({entry, more}) => entry?.key.split('/')[2] ?? more),
-    ['r', '1000', '1001', '1002', '1003', '1400', 495],
-  );
+test('many nodes are grouped by zone and state, or else by pool, and few are not', () => {
+  const nodes = (count, zoneOf) =>
+    Array.from({length: count}, (_, n) => {
+      const name = (n % 3 ? 'small-' : 'big-') + n;
+      return {key: name, name, status: n === 3 ? 'NotReady' : 'Ready', card: {zone: zoneOf?.(n)}};
+    });
+  const sizes = (all) => zonesOf(all, () => '').map(({title, boxes}) => [title, ...boxes.map(({length}) => length)]);
+  assert.deepEqual(sizes(nodes(12, (n) => 'abb'[n % 3])), [['zone a', 3, 1], ['zone b', 8]]);
+  assert.deepEqual(sizes(nodes(12)), [['pool big', 3, 1], ['pool small', 8]]);
+  assert.deepEqual(sizes(nodes(3)), [['', 1, 1, 1]]);
+});
+
+test('pods are grouped by owner and state, a named one stays by itself, and small groups are joined', () => {
+  const pod = (n, owner) => ({key: 'pods/a/' + n, card: card('p' + n, {owner, phase: n < 10 ? 'started' : 'ready'})});
+  const sizes = (pods) => podGroups(pods, new Set(['pods/a/40']), () => '').map(({length}) => length);
+  assert.deepEqual(sizes(Array.from({length: 500}, (_, n) => pod(n, 'r'))), [1, 10, 489]);
+  assert.deepEqual(sizes(Array.from({length: 50}, (_, n) => pod(n, 'r' + n))), [1, 1, 1, 1, 1, 1, 5, 39]);
 });
 
 test("a pod's life ends at an earlier pod with its name", () => {

@@ -71,7 +71,7 @@ class Recording(unittest.TestCase):
         tab = self.play("preemption")
         tab.go_to("as a victim")
         self.assertIn("victim", tab.text(".s-node .s-pod[data-victim]"))
-        tab.click(".s-queue .s-pod")
+        tab.click(".s-no-node .s-pod")
         tab.click("[data-do=follow]")
         sentences = list(tab.steps())
         self.assertIn("guest", sentences[0])

@@ -19,17 +19,17 @@ from report_controls import Report, click_every_control
 import suite
 
 SVG = "{http://www.w3.org/2000/svg}"
-# Returns the texts that are not wholly within the window and within all boxes that clip them. A name may lose its middle.
+# Returns the texts that are not wholly within the window and within all boxes that clip them.
 CUT_OFF = """(() => {
   const faults = [], texts = document.createTreeWalker(document.querySelector('.s-page'), NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) {
     const range = new Range(), parent = texts.currentNode.parentElement;
     range.selectNode(texts.currentNode);
     const text = range.getBoundingClientRect();
-    if (!text.width || !parent.checkVisibility({visibilityProperty: true}) || parent.matches('.s-fitting > :first-child')) continue;
+    if (!text.width || !parent.checkVisibility({visibilityProperty: true})) continue;
     const boxes = [new DOMRect(0, 0, innerWidth, innerHeight)];
     for (let e = parent; e; e = e.parentElement)
-      if (getComputedStyle(e).overflow !== 'visible' || e.matches('.s-fitting')) boxes.push(e.getBoundingClientRect());
+      if (getComputedStyle(e).overflow !== 'visible') boxes.push(e.getBoundingClientRect());
     if (boxes.some((box) => Math.max(box.left - text.left, text.right - box.right, box.top - text.top, text.bottom - box.bottom) > 2))
       faults.push(texts.currentNode.data);
   }
@@ -192,7 +192,7 @@ class Sharing(unittest.TestCase):
         for scenario, step in (("pod-creation", 9), ("deployment-rollout", 4)):
             tab = self.home.tab(f"{self.report(scenario)}#step-{step}")
             before = tab.text(".s-page")
-            names = tab.run("[...document.querySelectorAll('.s-view .s-fitting, .s-sentence')]"
+            names = tab.run("[...document.querySelectorAll('.s-view .s-name, .s-sentence')]"
                             ".filter((e) => e.checkVisibility({visibilityProperty: true})).map((e) => e.textContent)")
             tab.click("[popovertarget=share]")
             file = self.saved(tab, "svg")

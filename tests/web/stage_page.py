@@ -26,16 +26,14 @@ LAYOUT_FAULTS = """(() => {
   const name = (e) => e.className + ' "' + e.textContent.slice(0, 40) + '"';
   const all = (selector) => [...document.querySelectorAll(selector)];
   if (root.scrollWidth > innerWidth || root.scrollHeight > innerHeight) faults.push('the page scrolls');
-  for (const e of all('.s-title, .s-meter, .s-fitting, .s-pod-state, .s-cycle, .s-gate, .s-tile, .s-terminal,' +
-                      '.s-details, .s-tree, .s-machinery, .s-controls, .s-chips, .s-built > *')) {
+  for (const e of all('.s-view, .s-pod, .s-thing, .s-node, .s-hub, .s-gate, .s-terminal, .s-details, .s-controls')) {
     if (e.scrollWidth > e.clientWidth + 1) faults.push('too wide: ' + name(e));
   }
-  for (const e of all('.s-part > :not(.s-wire), .s-node > :not(.s-wire), [data-density=named] > *, [data-density=roomy] > *,' +
-                      '.s-pod > *, .s-caption > *')) {
+  for (const e of all('.s-scene, .s-hub > *, .s-node > *, .s-pod > *, .s-caption > *')) {
     const inner = e.getBoundingClientRect(), outer = e.parentElement.getBoundingClientRect();
-    if (inner.top < outer.top - 1 || inner.bottom > outer.bottom + 1) faults.push('sticks out: ' + name(e));
+    if (inner.height && (inner.top < outer.top - 1 || inner.bottom > outer.bottom + 1)) faults.push('sticks out: ' + name(e));
   }
-  const boxes = all('.s-part, .s-hub, .s-node, .s-map, .s-store, .s-panel, .s-saying, .s-terminal, .s-label');
+  const boxes = all('.s-cast > *, .s-lane .s-deed, .s-hub, .s-service, .s-node, .s-panel, .s-saying, .s-terminal');
   boxes.forEach((a, place) => boxes.slice(0, place).forEach((b) => {
     const [p, q] = [a.getBoundingClientRect(), b.getBoundingClientRect()];
     const overlaps = Math.min(p.right, q.right) - Math.max(p.left, q.left) > 1 &&
@@ -83,9 +81,10 @@ class Tab(Browser):
         raise AssertionError(f"no step has {words!r}: {seen}")
 
     def places(self):
-        """The node of each pod on the stage, by its key; "" for one in the queue."""
-        return self.run("Object.fromEntries([...document.querySelectorAll('.s-pod')].map((pod) => "
-                        "[pod.dataset.key, pod.closest('.s-node')?.dataset.key.slice(6) ?? '']))")
+        """The node of each pod that is drawn by itself, by its key; "" for one without a node."""
+        return self.run("Object.fromEntries([...document.querySelectorAll('.s-pod:not([data-count])')].map((pod) => "
+                        "[pod.dataset.key, pod.querySelector('[data-node]')?.dataset.node ?? "
+                        "pod.closest('.s-node')?.dataset.key.slice(6) ?? '']))")
 
     def cells_of(self, keys):
         """Finds each object in the panel, as a viewer does, and returns its columns; None if it is not there."""
@@ -102,6 +101,11 @@ class Tab(Browser):
 
     def stored_keys(self):
         return self.run("[...document.querySelectorAll('.s-object')].map((e) => e.dataset.key)")
+
+    def picture_faults(self, is_short, stride=1):
+        """Compares the picture of each step of a report with the recorded state, and looks at its text."""
+        script = (ROOT / "tests" / "web" / "picture_faults.js").read_text().replace("export ", "")
+        return self.run(f"(() => {{ {script}; return walk({json.dumps(is_short)}, {stride}); }})()")
 
     def layout_faults(self):
         return self.run(LAYOUT_FAULTS)

@@ -9,12 +9,12 @@ import suite
 LESSONS = sorted(path.stem for path in (ROOT / "scenarios" / "lessons").glob("*.yaml"))
 # Returns what is wrong with the picture of a step.
 FAULTS = """(() => {
-  const faults = [], view = document.querySelector('.s-view'), scene = view.querySelector('.s-story');
+  const faults = [], view = document.querySelector('.s-view'), scene = view.querySelector('.s-scene');
   if (!scene) return ['no picture'];
   if (view.scrollHeight > view.clientHeight + 1 || view.scrollWidth > view.clientWidth + 1) faults.push('it scrolls');
   const odd = /undefined|NaN|null|\\[object/.exec(scene.innerText + [...scene.querySelectorAll('path')].map((e) => e.getAttribute('d')));
   if (odd) faults.push('it says ' + odd[0]);
-  const boxes = [...scene.querySelectorAll('.s-big-pod, .s-thing, .s-deed, .s-actor, .s-clock')].filter((e) => e.offsetWidth);
+  const boxes = [...scene.querySelectorAll('.s-pod, .s-thing, .s-deed, .s-part, .s-clock')].filter((e) => e.offsetWidth);
   boxes.forEach((a, place) => boxes.slice(0, place).forEach((b) => {
     const [p, q] = [a.getBoundingClientRect(), b.getBoundingClientRect()];
     if (Math.min(p.right, q.right) - Math.max(p.left, q.left) > 1 && Math.min(p.bottom, q.bottom) - Math.max(p.top, q.top) > 1)
@@ -24,10 +24,10 @@ FAULTS = """(() => {
 })()"""
 # What a step shows: the texts of some parts, by their class.
 SEEN = """(() => {
-  const all = (selector) => [...document.querySelectorAll('.s-story ' + selector)].filter((e) => !e.closest('[data-absent]'));
+  const all = (selector) => [...document.querySelectorAll('.s-scene ' + selector)].filter((e) => !e.closest('[data-absent]'));
   const texts = (selector) => all(selector).map((e) => e.innerText.replace(/\\s+/g, ' ').trim());
-  return {deed: texts('.s-deed').join(), timers: texts('.s-timer'), pods: texts('.s-big-pod'), limits: texts('.s-limits').join(),
-          fates: texts('.s-fate'), backOffs: texts('.s-back-offs'), colours: all('.s-big-pod').map((e) => e.dataset.colour),
+  return {deed: texts('.s-deed').join(), timers: texts('.s-timer'), pods: texts('.s-pod'), limits: texts('.s-limits').join(),
+          fates: texts('.s-fate'), backOffs: texts('.s-back-offs'), colours: all('.s-pod').map((e) => e.dataset.colour),
           arrows: all('[data-arrow]').map((e) => e.dataset.arrow + ' ' + e.dataset.tone)};
 })()"""
 
@@ -56,14 +56,14 @@ class Story(unittest.TestCase):
         self.assertIn("Its containers get SIGTERM", tab.sentence)
         tab.key("Home")
         self.assertEqual(tab.sentence, "What happens when a pod is deleted?")
-        self.assertEqual(tab.text(".s-story").count("Running, Ready"), 2)
+        self.assertEqual(tab.text(".s-scene").count("Running, Ready"), 2)
         tab.go_to("SIGKILL")
         tab.click("[data-do=all]")
         self.assertGreater(tab.run("Number(document.querySelector('.s-slider').max)"), 30)
         self.assertIn("stubborn", tab.sentence)
         tab.wait("location.hash.endsWith('/all')")
         tab.key("a")
-        tab.click(".s-big-pod:not([data-gone])")
+        tab.click(".s-pod:not([data-gone])")
         self.assertIn("stubborn", tab.text(".s-panel h2"))
         tab.key("Escape")
         self.assertEqual(tab.text(".s-panel"), "")
@@ -100,7 +100,7 @@ class Story(unittest.TestCase):
         fates = [fate for step in seen for fate in step["fates"] if fate.startswith("request to")]
         self.assertEqual([fate.split("web:80 ")[1] for fate in fates[:4]], ["✓ arrives", "✕ is dropped", "✕ is dropped", "✓ arrives"])
         self.assertIn("request stopped", seen[2]["arrows"])
-        self.assertIn("allows from pods with role=member", self.tab.text(".s-api"))
+        self.assertIn("allows from pods with role=member", self.tab.text(".s-hub"))
         self.assertIn("request stopped", self.step_with(self.play("lost-requests"), "request lost")["arrows"])
 
     def test_a_failed_run_has_no_answer_and_text_stays_text(self):
@@ -114,7 +114,7 @@ class Story(unittest.TestCase):
         tab = self.home.tab((self.home.folder / "s.html").as_uri() + "#step-0")
         self.assertEqual(tab.sentence, markup)
         self.assertNotIn("It is absent.", list(tab.steps()))
-        self.assertIn(markup, tab.text(".s-story"))
+        self.assertIn(markup, tab.text(".s-scene"))
 
     def test_the_lessons_fit_and_get_to_their_point(self):
         tab = self.home.tab(self.home.recording("graceful-deletion"))

@@ -11,6 +11,8 @@ import {Stage} from './view/stage.js';
  * @property {Step[]} steps
  * @property {number} began
  * @property {string} store
+ * @property {string[]} daemons
+ * @property {boolean} isCut
  * @property {Source['logs']} logs
  */
 
@@ -21,12 +23,13 @@ import {Stage} from './view/stage.js';
  * @param {string} description
  * @param {ScenarioStep[]} scenarioSteps with times that count from the beginning
  */
-export function showRecording(root, {steps, began, store, logs}, title, description, scenarioSteps) {
+export function showRecording(root, {steps, ...recorded}, title, description, scenarioSteps) {
+  const {began} = recorded;
   const scenario = scenarioSteps.map((step) => ({...step, from: began + step.from, to: began + step.to}));
   const player = new Player(new Timeline(), false);
   player.take(steps, 0);
   const opening = description + ' Press Play, or → for the first step.';
-  const stage = new Stage(root, {title, opening, store, began, logs, scenario, isLive: false, daemons: []}, player);
+  const stage = new Stage(root, {...recorded, title, opening, scenario, isLive: false}, player);
   // `kubeloop run --ui` serves the page; a file waits for its viewer. A failed run is shown as it ended.
   const hasFailed = scenario.some((step) => step.verdict !== 'passed');
   player.choose({isShort: !hasFailed});

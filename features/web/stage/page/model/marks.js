@@ -93,7 +93,7 @@ function causeIn(message = '') {
   let cause = parts.pop() ?? '';
   while (parts.length > 0 && cause.length < 20) cause = parts.pop() + ': ' + cause;
   cause = cause.split('. ')[0];
-  return cause.length > 100 ? cause.slice(0, 99) + '…' : cause;
+  return shortened(cause, 200);
 }
 
 /**
@@ -220,5 +220,5 @@ const MARKS = {
 export function markOf(told) {
   const made = MARKS[told.kind]?.(told) ?? '';
   const mark = typeof made === 'string' ? {label: made, tone: told.trouble ? 'bad' : 'act'} : made;
-  return {...mark, label: shortened(String(mark.label ?? ''), 64)};
+  return {...mark, label: shortened(String(mark.label ?? ''), 200)};
 }

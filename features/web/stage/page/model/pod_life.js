@@ -60,15 +60,13 @@ export function lifeOf(past, key, uid) {
 
 /**
  * By the name of the node.
- * @param {Decision} decision
+ * @param {Partial<Decision>} decision
  * @param {boolean} isScored
  */
 export function verdictsOf(decision, isScored) {
   /** @type {Map<string, NodeVerdict>} */
   const verdicts = new Map();
-  for (const {node, examples, reason} of decision.filtered ?? []) {
-    for (const name of node ? [node] : (examples ?? [])) verdicts.set(name, {reason});
-  }
+  for (const {node, reason} of decision.filtered ?? []) if (node) verdicts.set(node, {reason});
   const scores = decision.scores ?? [];
   for (const {node, total} of scores) {
     const share = total / (scores[0].total || 1);
@@ -135,13 +133,4 @@ export function workOf(pod, {deeds}) {
       const state = deed?.failed ? 'failed' : isBusy ? 'busy' : deed || isImplied ? 'done' : 'open';
       return {part, title, words, state, deed};
     });
-}
-
-/**
- * The phase as far as the stored pod shows it, which is less than its kubelet knows.
- * @param {Card} pod
- */
-export function storedPhase(pod) {
-  const isWaiting = pod.containers?.every((container) => container.init || container.state === 'waiting');
-  return isWaiting && ['pulling', 'init', 'started'].includes(pod.phase ?? '') ? 'preparing' : pod.phase;
 }

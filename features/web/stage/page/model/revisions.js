@@ -9,6 +9,11 @@ export const COLOURS = 5; // --colour-1 and so on, in the style
  * @property {number} colour from 1; it stays when a rollback gives the revision a new number
  */
 
+/** @param {Card} card */
+function colourOfRevision({revision = 1, firstRevision = revision}) {
+  return ((firstRevision - 1) % COLOURS) + 1;
+}
+
 /**
  * By the uid of a ReplicaSet, and by the name and the hash of a ControllerRevision.
  * @param {Picture} picture
@@ -16,10 +21,10 @@ export const COLOURS = 5; // --colour-1 and so on, in the style
  */
 export function revisionsIn(picture) {
   const revisions = new Map();
-  for (const [key, {kind, uid, owner, revision: number, firstRevision}] of picture) {
-    if (!number) continue;
-    const revision = {number, colour: (((firstRevision ?? number) - 1) % COLOURS) + 1};
-    revisions.set(kind === 'ReplicaSet' ? uid : owner + key.slice(key.lastIndexOf('-')), revision);
+  for (const [key, card] of picture) {
+    if (!card.revision) continue;
+    const revision = {number: card.revision, colour: colourOfRevision(card)};
+    revisions.set(card.kind === 'ReplicaSet' ? card.uid : card.owner + key.slice(key.lastIndexOf('-')), revision);
   }
   return revisions;
 }
@@ -54,22 +59,44 @@ export function labelsOfRevision(cast, uid) {
 
 /**
  * @typedef {object} Census
- * @property {{colour: number, isReady: boolean}[]} pods the ready ones first; without those that are being deleted
+ * @property {{colour: number, isReady: boolean, count: number}[]} parts the ready ones first
+ * @property {number} pods without those that are being deleted
+ * @property {number} ready
  * @property {number} [most] pods that the rollout may have
  * @property {number} [least] that must be available
  */
 
 /**
+ * By the uid of an owner: how many pods it has that are not being deleted, and how many of them are ready.
+ * @param {Picture} picture
+ */
+export function tallyOf(picture) {
+  /** @type {Record<string, [number, number]>} */
+  const tally = {};
+  for (const {owner, phase, deleting} of picture.values()) {
+    if (!owner || !phase || deleting) continue;
+    const [pods, ready] = tally[owner] ?? [0, 0];
+    tally[owner] = [pods + 1, ready + Number(phase === 'ready')];
+  }
+  return tally;
+}
+
+/**
  * @param {Picture} picture
  * @param {Card} deployment
+ * @param {ReturnType<typeof tallyOf>} tally
  * @returns {Census}
  */
-export function censusOf(picture, {uid, most, least}) {
-  const cards = [...picture.values()];
-  const sets = new Set(cards.filter(({owner}) => owner === uid).map((set) => set.uid));
-  const revisions = revisionsIn(picture);
-  const pods = cards
-    .filter(({owner, phase, deleting}) => phase && sets.has(owner ?? '') && !deleting)
-    .map((pod) => ({colour: revisionOf(revisions, pod)?.colour ?? 1, isReady: pod.phase === 'ready'}));
-  return {pods: pods.sort((a, b) => Number(b.isReady) - Number(a.isReady) || a.colour - b.colour), most, least};
+export function censusOf(picture, {uid, most, least}, tally) {
+  /** @type {Census} */
+  const census = {parts: [], pods: 0, ready: 0, most, least};
+  for (const set of picture.values()) {
+    if (set.owner !== uid || !tally[set.uid]) continue;
+    const [[pods, ready], colour] = [tally[set.uid], colourOfRevision(set)];
+    census.parts.push({colour, isReady: true, count: ready}, {colour, isReady: false, count: pods - ready});
+    [census.pods, census.ready] = [census.pods + pods, census.ready + ready];
+  }
+  census.parts = census.parts.filter(({count}) => count > 0);
+  census.parts.sort((a, b) => Number(b.isReady) - Number(a.isReady) || a.colour - b.colour);
+  return census;
 }

@@ -2,23 +2,21 @@
 // that the picture can give each part its place from the start, and leave out the parts that no step uses. Pure.
 /** @import {Card, Picture, Step} from './types.js' */
 /** @import {Mark} from './marks.js' */
+/** @import {NodeVerdict, WorkItem} from './pod_life.js' */
+/** @import {Route} from './route.js' */
 /** @import {Census} from './revisions.js' */
 /** @import {Timer} from './timers.js' */
 /** @import {Request} from './traffic.js' */
 import {markOf} from './marks.js';
 import {applyStep, partsOf} from './picture.js';
-import {censusOf} from './revisions.js';
+import {verdictsOf} from './pod_life.js';
+import {censusOf, tallyOf} from './revisions.js';
 import {isAnswerToClient, sideOf} from './route.js';
 import {isOfShortStory} from './stops.js';
 import {timersAt, timersOf} from './timers.js';
 import {podOfCheck, requestOf} from './traffic.js';
 
-// A larger cluster is drawn as in all steps, where nodes become tiles.
-const MOST_NODES = 8;
-const MOST_PODS = 60;
-const MOST_CARDS = 1000;
 const MOST_OBJECTS = 10; // besides ReplicaSets; those that no step is about go first
-const MOST_CENSUSES = 400; // of one Deployment
 const LONGEST_TRAIL = 4;
 
 /**
@@ -38,6 +36,9 @@ const LONGEST_TRAIL = 4;
  * @property {number} before the time of the frame before
  * @property {number} now
  * @property {number} next likewise
+ * @property {Map<string, NodeVerdict>} [verdicts] while the scheduler decides
+ * @property {{route: Route, work: WorkItem[], more: number, selected: string, followed: string}} [single] what only
+ *   one of all steps has; `more` objects are not drawn
  */
 
 /**
@@ -50,7 +51,7 @@ const LONGEST_TRAIL = 4;
  * @property {Timer[]} timers
  * @property {number} mostPods at once
  * @property {boolean} changesLabels of a pod
- * @property {number} origin from when its clock counts
+ * @property {number} [origin] from when its clock counts
  */
 
 /**
@@ -83,9 +84,10 @@ function frameOf(step, picture, last, removed) {
   const {moment} = step;
   const mark = moment ? markOf(moment) : {label: '', tone: 'act'};
   const targets = targetsOf(step, picture);
+  const isTarget = new Set(targets);
   // Replicas come and go, but the end of what the user has made is a part of the story.
-  const gone = new Map([...(last?.gone ?? [])].filter(([key, card]) => !card.owner || targets.includes(key)));
-  for (const [key, card] of removed) if (last?.picture.has(key) || targets.includes(key)) gone.set(key, card);
+  const gone = new Map([...(last?.gone ?? [])].filter(([key, card]) => !card.owner || isTarget.has(key)));
+  for (const [key, card] of removed) if (last?.picture.has(key) || isTarget.has(key)) gone.set(key, card);
   for (const key of picture.keys()) gone.delete(key);
   const isByUser = Boolean(moment) && sideOf(step.actor ?? '').side === 'client' && mark.label !== '';
   const isWell = (/** @type {string} */ key) => ['ready', 'done'].includes(picture.get(key)?.phase ?? '');
@@ -118,6 +120,7 @@ function frameOf(step, picture, last, removed) {
     counted: new Map(),
     request: requestOf(step, picture) ?? (keepsRequest ? last?.request : undefined),
     timers: [],
+    verdicts: moment && verdictsOf(moment.facts, true),
     before: last?.now ?? now,
     now,
     next: now,
@@ -137,12 +140,13 @@ function isFilled(card) {
  * Adds a census if it differs from the last one.
  * @param {Map<string, Census[]>} rollouts
  * @param {Picture} picture
+ * @param {Step['tally']} [tally] where the picture lacks skipped steps
  */
-function takeCensuses(rollouts, picture) {
+function takeCensuses(rollouts, picture, tally = tallyOf(picture)) {
   for (const [key, card] of picture) {
     if (card.kind !== 'Deployment') continue;
-    const [all, census] = [rollouts.get(key) ?? [], censusOf(picture, card)];
-    if (all.length < MOST_CENSUSES && JSON.stringify(census) !== JSON.stringify(all.at(-1))) all.push(census);
+    const [all, census] = [rollouts.get(key) ?? [], censusOf(picture, card, tally)];
+    if (JSON.stringify(census) !== JSON.stringify(all.at(-1))) all.push(census);
     rollouts.set(key, all);
   }
 }
@@ -155,7 +159,7 @@ function castOf(frames, written) {
   /** @type {Map<string, Card>} */
   const all = new Map();
   for (const {picture, gone} of frames) {
-    for (const [key, card] of [...picture, ...gone]) if (!all.has(key) && card.kind) all.set(key, card);
+    for (const cards of [picture, gone]) cards.forEach((card, key) => all.has(key) || !card.kind || all.set(key, card));
   }
   const named = new Set(frames.flatMap(({targets, step}) => [...targets, step.moment?.family]));
   const isPlaced = (/** @type {Card} */ {kind, phase, owner}) =>
@@ -180,7 +184,7 @@ function podsIn(picture) {
 }
 
 /**
- * Goes through all steps. Nothing if the cluster is too large.
+ * Goes through all steps.
  * @param {Step[]} steps
  */
 function readFrames(steps) {
@@ -200,9 +204,8 @@ function readFrames(steps) {
     for (const [key, card] of applyStep(picture, {...step, sets: Object.fromEntries(sets)})) {
       if (card?.kind && !picture.has(key)) removed.set(key, card);
     }
-    if (picture.size > MOST_CARDS) return undefined;
-    if (sets.length > 0 && podsIn(picture).length > MOST_PODS) return undefined;
-    if ((last && sets.length > 0) || step.kind === 'question') takeCensuses(rollouts, picture);
+    if ((last && (sets.length > 0 || step.tally)) || step.kind === 'question')
+      takeCensuses(rollouts, picture, step.tally);
     if (step.kind !== 'question' && !isOfShortStory(step)) continue;
     last = frameOf(step, new Map(picture), last, removed);
     removed.clear();
@@ -223,7 +226,7 @@ export function bearerOfRemark({cast}, {actor, mark, targets, picture, gone}) {
 }
 
 /**
- * Nothing if there is no short story, or if its cluster is too large for this picture.
+ * Nothing if there is no short story.
  * @param {Step[]} steps of a whole recording
  * @returns {Story | undefined}
  */
@@ -233,18 +236,18 @@ export function storyOf(steps) {
   if (!read) return undefined;
   const frames = [...read.frames.values()];
   const cast = castOf(frames, read.written);
-  if ([...cast.values()].filter(({kind}) => kind === 'Node').length > MOST_NODES) return undefined;
+  const places = new Map(frames.map(({step}, place) => [step, place]));
   const timers = timersOf(frames, question.waits ?? []);
   for (const [place, frame] of frames.entries()) {
     frame.next = frames[place + 1]?.now ?? frame.now;
-    const isAhead = (/** @type {Timer} */ {step}) => frames.findIndex((other) => other.step === step) > place;
+    const isAhead = (/** @type {Timer} */ {step}) => step && (places.get(step) ?? 0) > place;
     // A pod that is corrected does not sit its back-off out.
     const isMoot = (/** @type {Timer} */ {name, about}) =>
       name === 'back-off' && frame.picture.get(about)?.phase === 'ready';
     frame.timers = timersAt(timers, frame.before, frame.now).filter((timer) => !isAhead(timer) && !isMoot(timer));
   }
   const isRollout = (/** @type {Census[]} */ censuses) =>
-    new Set(censuses.flatMap(({pods}) => pods.map(({colour}) => colour))).size > 1;
+    new Set(censuses.flatMap(({parts}) => parts.map(({colour}) => colour))).size > 1;
   const nodesOf = (/** @type {Frame} */ {picture, targets, step}) => [
     ...podsIn(picture).map(({node}) => 'nodes/' + node),
     ...targets.filter((key) => partsOf(key).resource === 'nodes'),

@@ -50,9 +50,9 @@ function timersOfStep(step, steps, picture) {
   const {kind, keys, facts, reason, until} = moment;
   if (kind === 'terminating' && about.startsWith('pods/') && facts.grace > 0) {
     // Most pods stop at once. The grace period matters where the story tells of a signal or a hook.
-    const stops = (/** @type {string} */ key) =>
-      steps.some((other) => other.t >= t && other.moment?.kind === 'kubelet' && other.moment.keys.includes(key));
-    return keys.filter(stops).map((key) => ({...timerFrom(key, 'grace period', facts.grace, t), step}));
+    const told = new Set(steps.flatMap((one) => (one.t >= t && one.moment?.kind === 'kubelet' ? one.moment.keys : [])));
+    const stopping = keys.filter((key) => told.has(key));
+    return stopping.map((key) => ({...timerFrom(key, 'grace period', facts.grace, t), step}));
   }
   if (kind === 'kubelet' && facts.name === 'pre-stop-begins' && until)
     return keys.map((key) => ({...timerFrom(key, 'preStop hook', (until - t) / SECOND, t), step}));

@@ -139,6 +139,8 @@
  * @property {Decision} [decision]
  * @property {string} [part] of a pod's life: admit, volumes, sandbox, pull, start, hook, probe or stop
  * @property {boolean} [failed]
+ * @property {number} [tolerates] for so many seconds, the pod may stay on its tainted node
+ * @property {Record<string, [number, number]>} [tally] among skipped steps: by owner, its pods and the ready ones
  * @property {Told} [moment] of a step of the short story
  * @property {string} [output] that kubectl has printed in it
  * @property {string} [question] before its first step
@@ -218,7 +220,8 @@
  * @property {number} began from when the clock of a recording counts
  * @property {() => number} [now] the time of a live cluster that has a clock of its own
  * @property {ScenarioStep[]} [scenario] of a recording
- * @property {string[]} daemons those that have a button
+ * @property {string[]} daemons the processes of the control plane
+ * @property {boolean} [isCut] the recording lacks some of all steps
  * @property {Record<string, Record<string, string>>} [logs] of a recording: by pod and container
  * @property {(route: string, query: Record<string, string>) => Promise<Answer>} [ask]
  * @property {(route: string, query: Record<string, string>) => Promise<Answer>} [act]

@@ -5,21 +5,6 @@ const SMALLEST_SCALE = 0.55;
 const SHRINKAGE = 0.96;
 const LONGEST_RESERVED = 300; // characters; the rare longer caption takes room from the picture
 
-/**
- * Whether the element's box ends outside that of its parent.
- * @param {Element} element
- */
-function sticksOut(element) {
-  const {position, display} = getComputedStyle(element);
-  const parent = element.parentElement;
-  if (!parent || position === 'absolute' || display === 'inline' || element instanceof SVGElement) return false;
-  const inner = element.getBoundingClientRect();
-  const outer = parent.getBoundingClientRect();
-  if (inner.height === 0 || outer.height === 0) return false;
-  const vertically = Math.max(outer.top - inner.top, inner.bottom - outer.bottom);
-  return Math.max(vertically, outer.left - inner.left, inner.right - outer.right) > 1;
-}
-
 /** @param {number} scale */
 export function setScale(scale) {
   document.documentElement.style.setProperty('--scale', String(scale));
@@ -44,9 +29,9 @@ export function reserveCaption(root, sentences) {
  * @returns {number} the new one, which is never larger
  */
 export function shrinkToFit(root, scale) {
-  // The short story fits itself, as far as it can.
-  const parts = [...root.querySelectorAll('.s-view > *, .s-scene *')];
-  while (scale * SHRINKAGE >= SMALLEST_SCALE && parts.some(sticksOut)) {
+  // The picture fits itself, as far as it can.
+  const view = root.querySelector('.s-view');
+  while (scale * SHRINKAGE >= SMALLEST_SCALE && view && view.scrollHeight > view.clientHeight + 1) {
     scale *= SHRINKAGE;
     setScale(scale);
   }

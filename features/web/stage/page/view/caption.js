@@ -8,12 +8,11 @@ const LONGEST_STORY_SENTENCE = 320; // the short story has no panel beside it
 const KEPT_END = 50; // of a longer one
 
 /** @param {Moment} moment */
-function clockText({step, source}) {
+function clockText({step, source, player}) {
   if (!step) return '';
-  if (!source.isLive)
-    return step.t - source.began < 120e6
-      ? ((step.t - source.began) / 1e6).toFixed(3) + ' s'
-      : spanText(step.t - source.began);
+  // The clock of the short story, which begins after the setup.
+  const time = step.t - (player.question?.t ?? source.began);
+  if (!source.isLive) return time < 0 ? 'setup' : time < 120e6 ? (time / 1e6).toFixed(3) + ' s' : spanText(time);
   return new Date(step.t / 1000).toLocaleTimeString('en-GB', {
     hour: '2-digit',
     minute: '2-digit',
@@ -32,7 +31,8 @@ function heading(moment) {
   const count = `Step ${player.index + 1} of ${player.stops.length}`;
   if (step.kind === 'answer') return [count + ' · The answer', aside(question)];
   // The picture of the short story has a clock of its own.
-  return player.choice.isShort ? [count, aside(question)] : `${count} · ${clockText(moment)}`;
+  if (player.choice.isShort) return [count, aside(question)];
+  return `${count} · ${clockText(moment)}${source.isCut ? ' · To keep this page small, it lacks most steps' : ''}`;
 }
 
 /** @param {string | undefined} text */

@@ -2,7 +2,6 @@
 // only, never from markup, so nothing from the cluster can inject anything.
 import {printable} from '../model/words.js';
 
-const LONG_NAME = 15; // characters; a longer one gets a narrower font
 const SVG_NAMES = ['svg', 'g', 'line', 'path', 'rect', 'circle', 'polygon', 'text'];
 
 /** @typedef {Node | string | number | false | null | undefined} Piece */
@@ -61,20 +60,6 @@ export function selects(key) {
  */
 export function section(title, ...content) {
   return h('section.s-section', null, h('h3', null, title), ...content);
-}
-
-/**
- * A name that loses its middle where room is short: generated names differ at their end.
- * @param {string} name
- */
-export function fittingName(name) {
-  const tail = /[-.][^-.]{1,10}$/.exec(name)?.[0] ?? '';
-  return h(
-    'span.s-fitting',
-    {'data-long': name.length > LONG_NAME},
-    h('span', null, name.slice(0, name.length - tail.length)),
-    h('span', null, tail),
-  );
 }
 
 /** @param {Node} node */

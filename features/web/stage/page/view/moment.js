@@ -2,13 +2,9 @@
 /** @import {Picture, Source, Step} from '../model/types.js' */
 /** @import {Layout} from '../model/layout.js' */
 /** @import {Player} from '../model/player.js' */
-/** @import {NodeVerdict} from '../model/pod_life.js' */
-/** @import {Revision} from '../model/revisions.js' */
 /** @import {Route} from '../model/route.js' */
 /** @import {Answers} from './answers.js' */
 import {layOut} from '../model/layout.js';
-import {lifeOf, verdictsOf} from '../model/pod_life.js';
-import {revisionsIn} from '../model/revisions.js';
 import {routeOf} from '../model/route.js';
 
 /**
@@ -18,13 +14,11 @@ import {routeOf} from '../model/route.js';
  * @property {Answers} answers
  * @property {Picture} picture
  * @property {Layout} layout
- * @property {Map<string, Revision>} revisions
  * @property {Step | undefined} step
  * @property {number} number of the step; animations begin anew when it changes
  * @property {Route} route
  * @property {string} about the key of the step's object
  * @property {string} selected the key of the object in the panel
- * @property {Map<string, NodeVerdict> | undefined} verdicts while the scheduler decides
  * @property {number} now the time of the cluster
  * @property {boolean} isPresent a running cluster is shown as it is now
  */
@@ -40,10 +34,6 @@ export function momentOf(source, player, answers, selected) {
   const {step, timeline} = player;
   const about = step?.about ?? '';
   const isPresent = source.isLive && player.mode !== 'paused' && player.isAtEnd;
-  const decides = step?.kind === 'filter' || step?.kind === 'score' || step?.label === 'bind pod';
-  const decision = decides
-    ? lifeOf(timeline.past(), about, timeline.picture.get(about)?.uid ?? '').decision
-    : undefined;
   const present = source.now?.() ?? Date.now() * 1000;
   return {
     source,
@@ -51,13 +41,11 @@ export function momentOf(source, player, answers, selected) {
     answers,
     picture: timeline.picture,
     layout: layOut(timeline.picture),
-    revisions: revisionsIn(timeline.picture),
     step,
     number: player.stops[player.index] ?? -1,
     route: routeOf(step),
     about,
     selected,
-    verdicts: decision && verdictsOf(decision, step?.kind !== 'filter'),
     now: isPresent ? present : (step?.t ?? timeline.at(timeline.place - 1)?.t ?? source.began),
     isPresent,
   };

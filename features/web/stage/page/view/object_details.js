@@ -1,5 +1,5 @@
 // The panel for what the viewer has clicked on or searched for: an object, a node or a component, with its buttons.
-/** @import {Card} from '../model/types.js' */
+/** @import {Card, Step} from '../model/types.js' */
 /** @import {Moment} from './moment.js' */
 import {byKey} from '../model/layout.js';
 import {OFF, partsOf, shortName} from '../model/picture.js';
@@ -7,10 +7,11 @@ import {cpuText, memoryText} from '../model/words.js';
 import {DOCUMENTS, pastWrites} from './documents.js';
 import {button, h, section, selects} from './elements.js';
 import {podDetails} from './pod_details.js';
-import {phaseSign} from './pod_tile.js';
+import {phaseSign} from './signs.js';
 import {ownFinding} from './problems.js';
 
 const SHOWN_LINKS = 30;
+const DECIDING = ['wait', 'no-action', 'decision', 'unschedulable', 'nominated', 'scaled', 'terminating', 'refused'];
 const SHOWN_PORTS = 3;
 /** @type {Record<string, [string, string]>} */
 const COMPONENTS = {
@@ -178,6 +179,19 @@ function presentDecisions({source, answers}, key) {
 }
 
 /**
+ * What the components of a recording have decided about the object up to this step, the latest first.
+ * @param {Moment} moment
+ * @param {string} key
+ */
+function recordedDecisions({source, player}, key) {
+  const isDecision = (/** @type {Step} */ {kind, about, moment}) =>
+    moment ? DECIDING.includes(moment.kind) && moment.keys.includes(key) : kind === 'remark' && about === key;
+  const texts = source.ask ? [] : [...new Set([...player.timeline.past()].filter(isDecision).map(({text}) => text))];
+  const items = texts.slice(0, SHOWN_LINKS).map((text) => h('li', null, text));
+  return items.length > 0 && section('Decisions, up to this step', h('ul.s-list', {'data-route': 'decided'}, items));
+}
+
+/**
  * @param {Moment} moment
  * @param {string} key
  */
@@ -244,6 +258,7 @@ function overview(moment, key, card) {
       columns.map(([column, cell]) => h('div', null, h('dt', null, column), h('dd', null, cell))),
     ),
     presentDecisions(moment, key),
+    recordedDecisions(moment, key),
     ...(resource === 'pods' ? podDetails(moment, key, card) : []),
     ...(resource === 'nodes' ? nodeDetails(moment, key, card) : []),
     ...(resource === 'services' ? serviceDetails(moment, key, card) : []),

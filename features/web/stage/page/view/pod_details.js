@@ -7,7 +7,7 @@ import {PHASES, backOffLeft, lifeOf, workOf} from '../model/pod_life.js';
 import {counted, spanText} from '../model/words.js';
 import {decisionDetails} from './decision.js';
 import {h, section} from './elements.js';
-import {tick} from './pod_tile.js';
+import {tick} from './signs.js';
 
 const SHOWN_STRETCHES = 12;
 const SHORTEST_STRETCH = 10_000; // microseconds

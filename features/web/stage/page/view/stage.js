@@ -5,18 +5,16 @@
 /** @import {Player} from '../model/player.js' */
 /** @import {PanelState} from './panel.js' */
 import {chaptersOf} from '../model/chapters.js';
+import {singleStep} from '../model/single_step.js';
 import {storyOf} from '../model/story.js';
 import {KEY_ACTIONS, actionsOf} from './actions.js';
 import {Answers} from './answers.js';
 import {caption} from './caption.js';
-import {controlPlane} from './control_plane.js';
 import {controls} from './controls.js';
 import {h, morph} from './elements.js';
 import {momentOf} from './moment.js';
-import {nodes} from './nodes.js';
 import {panel} from './panel.js';
-import {store} from './store.js';
-import {StoryView} from './story/story_view.js';
+import {FittedPicture} from './picture/fitted.js';
 
 const COUNTDOWN_TICK = 1000; // ms
 
@@ -37,8 +35,8 @@ export class Stage {
     this.knownChapters = new WeakMap();
     this.answers = new Answers(source, () => this.update(), player.timeline);
     this.actions = actionsOf(this);
-    const story = player.hasStory ? storyOf(player.timeline.steps) : undefined;
-    this.storyView = story && new StoryView(story);
+    this.story = player.hasStory ? storyOf(player.timeline.steps) : undefined;
+    this.picture = new FittedPicture(source);
     this.timer = 0;
     this.frame = 0;
     this.revealed = '';
@@ -50,9 +48,9 @@ export class Stage {
     addEventListener('keydown', (event) => this.onKey(event), options);
     for (const name of ['pointermove', 'keydown'])
       addEventListener(name, () => (this.answers.activeAt = performance.now()), {...options, capture: true});
-    // The arrows of the short story lead from place to place in pixels.
+    // The arrows lead from place to place in pixels.
     this.resizing = new ResizeObserver(() => this.update());
-    if (story) this.resizing.observe(root);
+    this.resizing.observe(root);
   }
 
   chapters() {
@@ -82,10 +80,10 @@ export class Stage {
     this.frame = 0;
     const moment = momentOf(this.source, this.player, this.answers, this.selected);
     const {choice, mode} = this.player;
-    const frame = choice.isShort ? this.storyView?.story.frames.get(moment.number) : undefined;
-    const scene = frame
-      ? this.storyView?.scene(frame, mode === 'playing' ? this.player.dwell(0) : 0)
-      : h('div.s-scene', null, controlPlane(moment), nodes(moment), store(moment));
+    const {story} = this;
+    const frame = choice.isShort ? story?.frames.get(moment.number) : undefined;
+    const shown = story && frame ? {story, frame} : singleStep(this.player, moment.now, this.selected, story);
+    const scene = this.picture.scene(shown, mode === 'playing' ? this.player.dwell(0) : 0);
     const isSeen = !this.source.isLive || this.root.offsetParent !== null;
     const chapters = this.chapters();
     const parts = [
@@ -95,7 +93,7 @@ export class Stage {
       controls(moment, chapters),
     ];
     morph(this.root, h('div', null, h('div.s-frame', {'data-short': choice.isShort}, parts)));
-    if (frame) this.storyView?.finish(this.root, frame);
+    this.picture.finish(this.root);
     const list = this.root.querySelector('select');
     const chapter = String(chapters.findLast(({index}) => index <= this.player.index)?.index ?? -1);
     if (list && list.value !== chapter) list.value = chapter;
@@ -108,9 +106,9 @@ export class Stage {
     this.onDrawn();
   }
 
-  // Scrolls the lists, but not the page, to what the step is about.
+  // Scrolls the list of steps, but not the page, to what the step is about.
   reveal() {
-    for (const list of this.root.querySelectorAll('.s-tree, .s-details:has(.s-steps)')) {
+    for (const list of this.root.querySelectorAll('.s-details:has(.s-steps)')) {
       const active = list.querySelector('[data-active]')?.getBoundingClientRect();
       const {top, bottom, height} = list.getBoundingClientRect();
       if (active && (active.top < top || active.bottom > bottom)) list.scrollTop += active.top - top - height / 2;

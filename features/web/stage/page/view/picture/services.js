@@ -1,10 +1,10 @@
-// The Services in the picture of the short story. They stand apart from the API server, which no request passes.
+// The Services in the picture. They stand apart from the API server, which no request passes.
 /** @import {Card} from '../../model/types.js' */
 /** @import {Shot} from './pieces.js' */
 import {cellOf, shortName} from '../../model/picture.js';
 import {endpointsOf} from '../../model/traffic.js';
 import {counted} from '../../model/words.js';
-import {fittingName, h} from '../elements.js';
+import {h} from '../elements.js';
 import {fate, standsFor, tags, waitsAndNote} from './pieces.js';
 
 /**
@@ -18,13 +18,13 @@ function serviceBox(shot, key, card) {
   const hasEndpoints = cellOf(card, 'TYPE') !== 'ExternalName' && !gone.has(key);
   return h(
     'div.s-service',
-    {'data-key': key},
+    {'data-key': 'of ' + key},
     h('span.s-entrance', null, request?.service === key && !request.from && fate(request)),
     h(
-      'button.s-thing',
+      'button.s-thing.s-object',
       {...standsFor(shot, key), 'data-serves': hasEndpoints && (ready > 0 ? 'pods' : 'none')},
       h('span.s-minor', null, 'Service'),
-      fittingName(shortName(key)),
+      h('b.s-name', null, shortName(key)),
       tags(card.traits ?? [], 'label'),
       hasEndpoints &&
         h(

@@ -1,15 +1,14 @@
-// The API server in the picture of the short story, with the objects that the story is about.
+// The objects that the picture shows in the API server.
 /** @import {Card} from '../../model/types.js' */
 /** @import {Census} from '../../model/revisions.js' */
 /** @import {Shot} from './pieces.js' */
-import {OFF, cellOf, shortName} from '../../model/picture.js';
+import {cellOf, shortName} from '../../model/picture.js';
 import {policyWords} from '../../model/policy_words.js';
 import {censusOf, labelsOfRevision, revisionOf} from '../../model/revisions.js';
-import {counted, shortened} from '../../model/words.js';
-import {fittingName, h} from '../elements.js';
-import {revisionBadge} from '../pod_tile.js';
-import {standsFor, tags, waitsAndNote} from './pieces.js';
-import {colourOfOwner, podsOn} from './pod.js';
+import {counted} from '../../model/words.js';
+import {h, selects} from '../elements.js';
+import {revisionBadge, standsFor, tags, waitsAndNote} from './pieces.js';
+import {colourOfOwner} from './pod.js';
 
 const SHOWN_COLUMNS = [
   'STATUS',
@@ -26,16 +25,18 @@ const MOST_DISTINCT_ROWS = 8;
 const MOST_CHART_COLUMNS = 48;
 
 /**
- * A square for each pod of the owner, and an empty one for each that it wants and lacks.
+ * A square for each pod of the owner, and an empty one for each that it wants and lacks. Many are counted.
  * @param {Shot} shot
  * @param {Card} owner
  */
-function pips({frame, revisions}, {uid, replicas = 0}) {
+function pips({frame, revisions, tally}, {uid, replicas = 0}) {
+  const [count, ready] = tally[uid] ?? [0, 0];
+  if (Math.max(replicas, count) > MOST_PIPS) return h('span.s-tally', null, `has ${count}, ${ready} ready`);
   const pods = [...frame.picture.values()].filter((card) => card.phase && card.owner === uid && !card.deleting);
   const pip = (/** @type {Card | undefined} */ pod) =>
     h('i', {'data-state': pod?.phase ?? 'missing', 'data-colour': pod && revisionOf(revisions, pod)?.colour});
   pods.sort((a, b) => Number(b.phase === 'ready') - Number(a.phase === 'ready') || (a.uid < b.uid ? -1 : 1));
-  const length = Math.min(MOST_PIPS, Math.max(replicas, pods.length));
+  const length = Math.max(replicas, count);
   return h(
     'span.s-pips',
     null,
@@ -51,14 +52,14 @@ function pips({frame, revisions}, {uid, replicas = 0}) {
 function replicaSetRow(shot, key, set) {
   const revision = revisionOf(shot.revisions, set);
   return h(
-    'button.s-set',
+    'button.s-set.s-object',
     {...standsFor(shot, key), 'data-colour': revision?.colour, 'title': 'ReplicaSet ' + shortName(key)},
     h(
       'span.s-set-line',
       null,
       revisionBadge(revision),
       h('span.s-minor', null, 'ReplicaSet'),
-      shortened(String(set.images), 28),
+      set.images?.join(', '),
     ),
     h(
       'span.s-set-line',
@@ -73,12 +74,11 @@ function replicaSetRow(shot, key, set) {
 
 /**
  * Beside the chart: the words for each limit, at the height of its line, and the key with the present numbers.
- * @param {Census['pods']} pods
+ * @param {Census} census
  * @param {Card} deployment
  * @param {number} top the number of pods at the upper edge of the chart
  */
-function chartLabels(pods, {most, least, traits}, top) {
-  const ready = pods.filter(({isReady}) => isReady).length;
+function chartLabels({pods, ready}, {most, least, traits}, top) {
   // With minReadySeconds, a pod is available later than it is Ready.
   const word = traits?.some((trait) => trait.startsWith('minReadySeconds')) ? 'Ready' : 'available';
   return h(
@@ -92,7 +92,7 @@ function chartLabels(pods, {most, least, traits}, top) {
       h('span.s-pips', null, h('i', {'data-state': 'ready'})),
       h('b', null, `${ready} ${word}`),
       h('span.s-pips', null, h('i', null)),
-      h('b', null, `${pods.length - ready} not`),
+      h('b', null, `${pods - ready} not`),
     ),
   );
 }
@@ -104,14 +104,19 @@ function chartLabels(pods, {most, least, traits}, top) {
  * @param {Card} deployment
  */
 function rolloutChart(censuses, past, deployment) {
-  const top = Math.max(1, ...censuses.map(({pods, most = 0}) => Math.max(pods.length, most)));
+  const top = Math.max(1, ...censuses.map(({pods, most = 0}) => Math.max(pods, most)));
   const stride = Math.ceil(censuses.length / MOST_CHART_COLUMNS);
-  const column = (/** @type {Census} */ {pods, most, least}, /** @type {number} */ place) =>
+  const isDense = top > MOST_DISTINCT_ROWS;
+  const blocks = (/** @type {Census['parts'][0]} */ {colour, isReady, count}) =>
+    Array.from({length: isDense ? 1 : count}, () =>
+      h('i', {'data-colour': colour, 'data-ready': isReady, '--count': count}),
+    );
+  const column = (/** @type {Census} */ {parts, most, least}, /** @type {number} */ place) =>
     (place % stride === 0 || place === past - 1) &&
     h(
       'span.s-column',
       null,
-      place < past && pods.map(({colour, isReady}) => h('i', {'data-colour': colour, 'data-ready': isReady})),
+      place < past && parts.flatMap(blocks),
       (place < past ? [most, least] : [deployment.most, deployment.least]).map(
         (limit) => limit !== undefined && h('u', {'--at': limit / top}),
       ),
@@ -122,10 +127,10 @@ function rolloutChart(censuses, past, deployment) {
     h('span.s-chart-title', null, h('b', null, 'Pods over time'), ' (Terminating ones do not count)'),
     h(
       'span.s-chart',
-      {'--rows': top, 'data-dense': top > MOST_DISTINCT_ROWS, 'aria-hidden': 'true'},
+      {'--rows': top, 'data-dense': isDense, 'aria-hidden': 'true'},
       censuses.map(column),
     ),
-    chartLabels(censuses[past - 1]?.pods ?? [], deployment, top),
+    chartLabels(censuses[past - 1] ?? {parts: [], pods: 0, ready: 0}, deployment, top),
   );
 }
 
@@ -134,10 +139,9 @@ function rolloutChart(censuses, past, deployment) {
  * @param {Shot} shot
  * @param {Card} card
  */
-function stateWords({frame: {picture}}, card) {
+function stateWords({frame: {picture}, tally}, card) {
   if (card.deleting) return 'Terminating';
-  if (card.kind === 'Deployment')
-    return `${card.replicas} wanted, ${censusOf(picture, card).pods.filter(({isReady}) => isReady).length} ready`;
+  if (card.kind === 'Deployment') return `${card.replicas} wanted, ${censusOf(picture, card, tally).ready} ready`;
   const columns = SHOWN_COLUMNS.filter(
     (column) => cellOf(card, column) && !(column === 'READY' && card.replicas !== undefined),
   );
@@ -163,11 +167,11 @@ function objectBox(shot, key, card) {
     'div.s-thing',
     {...standsFor(shot, key), 'data-colour': colour, 'data-deleting': card.deleting},
     h(
-      'button.s-thing-head',
-      null,
-      h('span.s-minor', null, shortened(card.kind, 32)),
-      fittingName(shortName(key)),
-      h('span.s-thing-state', null, shortened(state, 44)),
+      'button.s-thing-head.s-object',
+      selects(key),
+      h('span.s-minor', null, card.kind),
+      h('b.s-name', null, shortName(key)),
+      h('span.s-thing-state', null, state),
     ),
     tags(card.kind === 'NetworkPolicy' ? traits.map(policyWords) : traits, 'trait'),
     colour &&
@@ -189,24 +193,12 @@ function objectBox(shot, key, card) {
 }
 
 /** @param {Shot} shot */
-export function apiServer(shot) {
+export function objectBoxes(shot) {
   const {story, frame} = shot;
   const owners = new Set([...story.cast.values()].map(({uid}) => uid));
   const objects = [...story.cast].filter(
     ([, {kind, phase, owner}]) =>
       !['Node', 'Service'].includes(kind) && !phase && !(kind === 'ReplicaSet' && owners.has(owner ?? '')),
   );
-  const waiting = podsOn(shot, undefined);
-  const isOff = frame.picture.has(OFF + 'apiserver');
-  return h(
-    'section.s-api',
-    {'data-off': isOff},
-    h('h2.s-api-head', null, isOff ? 'API server: stopped' : 'API server'),
-    h(
-      'div.s-things',
-      null,
-      objects.map(([key, first]) => objectBox(shot, key, frame.picture.get(key) ?? frame.gone.get(key) ?? first)),
-      waiting.length > 0 && h('div.s-no-node', null, h('span.s-minor', null, 'no node'), waiting),
-    ),
-  );
+  return objects.map(([key, first]) => objectBox(shot, key, frame.picture.get(key) ?? frame.gone.get(key) ?? first));
 }

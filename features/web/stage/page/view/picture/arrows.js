@@ -1,6 +1,6 @@
-// The arrows of the short story: from who acts to what it acts on, from a Service to its pods, and the way of a
+// The arrows of the picture: from who acts to what it acts on, from a Service to its pods, and the way of a
 // request. They are drawn over a scene that the browser has laid out, and run in the gaps between its rows.
-/** @import {Frame} from '../../model/story.js' */
+/** @import {Shot} from './pieces.js' */
 import {endpointsOf} from '../../model/traffic.js';
 import {h} from '../elements.js';
 
@@ -30,7 +30,7 @@ function roundedPath(points, radius) {
 
 /**
  * It leaves and arrives vertically, and runs across at the height `level`.
- * @param {string} kind deed, traffic, unready or request
+ * @param {string} kind deed, watch, traffic, unready or request
  * @param {string} tone "stopped" ends in a cross
  * @param {Point} from
  * @param {number} level
@@ -68,8 +68,12 @@ function middleOf({left, right}) {
 }
 
 class Measure {
-  /** @param {HTMLElement} scene */
-  constructor(scene) {
+  /**
+   * @param {HTMLElement} scene
+   * @param {Shot['homes']} homes
+   */
+  constructor(scene, homes) {
+    this.homes = homes;
     this.scene = scene;
     this.outer = scene.getBoundingClientRect();
     this.em = parseFloat(getComputedStyle(scene).fontSize);
@@ -89,33 +93,28 @@ class Measure {
     return {left: x(left), top: y(top), right: x(right), bottom: y(bottom)};
   }
 
-  /** @param {string} key */
-  thing(key) {
-    const element = this.things.get(key);
-    return element && this.box(element);
+  /**
+   * Those that stand for the objects, each once.
+   * @param {string[]} keys
+   */
+  elements(keys) {
+    return [...new Set(keys.flatMap((key) => this.things.get(this.homes.get(key) ?? '') ?? []))].slice(0, MOST_ARROWS);
   }
 
-  /**
-   * Whether a vertical line passes no object on its way.
-   * @param {number} x
-   * @param {number} top
-   * @param {number} bottom
-   */
-  isFree(x, top, bottom) {
-    const boxes = [...this.things.values()].map((thing) => this.box(thing));
-    return !boxes.some((box) => box.left - 4 < x && x < box.right + 4 && box.top > top && box.bottom < bottom);
+  /** @param {string} key */
+  thing(key) {
+    return this.elements([key]).map((element) => this.box(element))[0];
   }
 }
 
 /**
- * Moves the words of the step below who acts, or else above what the step is about.
+ * Moves words within their row, to the middle of a box.
  * @param {Measure} measure
- * @param {Frame} frame
+ * @param {string} selector of the words
+ * @param {Box | undefined} anchor
  */
-function placeDeed(measure, {targets}) {
-  const words = measure.scene.querySelector('.s-lane .s-deed');
-  const actor = measure.scene.querySelector('.s-actors [data-active]');
-  const anchor = actor ? measure.box(actor) : measure.thing(targets[0]);
+function placeWords(measure, selector, anchor) {
+  const words = measure.scene.querySelector(selector);
   if (!(words instanceof HTMLElement) || !words.parentElement || !anchor) return;
   const lane = measure.box(words.parentElement);
   const left = middleOf(anchor) - words.offsetWidth / 2 - lane.left;
@@ -124,50 +123,69 @@ function placeDeed(measure, {targets}) {
 
 /**
  * @param {Measure} measure
- * @param {Element} words on the arrow
+ * @param {string} kind
+ * @param {Element} words on the arrow, or the record from which it leads on
  * @param {Element} target
  * @param {string} tone
  */
-function deedArrow(measure, words, target, tone) {
-  const {em} = measure;
+function arrowTo(measure, kind, words, target, tone) {
+  const {em, scene} = measure;
   const [from, to] = [measure.box(words), measure.box(target)];
   // Straight if the widths allow it. The left of a pod is for the lines of its Service.
   const x = Math.round(Math.min(to.right - em, Math.max(to.left + 4 * em, middleOf(from))));
   const start = Math.round(Math.min(from.right - em * 0.6, Math.max(from.left + em * 0.6, x)));
-  const own = words.closest('.s-big-node');
+  const own = words.closest('.s-node');
   if (own) {
     const isBelow = own !== target && own.contains(target);
-    return isBelow && arrow('deed', tone, [start, from.top], from.top - em * 0.4, [x, to.bottom + 3], em * 0.6);
+    return isBelow && arrow(kind, tone, [start, from.top], from.top - em * 0.4, [x, to.bottom + 3], em * 0.6);
   }
   // An arrow to a ReplicaSet ends at its Deployment, right above it.
   const top = measure.box(target.closest('.s-thing') ?? target).top - 3;
-  const node = target.closest('.s-big-node');
-  const isCovered = node && !measure.isFree(x, from.bottom, measure.box(node).top);
-  const level = isCovered ? measure.box(node).top - em * 1.1 : from.bottom + em * 0.3;
-  return arrow('deed', tone, [start, from.bottom], level, [x, top], em * 0.6);
+  const way = target.closest('.s-node') && scene.querySelector('.s-way');
+  const level = way ? measure.box(way).top + em * 0.7 : from.bottom + em * 0.3;
+  return arrow(kind, tone, [way && kind === 'watch' ? middleOf(from) : start, from.bottom], level, [x, top], em * 0.6);
 }
 
 /**
+ * Between the words and the nearer edge of the API server.
  * @param {Measure} measure
- * @param {Frame} frame
+ * @param {Element} words
+ * @param {Element} server
+ * @param {Shot['frame']} frame
  */
-function deedArrows(measure, {targets, mark}) {
-  const [words, server] = [measure.scene.querySelector('.s-deed'), measure.scene.querySelector('.s-api')];
-  if (mark.response && words && server) {
-    // A rejected request gets no further than the API server.
-    const from = measure.box(words);
-    const [x, size] = [middleOf(from), measure.em * 0.7];
-    return [arrow('deed', 'stopped', [x, from.bottom], from.bottom, [x, measure.box(server).top + size], size)];
-  }
-  const keys = targets.slice(0, MOST_ARROWS);
-  return [...measure.scene.querySelectorAll('.s-deed')].flatMap((words) =>
-    keys.flatMap((key) => measure.things.get(key) ?? []).map((target) => deedArrow(measure, words, target, mark.tone)),
-  );
+function arrowAtServer(measure, words, server, {mark, single}) {
+  const [own, hub, size] = [measure.box(words), measure.box(server), measure.em * 0.65];
+  const [x, isAbove] = [middleOf(own), own.top < hub.top];
+  const [near, far] = isAbove ? [own.bottom, hub.top + (mark.response ? size : 0)] : [own.top, hub.bottom];
+  if (single?.route.way === 'from') return arrow('watch', mark.tone, [x, far], far, [x, near], size);
+  return arrow('deed', mark.response ? 'stopped' : mark.tone, [x, near], near, [x, far], size);
 }
 
 /**
  * @param {Measure} measure
- * @param {Frame} frame
+ * @param {Shot} shot
+ */
+function deedArrows(measure, {frame, records}) {
+  const {targets, mark, single, step} = frame;
+  const [server, record] = ['.s-hub', '.s-record'].map((selector) => measure.scene.querySelector(selector));
+  const all = [...measure.scene.querySelectorAll('.s-deed')];
+  if (all.length === 0 || !server || step.kind === 'filter' || step.kind === 'score') return [];
+  // A rejected request gets no further than the API server.
+  const endsAtServer = single?.route.way && (step.kind !== 'write' || all[0].closest('.s-node') || !targets.length);
+  if (mark.response || endsAtServer) return [arrowAtServer(measure, all[0], server, frame)];
+  const recorded = new Set(records);
+  const direct = [...measure.elements(targets.filter((key) => !recorded.has(key))), ...(record ? [record] : [])];
+  // Among all steps, the kubelet's watch is a step of its own.
+  const watched = single ? [] : measure.elements(records);
+  return [
+    ...all.flatMap((words) => direct.map((target) => arrowTo(measure, 'deed', words, target, mark.tone))),
+    ...watched.map((target) => record && arrowTo(measure, 'watch', record, target, mark.tone)),
+  ];
+}
+
+/**
+ * @param {Measure} measure
+ * @param {Shot['frame']} frame
  * @param {string} service
  * @param {number} place among the Services, each of which has its lines at another height
  */
@@ -178,10 +196,11 @@ function serviceArrows(measure, {picture, request}, service, place) {
   const own = request?.service === service ? request : undefined;
   const endpoints = endpointsOf(picture, service);
   if (own?.pod) endpoints.set(own.pod, true);
-  const nodes = measure.scene.querySelector('.s-big-nodes');
+  const nodes = measure.scene.querySelector('.s-nodes');
   const level = from.bottom + ((nodes ? measure.box(nodes).top : 0) - from.bottom) * (0.35 + (place % 3) * 0.22);
   // Those that are not ready first, so that the others cover them where they share a line.
-  const arrows = [...endpoints]
+  const lines = new Map([...endpoints].map((endpoint) => [measure.homes.get(endpoint[0]), endpoint]));
+  const arrows = [...lines.values()]
     .slice(0, MOST_ARROWS)
     .sort((a, b) => Number(a[1]) - Number(b[1]))
     .flatMap(([pod, isReady]) => {
@@ -205,14 +224,17 @@ function serviceArrows(measure, {picture, request}, service, place) {
 
 /**
  * @param {HTMLElement} scene
- * @param {Frame} frame
+ * @param {Shot} shot
  */
-export function arrowsOf(scene, frame) {
-  const measure = new Measure(scene);
-  placeDeed(measure, frame);
-  const services = [...frame.picture.keys()].filter((key) => key.startsWith('services/')).sort();
+export function arrowsOf(scene, shot) {
+  const {frame} = shot;
+  const measure = new Measure(scene, shot.homes);
+  const [actor, record] = ['.s-actors [data-active]', '.s-record'].map((selector) => scene.querySelector(selector));
+  placeWords(measure, '.s-lane .s-deed', actor ? measure.box(actor) : measure.thing(frame.targets[0]));
+  placeWords(measure, '.s-binding', record ? measure.box(record) : undefined);
+  const services = [...shot.homes.keys()].filter((key) => key.startsWith('services/')).sort();
   return [
     ...services.flatMap((service, place) => serviceArrows(measure, frame, service, place)),
-    ...deedArrows(measure, frame),
+    ...deedArrows(measure, shot),
   ];
 }
