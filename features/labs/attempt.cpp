@@ -28,7 +28,8 @@ namespace {
 namespace fs = std::filesystem;
 using simulator::ClusterDirectory;
 
-constexpr int kAttemptFormat = 1;
+// Format 2 adds the review of a reopened task, which an older kubeloop would take for a task of a running exam.
+constexpr int kAttemptFormat = 2;
 constexpr Duration kProcessTimeout = 10s, kKubeletTimeout = 1min;
 const simulator::Progress kQuiet = [](const std::string&) {};
 
@@ -112,7 +113,7 @@ bool Attempt::has_begun() const {
 
 Result<void> Attempt::save() const {
   nlohmann::json file = progress;
-  file["format"] = kAttemptFormat;
+  file["format"] = is_reopened() ? kAttemptFormat : 1;
   if (lab.release) file["kubernetesVersion"] = lab.release->text();
   if (!lab.steps.empty()) file["steps"] = progress.steps;
   if (is_reopened()) file["review"] = progress.review;

@@ -7,13 +7,14 @@
 #include "clusters/launcher/cluster_health.hpp"
 #include "clusters/launcher/moved_state.hpp"
 #include "features/labs/commands/exam-machine/exam_machine.hpp"
-#include "features/labs/commands/exam_shell.hpp"
 #include "features/labs/commands/exam_tasks.hpp"
 #include "features/labs/commands/lab_commands.hpp"
 #include "features/labs/commands/lab_history.hpp"
 #include "features/labs/contents/lab_contents.hpp"
 #include "features/labs/learner/coverage.hpp"
 #include "features/labs/learner/exam_plan.hpp"
+#include "features/labs/transcripts/typed_commands.hpp"
+#include "features/labs/virtual-time/solution_run.hpp"
 #include "libs/api/codec/format_mark.hpp"
 
 namespace kubeloop::cli {
@@ -166,9 +167,9 @@ awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& ex
   }
   auto attempt = attempt_of_task(exam, number);
   if (attempt) {
-    if (exam.review && !exam.review->hides_solutions) result.solution = with_plain_ssh(attempt->lab.solution);
-    result.task = with_plain_ssh(task_text(*attempt));
-    result.debrief = with_plain_ssh(attempt->lab.debrief);
+    if (exam.review && !exam.review->hides_solutions) result.solution = lab::with_plain_ssh(attempt->lab.solution);
+    result.task = lab::with_plain_ssh(task_text(*attempt));
+    result.debrief = lab::with_plain_ssh(attempt->lab.debrief);
   }
   if (!lab::is_attempt(cluster_of_task(number))) co_return result;
   Result<lab::TaskResult> graded = failure(attempt ? Status() : attempt.error());
@@ -190,6 +191,15 @@ awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& ex
     result.checks.push_back({.sentence = "The task could not be graded.", .detail = graded.error().message()});
   }
   co_return result;
+}
+
+void add_transcripts(const Exam& exam, lab::Outcome& outcome) {
+  for (int number = 0; auto& task : outcome.tasks) {
+    auto attempt = attempt_of_task(exam, ++number);
+    if (!attempt || task.solution.empty()) continue;
+    attempt->lab.id = task.id;
+    task.transcript = lab::shown_solution(attempt->lab, attempt->progress.seed);
+  }
 }
 
 // The unsolved ones come first.
@@ -353,6 +363,7 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
     if (!result) co_return failure(result.error());
     outcome.tasks.push_back(std::move(*result));
   }
+  add_transcripts(*exam, outcome);
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
   if (auto kept = remember_exam(call, outcome); !kept) co_return failure(kept.error());
   call.terminal.line("`kubeloop exam review [N]` shows what was wrong, and the solutions, now and later.");

@@ -71,22 +71,6 @@ Result<void> write_exam_programs(const std::string& directory) {
   return {};
 }
 
-std::string with_plain_ssh(std::string_view text) {
-  constexpr std::string_view kLongForm = "kubeloop ssh";
-  std::string plain;
-  for (auto at = text.find(kLongForm); at != std::string_view::npos; at = text.find(kLongForm)) {
-    plain += text.substr(0, at);
-    text.remove_prefix(at + kLongForm.size());
-    const bool has_own_option = text.starts_with(" -");
-    plain += has_own_option ? kLongForm : "ssh";
-    const auto node_end = text.starts_with(' ') ? text.find_first_of(" \n`", 1) : std::string_view::npos;
-    if (has_own_option || node_end == std::string_view::npos || !text.substr(node_end).starts_with(" -- ")) continue;
-    plain += text.substr(0, node_end);
-    text.remove_prefix(node_end + std::string_view(" --").size());
-  }
-  return plain += text;
-}
-
 std::string_view exam_completion_script() {
   return kExamCompletion;
 }

@@ -11,10 +11,6 @@ namespace kubeloop::cli {
 // any shell, in scripts and under `watch`. Their ssh reaches only the nodes of the lab that $KUBECONFIG names.
 Result<void> write_exam_programs(const std::string& directory);
 
-// Turns each `kubeloop ssh NODE -- COMMAND` of a text into `ssh NODE COMMAND`. The files of labs keep the first form,
-// which reaches no real host in whichever shell a script is run.
-std::string with_plain_ssh(std::string_view text);
-
 // Lines for bash's startup file that make Tab complete k, kubectl, kubeloop and the nodes of ssh.
 std::string_view exam_completion_script();
 

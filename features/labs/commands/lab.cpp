@@ -15,6 +15,7 @@
 #include "features/labs/learner/coverage.hpp"
 #include "features/labs/learner/predictions.hpp"
 #include "features/labs/steps.hpp"
+#include "features/labs/virtual-time/solution_run.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/results/fitted_text.hpp"
 #include "kubeloop/results/screen.hpp"
@@ -454,11 +455,17 @@ awaitable<Result<int>> lab_solution(LabCall& call, Attempt& attempt) {
   if (attempt.lab.is_killercoda) co_return print_folded_solution(attempt);
   attempt.progress.saw_solution = true;
   if (auto saved = attempt.save(); !saved) co_return failure(saved.error());
-  // Nothing else, and in a pipe without escapes, so that bash can run it.
+  if (isatty(STDOUT_FILENO) == 1) {
+    const std::string shown = lab::shown_solution(attempt.lab, attempt.progress.seed);
+    if (for_learners_shell(call, attempt.lab.solution).contains("kubeloop ssh"))
+      print_text("# Outside the lab's shell, write `kubeloop ssh` for `ssh`.\n");
+    fmt::print("{}", printable(shown));
+    co_return 0;
+  }
+  // A pipe gets only the script, without escapes, so that bash can run it.
   const std::string solution = paragraph(attempt.lab.solution);
   // `kubeloop ssh` would take the rest of the script as its input, unless bash has read all of it before.
-  const std::string piped = solution.contains("kubeloop ssh") ? "{\n" + solution + "}\n" : solution;
-  fmt::print("{}", isatty(STDOUT_FILENO) == 1 ? printable(for_learners_shell(call, solution)) : piped);
+  fmt::print("{}", solution.contains("kubeloop ssh") ? "{\n" + solution + "}\n" : solution);
   co_return 0;
 }
 

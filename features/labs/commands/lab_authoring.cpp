@@ -9,6 +9,7 @@
 #include "features/labs/killercoda/trial.hpp"
 #include "features/labs/mutants/lab_mutants.hpp"
 #include "features/labs/virtual-time/mutant_trials.hpp"
+#include "features/labs/virtual-time/solution_run.hpp"
 #include "features/labs/virtual-time/virtual_trials.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/editor_schemas.hpp"
@@ -51,7 +52,19 @@ Linted with_mutants(const lab::Lab& read, const std::string& proven, const lab::
   return linted;
 }
 
-Result<Linted> lint_in_virtual_time(const lab::Lab& read, const lab::TrialPlan& plan, const LabCommand& command) {
+void try_transcript(LabCall& call, const lab::LabStart& start, const lab::TrialPlan& plan) {
+  const auto text = lab::record_transcript(start);
+  if (!text) {
+    call.terminal.line(fmt::format("{}/{}:1: warning: learners will see no output of this solution: {}",
+                                   start.lab.folder, lab::kOwnSolution, text.error().message()));
+    return;
+  }
+  plan.note("learners see this solution:");
+  for (const auto line : split(trim(*text), '\n')) plan.note(concatenated({"| ", line}));
+}
+
+Result<Linted> lint_in_virtual_time(LabCall& call, const lab::Lab& read, const lab::TrialPlan& plan) {
+  const LabCommand& command = call.command;
   if (std::string obstacle = lab::virtual_obstacle(read); !obstacle.empty()) return Linted{std::move(obstacle), true};
   const auto start = lab::prepare_lab(lab::with_details(read), plan.seed);
   if (!start) return failure(start.error());
@@ -59,6 +72,7 @@ Result<Linted> lint_in_virtual_time(const lab::Lab& read, const lab::TrialPlan& 
   if (!command.tries_mutants || command.only.empty()) {
     if (auto tried = lab::try_lab_in_virtual_time(*start, plan); !tried) return failure(tried.error());
     proven = proven_by(plan.solutions) + " (in virtual time)";
+    if (plan.breaks_constraints) try_transcript(call, *start, plan);
   }
   if (!command.tries_mutants) return Linted{proven};
   const auto results = lab::try_mutants(*start, command.only, plan.note);
@@ -159,7 +173,7 @@ awaitable<Result<Linted>> lint_one_lab(LabCall& call, std::string folder) {
   const LabCommand& command = call.command;
   const std::string obstacle = lab::virtual_obstacle(*read);
   const bool prefers_virtual = obstacle.empty() && (command.tries_mutants || !command.allows_host_access);
-  if (command.is_virtual || prefers_virtual) co_return lint_in_virtual_time(*read, plan, command);
+  if (command.is_virtual || prefers_virtual) co_return lint_in_virtual_time(call, *read, plan);
   if (!command.allows_host_access) {
     co_return failure(403, "Forbidden",
                       fmt::format("{}: {}; if you trust its scripts to run on this machine, add --allow-host-access",

@@ -11,6 +11,7 @@
 #include "features/labs/commands/exam-machine/exam_machine.hpp"
 #include "features/labs/commands/exam_shell.hpp"
 #include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/transcripts/typed_commands.hpp"
 #include "libs/base/shell_word.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/whole_files.hpp"
@@ -92,7 +93,7 @@ bool is_called_from_exam_machine() {
 std::string for_learners_shell(const LabCall& call, const std::string& text) {
   const bool has_ssh = std::getenv(kLabShellVariable) != nullptr || call.command.opens_shell ||
                        (call.offers_shell && is_typed_at_prompt());
-  return has_ssh ? with_plain_ssh(text) : text;
+  return has_ssh ? lab::with_plain_ssh(text) : text;
 }
 
 awaitable<Result<int>> enter(LabCall& call, const lab::Attempt& attempt, std::string next) {

@@ -53,6 +53,7 @@ void to_json(nlohmann::json& out, const TaskResult& task) {
   if (task.weight > 0) out["weight"] = task.weight;
   if (task.seconds) out["seconds"] = *task.seconds;
   if (!task.solution.empty()) out["solution"] = task.solution;
+  if (!task.transcript.empty()) out["transcript"] = task.transcript;
   if (!task.docs.empty()) out["docs"] = task.docs;
 }
 
@@ -72,6 +73,7 @@ void from_json(const nlohmann::json& in, TaskResult& task) {
   task.weight = in.value("weight", 0.0);
   if (in.contains("seconds")) task.seconds = in.at("seconds").get<std::int64_t>();
   task.solution = in.value("solution", "");
+  task.transcript = in.value("transcript", "");
   task.docs = in.value("docs", "");
 }
 
@@ -81,8 +83,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, id, title, learner, finished, seed, 
 namespace {
 
 // Format 2 adds the texts of tasks; format 3 the release, digests and weights; format 4 the costs of constraints;
-// format 5 the times, solutions and pages of tasks.
-constexpr int kResultFormat = 5;
+// format 5 the times, solutions and pages of tasks; format 6 their transcripts.
+constexpr int kResultFormat = 6;
 
 constexpr std::string_view kResultStyle = R"(
 :root { color-scheme: light dark; --good: #1f9254; --bad: #d9423a; --quiet: #7b8190 }
@@ -106,7 +108,8 @@ int format_of_result(const Outcome& outcome) {
   const auto has_review = [](const TaskResult& one) {
     return one.seconds || !one.solution.empty() || !one.docs.empty();
   };
-  if (std::ranges::any_of(outcome.tasks, has_review)) return kResultFormat;
+  if (!std::ranges::all_of(outcome.tasks, [](const TaskResult& one) { return one.transcript.empty(); })) return 6;
+  if (std::ranges::any_of(outcome.tasks, has_review)) return 5;
   if (std::ranges::any_of(outcome.tasks, [](const TaskResult& one) { return one.constraint_cost() > 0; })) return 4;
   if (!outcome.release.empty()) return 3;
   return std::ranges::any_of(outcome.tasks, [](const TaskResult& one) { return !one.task.empty(); }) ? 2 : 1;
@@ -142,11 +145,15 @@ std::string html_of_table(const Table& table) {
   return html + "</table>\n";
 }
 
+const std::string& solution_in_review(const TaskResult& task) {
+  return task.transcript.empty() ? task.solution : task.transcript;
+}
+
 // What follows the checks of a task.
 std::string html_review(const TaskResult& task) {
   std::string html;
   if (!task.solution.empty())
-    html += html_details("Solution", "<pre>" + html_text(paragraph(task.solution)) + "</pre>");
+    html += html_details("Solution", "<pre>" + html_text(paragraph(solution_in_review(task))) + "</pre>");
   if (!task.debrief.empty()) html += html_details("Debrief", prose_html(task.debrief));
   if (task.docs.starts_with("https://") && !task.docs.contains('"'))
     html += fmt::format("<p>Documentation: <a href=\"{0}\" target=\"_blank\">{0}</a></p>\n", html_text(task.docs));
@@ -184,7 +191,7 @@ std::string time_of_task(const TaskResult& task) {
 std::string text_review(const TaskResult& task) {
   std::string text;
   if (const std::string time = time_of_task(task); !time.empty()) text += "Time taken: " + time + "\n";
-  if (!task.solution.empty()) text += "\nA solution:" + quoted_block(task.solution);
+  if (!task.solution.empty()) text += "\nA solution:" + quoted_block(solution_in_review(task));
   text += task.debrief.empty() ? "\n" : quoted_block(task.debrief);
   if (!task.docs.empty()) text += "Documentation: " + printable_line(task.docs) + "\n\n";
   return text;

@@ -34,6 +34,7 @@ struct TaskResult {
   // Only in an exam; each may be missing.
   std::optional<std::int64_t> seconds;  // for which the task was open
   std::string solution, docs;           // the lab's solution.sh; the URL of a page that helps
+  std::string transcript;               // the solution as the review shows it
 
   bool is_solved() const;
   bool is_void() const;  // a constraint without a cost is broken

@@ -10,6 +10,7 @@
 #include "features/toolbox/console/tools.hpp"
 #include "features/toolbox/kubectl/api_session.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/terminal/user_terminal.hpp"
 #include "scenario-runner/views/questions/answers.hpp"
 #include "scenario-runner/views/questions/explain.hpp"
 #include "scenario-runner/views/questions/whole_cluster.hpp"
@@ -32,6 +33,7 @@ struct ProgramRun {
   VirtualLab& lab;
   Flags flags;  // its operands are those after the name of the command
   std::string folder;
+  bool prints_to_terminal = false;
   std::optional<std::string> input;  // the text of the file that the command names
   std::string notes;
   int exit_code = 0;
@@ -175,7 +177,7 @@ awaitable<Result<std::string>> work_hint(ProgramRun& run) {
 
 awaitable<Result<std::string>> work_solution(ProgramRun& run) {
   run.lab.own_progress().saw_solution = true;
-  co_return paragraph(run.lab.lab().solution);
+  co_return run.prints_to_terminal ? run.lab.solution_text() : paragraph(run.lab.lab().solution);
 }
 
 struct ProgramCommand {
@@ -259,6 +261,7 @@ int run_program_command(VirtualLab& lab, Shell& shell, const Words& line) {
   const auto run =
       std::make_shared<ProgramRun>(ProgramRun{lab, flags_of_command(lab, command, line), shell.absolute(".")});
   if (!command.work) return run_ssh_command(lab, shell, run->flags);
+  run->prints_to_terminal = kubelet_sim::UserTerminal::of(shell.process().streams[1]) != nullptr;
   if (command.operands == "FILE") {
     const std::string& word = run->flags.operands[0];
     const auto refusal =

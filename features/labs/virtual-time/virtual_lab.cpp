@@ -14,6 +14,7 @@
 #include "features/labs/virtual-time/kubeloop_program.hpp"
 #include "features/labs/virtual-time/lab_credentials.hpp"
 #include "features/labs/virtual-time/server_flags.hpp"
+#include "features/labs/virtual-time/solution_run.hpp"
 #include "kubelet-sim/persistence.hpp"
 #include "libs/api/heartbeats.hpp"
 #include "libs/base/crypto/certificates.hpp"
@@ -141,6 +142,11 @@ awaitable<void> VirtualLab::stop() {
   machine_.system()->kill();
   co_await tasks_.stop_and_join();
   co_await cluster_.stop();
+}
+
+const std::string& VirtualLab::solution_text() {
+  if (solution_text_.empty()) solution_text_ = shown_solution(start_);
+  return solution_text_;
 }
 
 Result<void> VirtualLab::save_steps(StepProgress steps) {

@@ -59,6 +59,8 @@ class VirtualLab final : public LabCluster {
   simulator::VirtualCluster& cluster() { return cluster_; }
   LearnerMachine& machine() { return machine_; }
   Progress& own_progress() { return progress_; }
+  // That of solution_run.hpp. The first call takes as long as the solution runs.
+  const std::string& solution_text();
   TaskGroup& tasks() { return tasks_; }
   // The errors of run_on_node().
   Result<std::shared_ptr<kubelet_sim::Container>> find_node(const std::string& node);
@@ -84,6 +86,7 @@ class VirtualLab final : public LabCluster {
   std::vector<std::string> server_flags_;  // "--NAME=VALUE"
   std::shared_ptr<const apiserver::AuthenticationOptions> authentication_;
   std::set<std::string> dead_from_start_;  // the setup has killed them, and the learner has not started them yet
+  std::string solution_text_;
   TaskGroup tasks_;
   simulator::VirtualCluster cluster_;
   std::unique_ptr<http::Transport> link_;
