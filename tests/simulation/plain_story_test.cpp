@@ -109,6 +109,7 @@ TEST_CASE("without a scheduler or a kubelet, the story ends where the pod does")
        {std::pair("scheduler", "has since recorded a decision"), std::pair("kubelet-sim", "finds no node")}) {
     Scenario scenario = scenario_to_tell("pod-creation");
     scenario.components[missing].is_off = true;
+    scenario.question.clear();  // with one, the failed checks would follow
     const RunReport report = run_in_virtual_time(scenario, VirtualRunOptions());
     REQUIRE_FALSE(report.plain_story.sentences.empty());
     CHECK_MESSAGE(sentence_text(report.plain_story.sentences.back()).contains(last), sentences_of(report));

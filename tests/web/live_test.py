@@ -78,6 +78,8 @@ class Live(unittest.TestCase):
         self.home.apply({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny-all"},
                          "spec": {"podSelector": {}}})
         tab.wait_for("[data-route=reach]", "deny-all")
+        tab.key("p")
+        tab.wait_for(".s-details", "That a NetworkPolicy refuses clients may be intended")
         find(tab, "pods/default/counts")
         tab.wait_for("[data-route=log]", "line")
         tab.wait_for("[data-route=log]", f"line {int(tab.text('[data-route=log]').split()[-1]) + 7}")

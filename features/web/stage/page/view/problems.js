@@ -9,6 +9,7 @@ import {button, h, selects} from './elements.js';
 const SHOWN_ENTRIES = 50;
 const SHOWN_AFFECTED = 8;
 const RECHECK = 30e6; // microseconds; a restarted container counts as well only after a while
+const POLICY_NOTE = 'That a NetworkPolicy refuses clients may be intended, so only the details of a Service show it.';
 /** @type {Record<string, string>} */
 const SEVERITY_WORDS = {'error': 'Not ready', 'waiting': 'Waiting', 'warning': 'Warning', '': 'Note'};
 
@@ -106,6 +107,7 @@ export function problemList(moment, problems) {
   const entries = entriesOf(problems.objects);
   const when = source.isLive ? 'now' : `at ${spanText((problems.t ?? source.began) - source.began)}`;
   const last = source.isLive ? Infinity : player.index;
+  const hasPolicy = [...moment.picture.keys()].some((key) => key.startsWith('networkpolicies/'));
   return [
     problems.problem
       ? h('p.s-alarm', null, 'There is no diagnosis: ' + problems.problem)
@@ -113,6 +115,7 @@ export function problemList(moment, problems) {
     entries.slice(0, SHOWN_ENTRIES).map((entry) => findingCard(moment, entry, last)),
     entries.length > SHOWN_ENTRIES && h('p', null, `${entries.length - SHOWN_ENTRIES} more are not shown.`),
     Boolean(problems.unexamined) && h('p', null, `Not examined: ${counted(problems.unexamined ?? 0, 'more object')}.`),
+    hasPolicy && h('p.s-faint', null, POLICY_NOTE),
     source.isLive
       ? [button('ask-again', 'problems{}', 'Examine again'), moment.answers.age('problems', {})]
       : h('p.s-faint', null, 'An entry without a file is made from the recorded objects, without logs or connections.'),
