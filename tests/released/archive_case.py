@@ -65,6 +65,7 @@ def stored_content(objects):
 
 class Released(unittest.TestCase):
     archive: str  # the name of a file in this directory
+    cluster_directories = "state/*"
     maxDiff = None
 
     def unpack(self, *members):
@@ -74,15 +75,16 @@ class Released(unittest.TestCase):
         archive = pathlib.Path(os.environ.get("RELEASED_ARCHIVE", HERE / self.archive)).resolve()
         self.home.run("tar", "--no-same-owner", "-xzf", archive, "--wildcards", "./expected", "./keys.json",
                       *(f"./{member}" for member in members))
-        if any(root.glob("state/*/cluster.json")):
+        if any(root.glob(f"{self.cluster_directories}/cluster.json")):
             self.skip_if_clock_is_early()
         (root / "bin").symlink_to(pathlib.Path(os.environ["KUBELOOP"]).resolve().parent)
-        for pattern in ("exam.json", "*/attempt.json", "*/cluster.json", "*/daemons.json"):
-            for path in root.glob(f"state/{pattern}"):
+        records = [f"{self.cluster_directories}/{name}.json" for name in ("attempt", "cluster", "daemons")]
+        for pattern in ("state/exam.json", *records):
+            for path in root.glob(pattern):
                 text = path.read_text().replace(RELEASED_ROOT, str(root))
                 path.write_text(re.sub(r'"pid": [1-9]\d*', f'"pid": {IMPOSSIBLE_PID}', text))
         self.renewed = {}
-        for record in root.glob("state/*/cluster.json"):
+        for record in root.glob(f"{self.cluster_directories}/cluster.json"):
             self.renewed |= certificates.renew(record.parent)
         self.move_ports()
         self.addCleanup(self.home.remove_clusters)
@@ -94,7 +96,8 @@ class Released(unittest.TestCase):
 
     def move_ports(self):
         patterns = ("cluster.json", "daemons.json", "kubeconfig", "credentials/*.conf", "data/etcd-peers")
-        texts = {path: path.read_text() for pattern in patterns for path in self.home.root.glob(f"state/*/{pattern}")}
+        texts = {path: path.read_text() for pattern in patterns
+                 for path in self.home.root.glob(f"{self.cluster_directories}/{pattern}")}
         old = {port for text in texts.values() for _, port in PORT.findall(text)}
         new = {port: free_port() for port in old}
         for path, text in texts.items():

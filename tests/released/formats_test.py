@@ -11,12 +11,13 @@ from cases_api_calls import ApiCalls
 from cases_bb23e3f import Course, Version136
 from cases_part_points import PartPoints
 from cases_playground import SavedWork
+from cases_reviews import Reviews
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
 import suite  # noqa: E402
 
-__all__ = ["ApiCalls", "Clusters", "Course", "Labs", "PartPoints", "SavedWork", "Scheduling", "Snapshots", "Upgrades",
-           "Version136", "Version137"]
+__all__ = ["ApiCalls", "Clusters", "Course", "Labs", "PartPoints", "Reviews", "SavedWork", "Scheduling", "Snapshots",
+           "Upgrades", "Version136", "Version137"]
 
 if __name__ == "__main__":
     suite.main()
