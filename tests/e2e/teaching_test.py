@@ -179,6 +179,7 @@ class Results(Classroom):
         (self.root / "class").mkdir()
         task = self.json_of("lab check --learner 7/10 --report json=class/a.json", code=4)["tasks"][0]
         self.assertEqual((task["hints"], task["saw_solution"]), (1, True))
+        self.assertEqual(self.json_of("lab status")["labs"][0]["bestPercent"], 0)  # so the attempt counts
         self.write("labs/handover/checks.yaml", "checks: [{name: Easy, say: b, object: configmap/paint}]")
         self.kubeloop("lab check --learner bob --report json=class/b.json")
         shown = self.kubeloop("lab results class --labs one.zip")
@@ -189,6 +190,11 @@ class Results(Classroom):
         self.assertEqual(len(list(csv.reader(self.kubeloop("lab results class -o csv").out.splitlines()))), 4)
         sheet = self.kubeloop("lab results class --labs one.zip -o excel").out
         self.assertTrue(sheet.startswith('\ufeff"LEARNER","handover","REMARKS"\r\n"\'7/10",0%,"handover: saw solution'))
+
+    def test_a_history_of_format_2_is_read(self):
+        self.write("state/lab.history/second.json", (HERE.parent / "released/history-2.json").read_text())
+        domains = self.json_of("exam standing --track cka --labs labs")["domains"]
+        self.assertEqual([domain["percent"] for domain in domains if domain["graded"]], [90])
 
 
 class Exams(Classroom):

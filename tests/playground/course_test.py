@@ -140,6 +140,7 @@ class Course(LaptopTest):
         self.assertNotIn("not graded", tab.text(".p-side"))
         self.assertEqual(tab.run("[...document.querySelectorAll('input:checked:disabled')].map((box) => box.value)"),
                          ["b"] * number)
+        self.assertFalse(json.loads(tab.downloaded("result"))["tasks"][0]["saw_solution"])
 
     def test_questions_and_a_mock_exam_on_a_phone(self):
         tab = self.tab

@@ -246,12 +246,13 @@ void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t start
 Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started, bool is_recorded) {
   sign_outcome(call, outcome, started);
   if (auto kept = outcome.pass_percent > 0 ? keep_review(outcome) : Result<void>(); !kept) return kept;
+  const lab::Outcome told = is_recorded ? with_earlier_solution(call, outcome) : outcome;
   if (call.command.output == "json") {
-    fmt::print("{}", to_json_text(outcome));
+    fmt::print("{}", to_json_text(told));
   } else if (outcome.pass_percent > 0) {
     fmt::print("{}", isatty(STDOUT_FILENO) == 1 ? lab::summary_text(outcome) : lab::to_text(outcome, call.has_color));
   }
-  if (auto written = write_outcome_reports(call, outcome); !written) return written;
+  if (auto written = write_outcome_reports(call, told); !written) return written;
   if (auto printed = check_stdout(); !printed) return printed;  // an exam does not end with its result lost
   if (!is_recorded) return {};
   remember_grades(call, outcome);

@@ -64,15 +64,15 @@ lab::Outcome with_earlier_solution(LabCall& call, lab::Outcome outcome) {
   return outcome;
 }
 
-void remember_help(LabCall& call, const std::string& cluster) {
+void remember_help(LabCall& call, const std::string& cluster, AttemptState state) {
   const auto directory = simulator::ClusterDirectory::of(cluster);
   if (!directory || !cluster.starts_with(lab::kLabPrefix)) return;
   const auto progress = lab::load_progress(*directory);
   if (!progress) return;
   const std::string id = cluster.substr(std::string_view(lab::kLabPrefix).size());
   history_store(call).update(id, [&](lab::LabHistory& past) {
-    // To the next attempt, a play gives the answers away.
-    lab::note_help(past, progress->hints, progress->saw_solution || progress->saw_play, seconds_now(call));
+    const bool knows_answers = progress->saw_solution || (progress->saw_play && state == AttemptState::kEnds);
+    lab::note_help(past, progress->hints, knows_answers, seconds_now(call));
   });
 }
 

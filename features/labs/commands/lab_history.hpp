@@ -11,8 +11,10 @@ lab::HistoryStore history_store(LabCall& call);
 
 // Gives a new attempt the hints that earlier ones have taken, and says so.
 void recall_help(LabCall& call, lab::Attempt& attempt);
-// The reverse, for the attempt with this cluster. Does nothing for the task of an exam.
-void remember_help(LabCall& call, const std::string& cluster);
+// The reverse, for the attempt with this cluster. Does nothing for the task of an exam. A play gives the answers away
+// only to later attempts, so it is noted when this one ends.
+enum class AttemptState : std::uint8_t { kEnds, kGoesOn };
+void remember_help(LabCall& call, const std::string& cluster, AttemptState state = AttemptState::kEnds);
 // The result of a lab for a teacher, who is also told if an earlier attempt has shown the solution.
 lab::Outcome with_earlier_solution(LabCall& call, lab::Outcome outcome);
 void remember_grades(LabCall& call, const lab::Outcome& outcome);

@@ -28,7 +28,7 @@ awaitable<Result<int>> on_attempt(LabCall& call) {
     co_return failure(403, "Forbidden", "an exam has no checks, hints or solutions; `kubeloop exam finish` grades it");
   }
   auto code = co_await verb(call, *attempt);
-  remember_help(call, *cluster);
+  remember_help(call, *cluster, AttemptState::kGoesOn);
   co_return code;
 }
 

@@ -91,7 +91,9 @@ constexpr std::string_view kResultStyle = R"(
 body { font: 16px/1.5 system-ui, sans-serif; max-width: 48rem; margin: 2rem auto; padding: 0 1rem }
 h1 { margin-bottom: 0 } h2 { font-size: 1.1rem; margin: 0 } small { color: var(--quiet); display: block }
 section { border: 1px solid #8884; border-radius: 8px; padding: 1rem; margin: 1rem 0; overflow-wrap: anywhere }
-progress { width: 100%; height: 1.5rem; accent-color: var(--good) } ul { padding-left: 1.4rem; margin: .5rem 0 }
+progress { appearance: none; width: 100%; height: 1.5rem; border: 1px solid var(--quiet); background: none }
+::-webkit-progress-bar { background: none } ::-webkit-progress-value { background: var(--good) }
+::-moz-progress-bar { background: var(--good) } ul { padding-left: 1.4rem; margin: .5rem 0 }
 .holds::marker { content: "✓  "; color: var(--good) } .fails::marker { content: "✗  "; color: var(--bad) }
 .pending::marker { content: "?  "; color: var(--quiet) } summary { cursor: pointer; margin-top: .5rem }
 pre { white-space: pre-wrap; font-size: .85rem } li p { margin: 0 } code { background: #8882; font-size: .85rem }

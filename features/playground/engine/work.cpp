@@ -175,7 +175,7 @@ json Work::lab_news() {
   out["sawPlay"] = progress.saw_play;
   out["hasPlay"] = !start_.lab.play.empty() && !start_.is_in_exam;
   out["story"] = story_;
-  if (progress.saw_solution) out["solution"] = lab_.solution_text();
+  if (progress.saw_solution) out["solution"] = start_.lab.solution;  // the page asks for its transcript
   for (std::size_t i = 0; out.contains("checks") && i < out["checks"].size(); ++i)
     out["checks"][i]["isConstraint"] = grades_.latest()->checks[i].is_constraint;
   return out;

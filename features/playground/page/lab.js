@@ -4,7 +4,7 @@ import {siteArchives} from './archives.js';
 import {callOnce} from './engine.js';
 import {labPanel} from './lab_panel.js';
 import {download, fieldValue, morph, seedOf, showMessage} from './parts.js';
-import {presentRecord, readRecord, recordLab, writeResult} from './record.js';
+import {presentRecord, recordLab, writeResult} from './record.js';
 import {reportFrame, showReport} from './reports.js';
 import {listWorks, readNote} from './storage.js';
 import {connectTask} from './task.js';
@@ -133,11 +133,12 @@ export async function showLab(place) {
       const {text, problem} = await session.request('result');
       if (text === undefined) throw new Error(problem);
       const given = {learner: fieldValue(bench.side, 'learner'), seconds: session.head.seconds, graded: text};
-      download(`${id}.json`, await writeResult(place, [], {...given, notes: await readRecord('labs')}));
+      download(`${id}.json`, await writeResult(place, [], {...given, notes: {labs: {[id]: session.head.past}}}));
     },
   });
   if (!(await bench.open(archives))) return;
+  const past = await recordLab(id);
+  if (session.isNew) session.head.past = past;
   // The hints of earlier attempts still cost their points.
-  const hints = await recordLab(id);
-  if (hints > 0) void session.request('help', {hints: String(hints)});
+  if (past?.hints) void session.request('help', {hints: String(past.hints)});
 }

@@ -65,15 +65,15 @@ export function changeRecord(names, call, members) {
 }
 
 /**
- * Returns the hints that the learner has taken in all attempts. Without storage, there is nothing to keep.
+ * Returns the record of the lab as it is afterwards. Without storage, there is nothing to keep.
  * @param {string} id
  * @param {object} [news]
- * @returns {Promise<number>}
+ * @returns {Promise<{hints: number} | undefined>}
  */
 export function recordLab(id, news) {
   return changeRecord(['labs'], 'recordLab', {id, ...news}).then(
-    ({labs}) => labs[id].hints,
-    () => 0,
+    ({labs}) => labs[id],
+    () => undefined,
   );
 }
 

@@ -70,6 +70,7 @@
  * @property {number} savedAt milliseconds since 1970
  * @property {number} seconds that the learner has spent
  * @property {number} [workedAt] when the learner last entered a line, saved a file or answered; like `savedAt`
+ * @property {object} [past] the learner's record of the lab when this attempt began
  * @property {string} [draft] what the open editor holds
  * @property {string} [manifests] what was last written under "Paste manifests"
  * @property {boolean} [isPaused] the learner has paused the clock
