@@ -7,7 +7,8 @@
 //   COMMAND   the Command that runs in a container whose image has that name (libs/os/images/tables/). The row
 //             declares it, so it needs no header. `none`: the row has only options, as for a builtin or a server
 //   OPTIONS   those that CommandLine accepts and prints for --help, as Programs::find_options describes them;
-//             `own_syntax` for a program that does not use CommandLine
+//             `own_syntax` for a program that does not use CommandLine. An option without effect that could change an
+//             answer has "!" in place of "~": only workloads may pass it (libs/os/shell/prompt_refusals.hpp)
 //
 // IMAGE_PROGRAM(NAMES, COMMAND) is a program that only certain images have, and that keeps running like their servers.
 
@@ -19,10 +20,10 @@ PROGRAM("cat", play_cat,
         "-n,--number -b,--number-nonblank -s,--squeeze-blank -A,--show-all -E,--show-ends -T,--show-tabs "
         "-v,--show-nonprinting -e -t ~-u")
 PROGRAM("chmod", play_chmod,
-        "-R,--recursive -f,--silent,--quiet -v,--verbose -c,--changes --reference= ~--preserve-root")
+        "-R,--recursive -f,--silent,--quiet -v,--verbose -c,--changes --reference= !--preserve-root")
 PROGRAM("chown chgrp", play_chown,
         "-R,--recursive -f,--silent,--quiet -v,--verbose -c,--changes -h,--no-dereference -H -L --reference= ~-P "
-        "~--dereference ~--preserve-root")
+        "~--dereference !--preserve-root")
 PROGRAM("cmp", play_cmp, "-s,--quiet,--silent")
 PROGRAM("cp", play_copy,
         "-a,--archive -r,-R,--recursive -p --preserve? --no-preserve= -L,--dereference -H -P,--no-dereference -d "
@@ -144,16 +145,16 @@ PROGRAM("killall", play_find_process, "--signal,-s,-SIGNAL=SIGNAL ~-q,--quiet")
 PROGRAM("less more", play_cat, "-N -i ~-R ~-r ~-S ~-F ~-X ~-e")
 PROGRAM("pager", none, "-N -i ~-R ~-r ~-S ~-F ~-X ~-e")
 PROGRAM("mount", play_mount, "-t,--types= -o,--options= -B,--bind -R,--rbind -a,--all --make-shared,--make-rshared ~-l")
-PROGRAM("nice", play_wrapper, "+ ~-n,--adjustment,-NUMBER=NUMBER")
+PROGRAM("nice", play_wrapper, "+ !-n,--adjustment,-NUMBER=NUMBER")
 PROGRAM("nproc", play_nproc, "~--all")
 PROGRAM("pgrep pkill", play_find_process,
         "-f,--full -x,--exact -i,--ignore-case -l,--list-name -a,--list-full -c,--count -n,--newest -o,--oldest "
         "-u,-U,--euid,--uid= -P,--parent=NUMBER -d,--delimiter= --signal,-SIGNAL=SIGNAL")
-PROGRAM("pidof", play_find_process, "n:-s,--single-shot ~-x")
+PROGRAM("pidof", play_find_process, "n:-s,--single-shot !-x")
 PROGRAM("printenv", play_env, "-0,--null")
 PROGRAM("ps", play_ps,
         "-f -l -o,--format= -p,-q,--pid= --ppid= -C= -u,-U,--user= --no-headers,--no-heading ~-e,-A ~-a ~-x ~-w "
-        "~--sort=pid|%cpu|%mem|-%cpu|-%mem|-pcpu|-pmem|-rss")
+        "!--sort=pid|%cpu|%mem|-%cpu|-%mem|-pcpu|-pmem|-rss")
 PROGRAM("setsid", play_wrapper, "+ ~-w,--wait")
 PROGRAM("sh bash ash dash zsh", play_shell,
         "+ -c -s -e -u -x -f -a -C -E -v,--verbose -o= ~+e,+u,+x ~+o= ~-l,--login ~-i ~-m ~--norc ~--noprofile "
@@ -179,24 +180,24 @@ PROGRAM("curl", play_curl,
         "-A,--user-agent= -u,--user= --oauth2-bearer= -b,--cookie= -e,--referer= -m,--max-time=NUMBER "
         "--connect-timeout=NUMBER --retry=NUMBER --retry-delay=NUMBER --retry-max-time=NUMBER --retry-connrefused "
         "--retry-all-errors --resolve= --proto==* -k,--insecure --cacert= -E,--cert= --key= --tls-max= --tlsv1.2 "
-        "--tlsv1.3 --ciphers= -V,--version ~-1,--tlsv1,--tlsv1.0,--tlsv1.1 ~-4,--ipv4 ~-g,--globoff ~-N,--no-buffer "
+        "--tlsv1.3 --ciphers= -V,--version ~-1,--tlsv1,--tlsv1.0,--tlsv1.1 ~-4,--ipv4 -g,--globoff ~-N,--no-buffer "
         "~-q,--disable ~-#,--progress-bar ~--no-progress-meter ~--compressed ~--http1.1 ~--basic ~--noproxy= "
-        "~--no-keepalive ~--keepalive-time=NUMBER ~--tcp-nodelay ~--path-as-is ~--cert-type,--key-type=PEM ~--http2 "
-        "~--anyauth ~--interface= ~--limit-rate=NUMBER")
+        "~--no-keepalive ~--keepalive-time=NUMBER ~--tcp-nodelay ~--path-as-is ~--cert-type,--key-type=PEM !--http2 "
+        "~--anyauth !--interface= !--limit-rate=NUMBER")
 PROGRAM("dig", play_dig,
-        "-t= -x= -q= +short +search +noall +answer ~-p=53 ~-4 ~+nosearch ~+tcp,+notcp ~+time,+timeout=NUMBER "
-        "~+tries,+retry=NUMBER ~+nocmd ~+nocomments ~+nostats ~+noquestion ~+recurse,+norecurse ~+ignore ~+noedns")
+        "-t= -x= -q= +short +search +noall +answer ~-p=53 ~-4 ~+nosearch !+tcp ~+notcp ~+time,+timeout=NUMBER "
+        "~+tries,+retry=NUMBER ~+nocmd ~+nocomments ~+nostats ~+noquestion ~+recurse !+norecurse ~+ignore ~+noedns")
 PROGRAM("getent", play_getent, "")
 PROGRAM("telnet", play_telnet, "")
-PROGRAM("host", play_host, "-t= -W=NUMBER ~-4 ~-T ~-R=NUMBER")
+PROGRAM("host", play_host, "-t= -W=NUMBER ~-4 !-T ~-R=NUMBER")
 PROGRAM("ifconfig", play_ifconfig, "~-a")
 PROGRAM("ip", play_ip, "+ -4 4:-f,-family=inet -o,-oneline,--oneline -br,-brief,--brief ~-c,-color,--color")
 PROGRAM("nc", play_netcat,
         "-l,--listen -k,--keep-open -u,--udp -z -v,--verbose -w,--wait=NUMBER -p= -s= -q=NUMBER -N -d,--recv-only "
-        "--send-only -e= -c,--sh-exec= ~-n,--nodns ~-4 ~-t ~-i=NUMBER ~--max-conns=NUMBER")
+        "--send-only -e= -c,--sh-exec= ~-n,--nodns ~-4 ~-t !-i=NUMBER !--max-conns=NUMBER")
 PROGRAM("ncat netcat", play_netcat,
         "-l,--listen -k,--keep-open -u,--udp -z -v,--verbose -w,--wait=NUMBER -p= -s= -q=NUMBER -N -d,--recv-only "
-        "--send-only -e= -c,--sh-exec= ~-n,--nodns ~-4 ~-t ~-i=NUMBER ~--max-conns=NUMBER")
+        "--send-only -e= -c,--sh-exec= ~-n,--nodns ~-4 ~-t !-i=NUMBER !--max-conns=NUMBER")
 PROGRAM("netstat ss", play_netstat,
         "-l,--listening -a,--all -t,--tcp -u,--udp -p,--program,--programs,--processes -H,--no-header ~-n,--numeric "
         "~-4 ~-W,--wide")
@@ -212,8 +213,8 @@ PROGRAM("wget", play_wget,
         "~--auth-no-challenge ~--show-progress ~--progress= ~--https-only ~--dns-timeout=NUMBER ~-w,--wait=NUMBER")
 
 // The web servers of busybox and nginx
-PROGRAM("httpd", none, "-f -v -p= -h= ~-c= ~-u=")
-PROGRAM("nginx nginx-debug", none, "-c= -g= -s=stop|quit|reopen|reload -t -T -v -V ~-q ~-e= ~-p=")
+PROGRAM("httpd", none, "-f -v -p= -h= !-c= !-u=")
+PROGRAM("nginx nginx-debug", none, "-c= -g= -s=stop|quit|reopen|reload -t -T -v -V ~-q ~-e= !-p=")
 
 // Clients of databases
 PROGRAM("cqlsh", play_database_client,
@@ -228,14 +229,14 @@ PROGRAM("influx", play_database_client,
         "~-database,--database= ~-format,--format= ~-precision,--precision= ~-ssl,--ssl ~-unsafeSsl ~-pretty")
 PROGRAM("mongo mongosh", play_database_client,
         "h:--host= P:--port= -u,--username= -p,--password= --eval= ~--authenticationDatabase= "
-        "~--authenticationMechanism= ~--quiet ~--norc ~--ipv6 ~--disableImplicitSessions ~--tls,--ssl "
-        "~--tlsCAFile,--sslCAFile= ~--tlsCertificateKeyFile,--sslPEMKeyFile= ~--tlsAllowInvalidCertificates "
+        "!--authenticationMechanism= ~--quiet ~--norc ~--ipv6 ~--disableImplicitSessions !--tls,--ssl "
+        "!--tlsCAFile,--sslCAFile= !--tlsCertificateKeyFile,--sslPEMKeyFile= ~--tlsAllowInvalidCertificates "
         "~--tlsAllowInvalidHostnames")
 PROGRAM("mysql mariadb mysqladmin mariadb-admin", play_database_client,
         "-h,--host= -P,--port= T:--connect-timeout,--connect_timeout=NUMBER -u,--user= -p,--password? -e,--execute= "
-        "-D,--database= -N,--skip-column-names ~-s,--silent ~-B,--batch ~-r,--raw ~-A,--no-auto-rehash ~-f,--force "
-        "~-v,--verbose ~-w,--wait? ~-S,--socket= ~--protocol= ~--no-defaults ~--defaults-file,--defaults-extra-file= "
-        "~--login-path= ~--default-character-set= ~--ssl,--skip-ssl ~--ssl-mode= ~--ssl-ca= ~--ssl-cert= ~--ssl-key=")
+        "-D,--database= -N,--skip-column-names ~-s,--silent ~-B,--batch ~-r,--raw ~-A,--no-auto-rehash !-f,--force "
+        "~-v,--verbose !-w,--wait? !-S,--socket= ~--protocol= ~--no-defaults !--defaults-file,--defaults-extra-file= "
+        "!--login-path= ~--default-character-set= ~--ssl,--skip-ssl !--ssl-mode= !--ssl-ca= !--ssl-cert= !--ssl-key=")
 PROGRAM("nodetool", play_database_client,
         "+ -h,--host= P:-p,--port= ~-u,--username= ~-pw,--password= ~-pwf,--password-file= ~-pp,--print-port ~--ssl "
         "~-D=")
@@ -244,10 +245,10 @@ PROGRAM("pg_isready", play_database_client,
 PROGRAM("psql", play_database_client,
         "-h,--host= P:-p,--port= -U,--username= -d,--dbname= -c,--command= -f,--file= -l,--list -t,--tuples-only "
         "-A,--no-align ~-v,--set,--variable= ~-w,--no-password ~-W,--password ~-q,--quiet ~-X,--no-psqlrc "
-        "~-1,--single-transaction ~-a,--echo-all ~-e,--echo-queries")
+        "~-1,--single-transaction !-a,--echo-all !-e,--echo-queries")
 PROGRAM("redis-cli valkey-cli", play_database_client,
-        "+ -h= P:-p= T:-t=NUMBER -a,--pass= --user= -u= -e --raw --cluster= --scan --pattern= ~-n=NUMBER ~-s= ~-c "
-        "~-2,-3 ~--no-auth-warning ~--tls ~--insecure ~--sni= ~--cert= ~--key= ~--cacert=")
+        "+ -h= P:-p= T:-t=NUMBER -a,--pass= --user= -u= -e --raw --cluster= --scan --pattern= !-n=NUMBER !-s= ~-c "
+        "~-2,-3 ~--no-auth-warning !--tls ~--insecure ~--sni= !--cert= !--key= !--cacert=")
 PROGRAM("zkCli.sh", play_database_client, "+ h:-server= ~-timeout= ~-r ~-waitforconnection ~-client-configuration=")
 
 // Packages
@@ -258,12 +259,12 @@ PROGRAM("apk", play_install,
 PROGRAM("apt apt-get", play_install,
         "-y,--yes,--assume-yes -s,--simulate,--dry-run -a,--all-versions --reinstall --only-upgrade "
         "--allow-downgrades --allow-change-held-packages --installed --upgradable,--upgradeable ~-q ~--quiet? "
-        "~-o,--option= ~-t,--target-release= ~--no-install-recommends ~--no-install-suggests ~-f,--fix-broken "
+        "!-o,--option= !-t,--target-release= ~--no-install-recommends ~--no-install-suggests ~-f,--fix-broken "
         "~-m,--fix-missing ~--purge ~--auto-remove,--autoremove ~--allow-unauthenticated ~--allow-releaseinfo-change")
 PROGRAM("apt-cache apt-mark", none,
         "-y,--yes,--assume-yes -s,--simulate,--dry-run -a,--all-versions --reinstall --only-upgrade "
         "--allow-downgrades --allow-change-held-packages --installed --upgradable,--upgradeable ~-q ~--quiet? "
-        "~-o,--option= ~-t,--target-release= ~--no-install-recommends ~--no-install-suggests ~-f,--fix-broken "
+        "!-o,--option= !-t,--target-release= ~--no-install-recommends ~--no-install-suggests ~-f,--fix-broken "
         "~-m,--fix-missing ~--purge ~--auto-remove,--autoremove ~--allow-unauthenticated ~--allow-releaseinfo-change")
 PROGRAM("yum dnf microdnf", play_install,
         "~-y,--assumeyes ~-q,--quiet ~--setopt= ~--disableexcludes= ~--enablerepo= ~--disablerepo= ~--nodocs "
@@ -277,7 +278,7 @@ PROGRAM("compgen", none, "+ -v -e -A=function|variable|export -G= -W=")
 PROGRAM("declare typeset local export readonly", none, "+ -a -A -f -F -g -i -l -n -p -r -u -x ~-t")
 PROGRAM("dirs popd pushd umask", none, "+")
 PROGRAM("disown", none, "+ -a -h")
-PROGRAM("exec", none, "+ ~-a=")
+PROGRAM("exec", none, "+ !-a=")
 PROGRAM("hash", none, "+ ~-r")
 PROGRAM("history", none, "+ -c")
 PROGRAM("jobs", none, "+ -p ~-r")
@@ -295,7 +296,7 @@ PROGRAM("wait", none, "+ -n")
 PROGRAM("nano", play_editor, "R:-v,--view ~-T,--tabsize=NUMBER ~-E,--tabstospaces ~-l,--linenumbers ~-c ~-w ~-i")
 PROGRAM("sudo", play_wrapper,
         "+ -u,--user= -i,--login -s,--shell -E,--preserve-env -H,--set-home -l,--list -U,--other-user= -v,--validate "
-        "-k,--reset-timestamp ~-n,--non-interactive ~-S,--stdin ~-p,--prompt=")
+        "-k,--reset-timestamp -n,--non-interactive ~-S,--stdin ~-p,--prompt=")
 PROGRAM("sysctl", play_sysctl, "-a,-A,--all -p p:--load? --system -q,--quiet -n,--values -e,--ignore ~-w,--write")
 PROGRAM("vi vim", play_editor, "-c= -e,-E -R ~-s ~-n ~-N ~-u,-U,-i=NONE ~-T= ~--clean")
 PROGRAM("editor ex view", none, "-c= -e,-E -R ~-s ~-n ~-N ~-u,-U,-i=NONE ~-T= ~--clean")

@@ -57,5 +57,6 @@ def sections() -> dict[str, list[Row]]:
     for (heading, text), rows in itertools.groupby(table_rows(), key=lambda row: (row[0], row[2])):
         if text:
             names = [name for row in rows for name in row[1]]
-            found.setdefault(heading, []).append((names, [option(word) for word in joined(text).split() if word != "+"]))
+            listed = [word for word in joined(text).split() if word != "+" and not word.startswith("!")]
+            found.setdefault(heading, []).append((names, [option(word) for word in listed]))
     return found

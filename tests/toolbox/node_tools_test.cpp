@@ -38,7 +38,8 @@ TEST_CASE("sudo allows only the commands of a user's rules") {
   node.run("echo 'kim ALL = NOPASSWD: /usr/bin/echo ^go (a|b)$' > /etc/sudoers.d/regex");
   CHECK(node.run("su kim -c 'sudo echo go b; sudo echo go b c'") == Contains("go b\nSorry, user kim is not allowed"));
   node.run("echo 'kim ALL = NOPASSWD: /usr/bin/echo ^a{1,2}$, /usr/bin/echo c' > /etc/sudoers.d/regex");
-  CHECK(node.run("su kim -c 'sudo echo aa; sudo echo c; sudo echo aaa'") == Contains("aa\nc\nSorry, user kim"));
+  CHECK(node.run("su kim -c 'sudo echo aa; sudo echo c; sudo echo aaa' 2>&1 | grep -v Defaults") ==
+        Contains("aa\nc\nSorry, user kim"));
   CHECK(node.run("echo 'kim ALL = NOPASWD: ALL' > /etc/sudoers.d/typo; su kim -c 'sudo hostname'") ==
         Contains("syntax error at NOPASWD\nSorry, user kim"));
   CHECK(node.run("usermod -rG ops kim; id -Gn kim; gpasswd -a kim ops; id -Gn kim") ==

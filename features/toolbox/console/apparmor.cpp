@@ -86,6 +86,11 @@ int run_apparmor_parser(Machine& /*machine*/, Shell& shell, const Words& line) {
       shell, line, options.operands, [&](const AppArmorProfile& profile, const std::string& policy) {
         if (options.has('N')) shell.print(profile.name + "\n");
         if (only_reads) return 0;
+        const bool is_loaded = ("\n" + shell.text_of_file(kAppArmorProfiles)).contains("\n" + profile.name + " (");
+        if (is_loaded && !options.has('R') && !options.has('r')) {
+          return shell.fail(
+              fmt::format("apparmor_parser: Unable to add {:?}.  Profile already exists; use -r", profile.name));
+        }
         if (!options.has('R')) {
           load_profile(shell, profile, policy, profile.complains || options.has('C'));
           return 0;
@@ -114,7 +119,8 @@ int run_apparmor_mode(Machine& /*machine*/, Shell& shell, const Words& line) {
   });
 }
 
-int run_apparmor_status(Machine& /*machine*/, Shell& shell, const Words& /*line*/) {
+int run_apparmor_status(Machine& /*machine*/, Shell& shell, const Words& line) {
+  if (!CommandLine(shell, line).operands.empty()) return shell.fail("usage: " + line[0], 2);
   const std::string loaded = shell.text_of_file(kAppArmorProfiles);
   shell.print(fmt::format("apparmor module is loaded.\n{} profiles are loaded.\n", std::ranges::count(loaded, '\n')));
   for (const std::string mode : {"enforce", "complain"}) {

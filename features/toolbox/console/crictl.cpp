@@ -293,6 +293,9 @@ struct Crictl {
       auto found = containers_on(machine.runtime, machine.node.name);
       std::erase_if(found, [&](const NodeContainer& one) { return !one.sandbox_id.starts_with(id); });
       if (found.empty() && !id.empty()) return fatal("getting sandbox status of pod \"" + id + "\": not found");
+      const auto runs = [&](const NodeContainer& one) { return state_of(one.record) == "Running"; };
+      if (removes && !options.has('f') && std::ranges::any_of(found, runs))
+        return fatal("pod sandbox \"" + id + "\" is running, please stop it first, or add --force");
       std::set<std::string> sandboxes;
       for (const auto& one : found) {
         end(one, 0s);
@@ -439,6 +442,16 @@ const std::map<std::string, int (Crictl::*)(const NodeContainer&)> kContainerVer
                                                                                       {"rm", &Crictl::remove},
                                                                                       {"exec", &Crictl::exec}};
 
+// Ends the process if its configuration names another runtime.
+void expect_containerd_in_config(Shell& shell) {
+  for (const Words& row : rows_of_words(node_file_text(*shell.process().files, "/etc/crictl.yaml"))) {
+    if (row.size() < 2 || (row[0] != "runtime-endpoint:" && row[0] != "image-endpoint:")) continue;
+    const auto endpoint = trim(row[1], "\"'");
+    if (!endpoint.empty() && !endpoint.ends_with(kContainerdSocket))
+      refuse_unknown(shell, "crictl", fmt::format("the endpoint {} in /etc/crictl.yaml", endpoint));
+  }
+}
+
 }  // namespace
 
 int run_crictl(Machine& machine, Shell& shell, const Words& line) {
@@ -455,6 +468,7 @@ int run_crictl(Machine& machine, Shell& shell, const Words& line) {
     crictl.command.assign(operands.begin() + 1, operands.end());
     operands.resize(1);
   }
+  if (!has_word(line, kContainerdSocket)) expect_containerd_in_config(shell);
   if (!machine.containerd().is_active()) return crictl.fatal(runtime_dial_error(kContainerdSocket));
   if (kRuntimeVerbs.contains(verb)) return std::invoke(kRuntimeVerbs.at(verb), crictl);
   if (kContainerVerbs.contains(verb)) return crictl.for_each_named(kContainerVerbs.at(verb));

@@ -244,6 +244,10 @@ int run_sudo(Machine& machine, Shell& shell, const Words& line) {
                             : shell.fail(fmt::format("Sorry, user {} is not allowed to execute '{}' as {} on {}.", me,
                                                      text, account->name, host));
   if (options.has('l')) return shell.print(text + "\n"), 0;
+  if (options.has('n') && !is_root(shell) && !rules.allows(*account, whole, true))
+    return shell.fail("sudo: a password is required");
+  if (const Words idle = rules.idle_defaults(); !idle.empty())
+    shell.fail(fmt::format("kubeloop: these Defaults of sudoers have no effect here: {}", fmt::join(idle, ", ")));
   return change_user(shell, *account, std::move(login));
 }
 

@@ -5,6 +5,7 @@
 #include "kubelet-sim/programs/clients/clients.hpp"
 #include "libs/api/ip_address.hpp"
 #include "libs/base/text.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -151,6 +152,7 @@ int run_ss(Machine& machine, Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
   const bool is_ss = base_name(line[0]) == "ss", has_both = options.has("t") == options.has("u");
   const auto port = port_in_filter(shell, line[0], options.operands);
+  if (refuses_connection_list(shell, options)) return kRefusalExitCode;
   std::vector<Words> rows;
   if (!is_ss) {
     shell.print("Active Internet connections (only servers)\n");
@@ -159,7 +161,6 @@ int run_ss(Machine& machine, Shell& shell, const Words& line) {
     rows.push_back({"Netid", "State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process"});
   }
   for (const auto& one : node_sockets(machine, shell.process().now())) {
-    if (!options.has("l") && !options.has("a")) break;  // connections are not listed
     if ((!has_both && one.is_udp != options.has("u")) || (port != 0 && one.port != port)) continue;
     const std::string protocol = one.is_udp ? "udp" : "tcp";
     if (is_ss) {

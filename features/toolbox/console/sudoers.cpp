@@ -160,7 +160,7 @@ void Sudoers::read_grants(std::string_view text) {
   }
 }
 
-bool Sudoers::allows(const Account& target, const Words& command) const {
+bool Sudoers::allows(const Account& target, const Words& command, bool needs_nopasswd) const {
   const std::string path = merged_program_path(command[0]),
                     arguments = fmt::format("{}", fmt::join(command.begin() + 1, command.end(), " "));
   bool is_allowed = false;
@@ -171,9 +171,22 @@ bool Sudoers::allows(const Account& target, const Words& command) const {
     const bool fits = matches_sudo_rule(program.ends_with('/') ? program + "*" : program, path, shell_.process()) &&
                       matches_sudo_rule(wanted == "\"\"" ? "" : wanted, arguments, shell_.process());
     if ((rule == "ALL" || fits) && includes(grant.targets.substr(0, grant.targets.find(':')), target))
-      is_allowed = !grant.command.starts_with('!');
+      is_allowed = !grant.command.starts_with('!') && (!needs_nopasswd || grant.tags.contains("NOPASSWD"));
   }
   return is_allowed;
+}
+
+Words Sudoers::idle_defaults() const {
+  constexpr std::string_view kUsual =
+      "env_reset insults lecture mail_badpass passwd_timeout passwd_tries secure_path timestamp_timeout use_pty";
+  Words idle = bound_defaults_;
+  for (const std::string& line : defaults_) {
+    for (const auto setting : split(line, ',')) {
+      const auto name = trim(setting.substr(0, setting.find('=')), " +-");
+      if (std::ranges::count(split(kUsual, ' '), name) == 0) idle.emplace_back(name);
+    }
+  }
+  return idle;
 }
 
 std::string Sudoers::text(const std::string& user, const std::string& host) const {

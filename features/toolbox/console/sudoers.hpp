@@ -1,4 +1,4 @@
-// The rules of /etc/sudoers: who may run which command as whom. Nobody has a password, so its tags change nothing.
+// The rules of /etc/sudoers: who may run which command as whom. Nobody has a password.
 #pragma once
 #include <string>
 #include <vector>
@@ -19,7 +19,9 @@ class Sudoers {
   Sudoers(Shell& shell, const Account& user);
   [[nodiscard]] bool is_empty() const { return grants_.empty(); }
   // The last rule that matches decides. `command` begins with the path of the program.
-  [[nodiscard]] bool allows(const Account& target, const Words& command) const;
+  [[nodiscard]] bool allows(const Account& target, const Words& command, bool needs_nopasswd = false) const;
+  // Those of the user's Defaults that would change how a command runs. None has an effect here.
+  [[nodiscard]] Words idle_defaults() const;
   // As `sudo -l` prints them.
   [[nodiscard]] std::string text(const std::string& user, const std::string& host) const;
 

@@ -20,6 +20,25 @@ constexpr std::string_view kOtherUnitVerbs =
     "poweroff preset reboot reset-failed set-default set-environment set-property "
     "show-environment";
 
+// Patterns for the settings that are simulated, or that change nothing here.
+constexpr std::string_view kAcceptedUnitSettings =
+    "After Before Delegate Description Documentation Environment EnvironmentFile ExecStart KillMode Limit* "
+    "OOMScoreAdjust RemainAfterExit Restart RestartSec StartLimit* TasksMax Timeout* Type WantedBy";
+
+// The names of all others in the text of a unit.
+std::set<std::string_view> idle_unit_settings(std::string_view text) {
+  std::set<std::string_view> names;
+  bool is_continued = false;
+  for (const auto line : split(text, '\n')) {
+    const auto name = trim(line.substr(0, line.find('=')));
+    const bool is_setting = !is_continued && line.contains('=') && name.find_first_of("#;") != 0;
+    const auto fits = [&](std::string_view pattern) { return matches_pattern(pattern, name); };
+    if (is_setting && std::ranges::none_of(split(kAcceptedUnitSettings, ' '), fits)) names.insert(name);
+    is_continued = line.ends_with('\\');
+  }
+  return names;
+}
+
 // Units that only load files into the kernel, with a script that does the same. They can be restarted, but not shown.
 const std::map<std::string, std::string> kLoaderUnits = {
     {"apparmor", "find /etc/apparmor.d -maxdepth 1 -type f ! -name '.*' ! -name '*~' | xargs -r apparmor_parser -r"},
@@ -91,14 +110,14 @@ struct UnitCommand {
                     service.name));
   }
 
-  // Only in the administrator's own files: those of packages need no such command here.
-  void warn_of_other_commands() {
-    UnitFiles own = service.unit;
-    std::erase_if(own, [](const auto& file) { return !file.first.starts_with("/etc/"); });
-    for (const char* setting : {"ExecCondition", "ExecStartPre", "ExecStartPost"}) {
-      if (unit_setting(own, setting).empty()) continue;
-      shell.fail(fmt::format("kubeloop: {} is not simulated, so {}.service starts without it", setting, service.name));
+  // Only in the administrator's own files: those of packages need no such setting here.
+  void warn_of_other_settings() {
+    std::set<std::string_view> names;
+    for (const auto& [path, text] : service.unit) {
+      if (path.starts_with("/etc/")) names.merge(idle_unit_settings(text));
     }
+    for (const auto name : names)
+      shell.fail(fmt::format("kubeloop: {} is not simulated, so {}.service starts without it", name, service.name));
   }
 
   int refuse_masked(std::string_view verb) {
@@ -112,7 +131,7 @@ struct UnitCommand {
       if (service.process) service.process->run_at(service.starts_at);
     }
     warn_of_changes();
-    warn_of_other_commands();
+    warn_of_other_settings();
     if (options.has("no-block")) return 0;
     jobs.longest = std::max(jobs.longest, delay + kSystemdJob);
     jobs.starting.push_back(&service);

@@ -106,6 +106,10 @@ int restore_snapshot(Call& call) {
   const std::string name = call.value("name", "default");
   if (call.flags.contains("initial-cluster") && !is_in_initial_cluster(name, call.value("initial-cluster")))
     return call.fail(fmt::format("couldn't find local name \"{}\" in the initial cluster configuration", name));
+  if (call.flags.contains("bump-revision") || call.is_on("mark-compacted"))
+    return call.fail("kubeloop: --bump-revision and --mark-compacted are not simulated; restart the clients instead");
+  if (call.value("initial-cluster").contains(','))
+    return call.fail("kubeloop: an --initial-cluster of several members is not simulated");
   const std::string folder = call.value("data-dir").empty() ? name + ".etcd" : call.value("data-dir");
   if (shell.find_file(folder) && (!shell.has_folder(folder) || !shell.names_in(folder).empty()))
     return call.fail(fmt::format("data-dir \"{}\" not empty or could not be read", folder));

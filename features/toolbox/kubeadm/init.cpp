@@ -56,6 +56,17 @@ void configure_init(KubeadmRun& run) {
   if (!own.contains("clusterDomain")) configuration.kubelet["clusterDomain"] = text_at(cluster, "networking.dnsDomain");
 }
 
+// Fields that would make another cluster than the one that is simulated.
+void refuse_idle_fields(const KubeadmRun& run) {
+  const Json& cluster = run.document("ClusterConfiguration");
+  if (!json_at(cluster, "featureGates").empty()) give_up("kubeloop: featureGates is not simulated");
+  if (cluster.contains("encryptionAlgorithm") && text_at(cluster, "encryptionAlgorithm") != "ECDSA-P256")
+    give_up("kubeloop: another encryptionAlgorithm than ECDSA-P256 is not simulated");
+  constexpr std::size_t kVersionAndKind = 2;
+  if (run.document("KubeProxyConfiguration").size() > kVersionAndKind)
+    give_up("kubeloop: a KubeProxyConfiguration is not simulated; edit the ConfigMap kube-proxy afterwards");
+}
+
 class Init {
  public:
   explicit Init(KubeadmRun& run) : run_(run) {}
@@ -205,6 +216,7 @@ class Init {
 void init_cluster(KubeadmRun& run) {
   run.allow_operands(run.runs_one_phase() ? 3 : 0);
   configure_init(run);
+  refuse_idle_fields(run);
   if (!run.runs_one_phase()) run.say("[init] Using Kubernetes version: " + run.configuration.version());
   Init init(run);
   run_repeatable_phases(run, init.phases());

@@ -45,8 +45,10 @@ int openssl_genpkey(OpensslRun& run) {
   const std::string algorithm = to_lower(run.value("algorithm"));
   std::string setting = algorithm == "rsa" ? "2048" : "P-256";
   for (const auto& [name, value] : run.options) {
-    if (name == "pkeyopt" && (value.starts_with("rsa_keygen_bits:") || value.starts_with("ec_paramgen_curve:")))
-      setting = value.substr(value.find(':') + 1);
+    if (name != "pkeyopt") continue;
+    if (!value.starts_with("rsa_keygen_bits:") && !value.starts_with("ec_paramgen_curve:"))
+      give_up("kubeloop: -pkeyopt " + value + " is not simulated");
+    setting = value.substr(value.find(':') + 1);
   }
   if (algorithm != "rsa" && algorithm != "ec" && algorithm != "ed25519")
     give_up("genpkey: -algorithm must be RSA, EC or ED25519");
@@ -131,6 +133,7 @@ struct OpensslCommand {
   std::string_view options;
 };
 
+constexpr std::string_view kWithOperands = "dgst genrsa rand s_client verify";
 constexpr OpensslCommand kOpensslCommands[] = {
     {"base64", openssl_base64, "in= out= d e A"},
     {"dgst md5 sha1 sha256 sha384 sha512", openssl_dgst, "out= hex binary r md5 sha1 sha256 sha384 sha512"},
@@ -166,6 +169,9 @@ int run_openssl(Machine&, Shell& shell, const Words& line) {
     const auto refusal = kubectl::refusal_of([&] {
       OpensslRun run(shell, line, command.options);
       run.options.emplace_back(command.run == openssl_dgst ? wanted : "", "");  // `openssl sha256` is `dgst -sha256`
+      const bool takes_operands = std::ranges::count(split(kWithOperands, ' '), split(command.names, ' ')[0]) > 0;
+      if (!takes_operands && !run.operands.empty())
+        give_up(fmt::format("{}: Extra option: {:?}", wanted, run.operands[0]));
       code = command.run(run);
     });
     return refusal ? shell.fail(refusal->message) : code;

@@ -69,21 +69,47 @@ WallTime time_in_option(const OpensslRun& run, const char* name, WallTime otherw
   return *time;
 }
 
+// Where the authority keeps its last serial number; "" if it keeps none.
+std::string serial_file_of(const OpensslRun& run) {
+  if (!run.has("req") || !run.has("CA") || run.has("set_serial")) return "";
+  const std::string authority = run.value("CA");
+  const std::string path = run.value("CAserial", authority.substr(0, authority.rfind('.')) + ".srl");
+  return run.has("CAcreateserial") || run.has("CAserial") || run.shell.find_file(path) ? path : "";
+}
+
+std::string next_serial(const OpensslRun& run, const std::string& path) {
+  std::string digits = "0" + to_lower(trim(run.read(path)));
+  auto last = digits.rbegin();
+  for (; *last == 'f'; ++last) *last = '0';
+  *last = *last == '9' ? 'a' : static_cast<char>(*last + 1);
+  return "0x" + digits;
+}
+
 // By the authority of -CA, or else with `own_key`.
 std::string signed_certificate(const OpensslRun& run, crypto::CertificateOrder order, const std::string& own_key) {
+  for (const char* digest : {"md5", "sha1", "sha384", "sha512"}) {
+    if (run.has(digest)) give_up(fmt::format("kubeloop: signing with -{} is not simulated", digest));
+  }
   run.need_randomness();
   const WallTime now = run.shell.process().wall();
   const auto days = run.number("days", 30);
   if (days < -1 || days > kMostValidDays) give_up(fmt::format("-days must be between -1 and {}", kMostValidDays));
   order.not_before = time_in_option(run, "not_before", now);
   order.not_after = time_in_option(run, "not_after", now + days * 24h);
-  order.serial = run.value("set_serial");
+  const std::string serial_file = serial_file_of(run);
+  order.serial = run.shell.find_file(serial_file) && !serial_file.empty() ? next_serial(run, serial_file)
+                                                                          : run.value("set_serial");
   order.copies_extensions = run.value("copy_extensions").starts_with("copy");
   crypto::Credential issuer = {"", own_key};
   if (run.has("CA")) issuer = {run.read(run.value("CA")), run.read(run.value("CAkey", run.value("CA")))};
   if (run.has("CA") && issuer.certificate_pem.empty()) give_up("Could not read CA certificate from " + run.value("CA"));
   if (issuer.key_pem.empty()) give_up("We need a private key to sign with, use -key or -CAkey or -CA with private key");
-  return value_or_give_up(crypto::issue_certificate(order, issuer)).certificate_pem;
+  std::string pem = value_or_give_up(crypto::issue_certificate(order, issuer)).certificate_pem;
+  if (!serial_file.empty()) {
+    const std::string line = value_or_give_up(crypto::certificate_part(pem, "serial"));
+    run.write(serial_file, line.substr(line.find('=') + 1), 0666);
+  }
+  return pem;
 }
 
 std::string certificate_for_request(const OpensslRun& run) {
@@ -177,6 +203,11 @@ std::string key_for_request(const OpensslRun& run, const OpensslConfiguration& c
                            : wanted == "ed25519"     ? "ED25519"
                            : wanted == "ec"          ? curve.substr(curve.find(':') + 1)
                                                      : wanted;
+  if (run.has("pkeyopt") && !curve.starts_with("ec_paramgen_curve:"))
+    give_up("kubeloop: -pkeyopt " + curve + " is not simulated; use -newkey rsa:BITS");
+  const std::string bits = configuration.value("req", "default_bits");
+  if (wanted == "rsa" && !bits.empty() && bits != "2048")
+    give_up("kubeloop: default_bits is not simulated; add -newkey rsa:" + bits);
   std::string key = run.make_key(kind, wanted.contains(':') ? first_number(wanted) : 2048);
   run.write(run.value("keyout", "privkey.pem"), key, 0600);
   return key;
@@ -200,6 +231,8 @@ crypto::CertificateOrder order_of_request(const OpensslRun& run, bool is_certifi
   const std::string section = run.value("extensions", run.value("reqexts", usual));
   if (run.has("config") && !section.empty()) {
     for (auto& entry : configuration.entries(section)) order.extensions.push_back(std::move(entry));
+  } else if (!section.empty() && (section != "v3_ca" || !is_certificate)) {
+    give_up("kubeloop: the section " + section + " of the default configuration is not simulated; add -config");
   } else if (is_certificate) {
     order.extensions.emplace_back("basicConstraints", "critical,CA:TRUE");
   }
@@ -226,6 +259,8 @@ int run_openssl_req(OpensslRun& run) {
   }
   const bool is_new = run.has("new") || run.has("newkey");
   if (is_new) run.need_randomness();
+  if (!is_new && (run.has("subj") || run.has("addext")))
+    give_up("kubeloop: changing a request is not simulated; add -new");
   const std::string pem = is_new ? value_or_give_up(crypto::make_request(order_of_request(run, false)))
                                  : run.read_pem("CERTIFICATE REQUEST");
   const std::string plain = value_or_give_up(crypto::request_part(pem, ""));

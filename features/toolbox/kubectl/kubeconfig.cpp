@@ -52,6 +52,10 @@ ApiAccess access_in_config(Shell& shell, const Json& config, const Flags& flags)
   const Json& cluster = kubeconfig_entry(config, "cluster", cluster_name);
   const Json& user = kubeconfig_entry(config, "user", user_name);
   if (flags.has("user") && user.is_null()) give_up(fmt::format("auth info \"{}\" does not exist", user_name));
+  for (const char* field : {"proxy-url", "tls-server-name", "as", "as-groups"}) {
+    if (!json_at(cluster, field).empty() || !json_at(user, field).empty())
+      give_up(fmt::format("kubeloop: the field {} of a kubeconfig is not simulated", field));
+  }
   ApiAccess access;
   if (!text_at(context, "namespace").empty()) access.namespace_ = text_at(context, "namespace");
   access.server = text_at(cluster, "server");

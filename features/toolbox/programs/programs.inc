@@ -49,8 +49,9 @@ PROGRAM("dpkg dpkg-query", none, none,
         "--print-architecture")
 
 // On nodes
+PROGRAM("aa-status apparmor_status", none, run_apparmor_status, "")
 PROGRAM("apparmor_parser", none, run_apparmor_parser,
-        "-R,--remove ~-r,--replace ~-a,--add ~-q,--quiet ~-v,--verbose ~-W,--write-cache ~-K,--skip-cache "
+        "-R,--remove -r,--replace ~-a,--add ~-q,--quiet ~-v,--verbose ~-W,--write-cache ~-K,--skip-cache "
         "-C,--Complain -N,--names -Q,--skip-kernel-load ~-T,--skip-read-cache ~-I,--Include=")
 PROGRAM("busybox-addgroup", none, none, "-g,--gid= -S,--system")
 PROGRAM("busybox-adduser", none, none,
@@ -72,7 +73,7 @@ PROGRAM("crictl-ps", none, none,
         "-s,--state=created|running|exited|unknown -p,--pod= --id= --label= --no-trunc ~-o,--output=table")
 PROGRAM("crictl-pull crictl-stopp crictl-version", none, none, "")
 PROGRAM("crictl-rm", none, none, "-f,--force -a,--all")
-PROGRAM("crictl-rmp", none, none, "-a,--all ~-f,--force")
+PROGRAM("crictl-rmp", none, none, "-a,--all -f,--force")
 PROGRAM("crictl-stats", none, none, "-a,--all -p,--pod= --id= --label= ~-o,--output=table")
 PROGRAM("crictl-stop", none, none, "-t,--timeout=NUMBER")
 PROGRAM("arch", none, run_scripted_tool, "")
@@ -101,7 +102,7 @@ PROGRAM("docker-pull podman-pull docker-push podman-push", none, none, "~-q,--qu
 PROGRAM("docker-rm podman-rm docker-rmi podman-rmi", none, none, "-f,--force -a,--all")
 PROGRAM("docker-run podman-run docker-create podman-create", none, none,
         "+ -d,--detach -i,--interactive -t,--tty --rm --name= -e,--env= -u,--user= -w,--workdir= -p,--publish= "
-        "-v,--volume= --entrypoint= --read-only --network,--net=host|bridge --pid=container:* ~--restart=")
+        "-v,--volume= --entrypoint= --read-only --network,--net=host|bridge --pid=container:* !--restart=")
 PROGRAM("docker-save podman-save", none, none,
         "-o,--output= --format=docker-archive|oci-archive ~-q,--quiet ~-m,--multi-image-archive")
 PROGRAM("docker-stop podman-stop", none, none, "-t,--time,--timeout=NUMBER -a,--all")
@@ -144,7 +145,7 @@ PROGRAM("update-ca-certificates", none, run_update_ca_certificates, "~-f,--fresh
 PROGRAM("useradd adduser", none, run_useradd,
         "-c,--comment,--gecos= -d,--home,--home-dir= -g,--gid,--ingroup= -G,--groups= -m,--create-home "
         "-M,--no-create-home -N,--no-user-group -r,--system -s,--shell= -u,--uid= -o,--non-unique ~-U,--user-group "
-        "~-p,--password= ~--disabled-password,--disabled-login ~--quiet ~-l,--no-log-init")
+        "!-p,--password= ~--disabled-password,--disabled-login ~--quiet ~-l,--no-log-init")
 PROGRAM("userdel deluser", none, run_userdel, "-r,--remove,--remove-home -f,--force ~--quiet")
 PROGRAM("usermod", none, run_usermod,
         "-a,--append -r,--remove -G,--groups= -c,--comment= -d,--home= -g,--gid= -s,--shell= -u,--uid= "
@@ -154,15 +155,15 @@ PROGRAM("visudo", none, run_visudo, "-c,--check -f,--file= -q,--quiet")
 // Security tools of nodes
 PROGRAM("bom", none, run_bom,
         "-i,--image= --image-archive= -o,--output= --format=json|tag-value --name= --fields=name|name,version "
-        "~-n,--namespace= ~-a,--analyze-images ~--log-level=")
+        "!-n,--namespace= ~-a,--analyze-images ~--log-level=")
 PROGRAM("dockerd", none, run_dockerd,
         "-H,--host= -G,--group= --config-file= --validate ~--containerd= ~-D,--debug ~-l,--log-level= ~--tls?false")
 PROGRAM("falco", none, run_falco,
         "-c= -r= -o,--option= -M=NUMBER -V,--validate= --dry-run -L --list?syscall -p,--print= ~-U,--unbuffered ~-A "
-        "~-v ~--pidfile=")
+        "~-v !--pidfile=")
 PROGRAM("kube-bench", none, run_kube_bench,
         "--targets,-s= --check,-c= --skip= --json --outputfile= --exit-code=NUMBER --noresults --noremediations "
-        "--nosummary --benchmark= --version= --config-dir,-D= --config= ~--include-test-output")
+        "--nosummary --benchmark= --version= --config-dir,-D= --config= !--include-test-output")
 PROGRAM("trivy", none, run_trivy,
         "-s,--severity= -f,--format=table|json|cyclonedx|spdx|spdx-json -o,--output= --input= --ignore-unfixed "
         "--exit-code=NUMBER --download-db-only ~-q,--quiet ~--no-progress ~--scanners=vuln "
@@ -180,7 +181,6 @@ PROGRAM("k", none, run_k, own_syntax)
 PROGRAM("yq", none, run_yq, own_syntax)
 PROGRAM("python3", none, run_node_python, own_syntax)
 PROGRAM("aa-enforce aa-complain", none, run_apparmor_mode, own_syntax)
-PROGRAM("aa-status apparmor_status", none, run_apparmor_status, own_syntax)
 PROGRAM("kubeloop-strict", none, run_strictly, own_syntax)
 PROGRAM("kubeloop-next-start", none, run_next_start, own_syntax)
 PROGRAM("kubelet containerd", none, run_daemon_by_hand, own_syntax)

@@ -93,7 +93,7 @@ std::string spdx_tags(const nlohmann::json& document, const std::string& tool, c
 }
 
 Sbom sbom_of_tags(std::string_view text) {
-  Sbom sbom;
+  Sbom sbom{.is_simulated = text.contains(kSbomComment)};
   auto& packages = sbom.release.packages;
   for (const auto line : split(text, '\n')) {
     const std::string value(trim(line.substr(line.find(':') + 1)));
@@ -148,7 +148,7 @@ Sbom read_sbom(Shell& shell, const std::string& path) {
     reject_sbom_input(
         shell, path + " is neither SPDX nor CycloneDX in JSON" + (document ? "" : ": " + document.error().message()));
   const auto& subject = is_spdx ? *document : api::member_of(api::member_of(*document, "metadata"), "component");
-  Sbom sbom{.name = api::text_at(subject, "name")};
+  Sbom sbom{.name = api::text_at(subject, "name"), .is_simulated = text.contains(kSbomComment)};
   for (const auto& one : api::member_of(*document, is_spdx ? "packages" : "components"))
     sbom.release.packages.push_back(
         {api::text_at(one, "name"), api::text_at(one, is_spdx ? "versionInfo" : "version")});
@@ -184,6 +184,7 @@ int run_bom(Machine& machine, Shell& shell, const Words& line) {
   }
   const Sbom sbom = read_sbom(shell, words[2]);
   if (is_outline) shell.print(fmt::format("SPDX Document {}\n", sbom.name));
+  if (is_outline && sbom.is_simulated) shell.print(fmt::format("  {}\n", kSbomComment));
   for (const auto& [name, version] : sbom.release.packages) {
     if (is_outline) shell.print(fmt::format("  CONTAINS PACKAGE {}@{}\n", name, version));
     if (is_query && name.contains(trim(words[3].substr(words[3].find(':') + 1), "\"")))

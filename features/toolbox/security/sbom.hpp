@@ -9,6 +9,7 @@ namespace kubeloop::kubelet_sim {
 struct Sbom {
   std::string name;
   ImageRelease release;
+  bool is_simulated = true;  // false for a file that another program has written
 };
 
 // For a known image, or one that was built from such an image on this node or pushed to the registry.

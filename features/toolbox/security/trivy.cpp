@@ -118,6 +118,8 @@ std::string json_report(const Sbom& sbom, const std::vector<Finding>& findings) 
 }
 
 int report_on(Shell& shell, const CommandLine& options, const Sbom& sbom) {
+  if (!sbom.is_simulated)
+    return shell.fail("trivy: a scan of other SBOMs than those of this trivy and bom is not simulated");
   const Words severities = wanted_severities(shell, options);
   std::vector<Finding> findings;
   for (const ImagePackage& package : sbom.release.packages) {

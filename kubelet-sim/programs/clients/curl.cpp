@@ -1,11 +1,14 @@
 // curl, with the messages and exit codes of version 8. It shows no progress meter.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "kubelet-sim/programs/clients/certificate_check.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/message_encoding.hpp"
 #include "libs/http/url.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -18,6 +21,12 @@ struct CurlResult {
   int code = 0;
   std::string message, rule;
 };
+
+// curl would send a request for each of its values. Brackets with a colon hold an IPv6 address.
+bool is_url_pattern(const std::string& url) {
+  const auto open = url.rfind('[');
+  return url.contains('{') || (open != url.npos && !url.substr(open).contains(':') && url.substr(open).contains('-'));
+}
 
 // The transfer of one URL.
 class CurlTransfer {
@@ -268,9 +277,14 @@ class CurlTransfer {
         {"%{size_download}", std::to_string(page_.body.size())},
         {"%{url_effective}", url_text(url_)},
         {"%{content_type}", std::string(page_.headers.get("Content-Type"))}};
-    auto text = options_.value("w");
-    for (const auto& [name, value] : values)
+    auto text = options_.value("w"), unknown = text;
+    for (const auto& [name, value] : values) {
       text = replace_all(text.substr(0, kPipeBytes), name, value.substr(0, kMaxPathBytes));
+      unknown = replace_all(unknown, name, "");
+    }
+    const bool has_unknown = unknown.contains("%{") || unknown.starts_with('@');
+    if (has_unknown && refuses_at_prompt(shell_, fmt::format("'{}' in curl's -w", trim(unknown))))
+      shell_.process().exit(kRefusalExitCode);
     return text;
   }
 
@@ -290,6 +304,9 @@ int play_curl(Shell& shell, const Words& line) {
   Words urls = options.values("url"), outputs = options.values("o");
   urls.insert(urls.end(), options.operands.begin(), options.operands.end());
   if (urls.empty()) return shell.fail("curl: try 'curl --help' or 'curl --manual' for more information", 2);
+  if (!options.has("g") && std::ranges::any_of(urls, is_url_pattern) &&
+      refuses_at_prompt(shell, "a URL with [RANGE] or {LIST} (without -g)"))
+    return kRefusalExitCode;
   outputs.resize(urls.size(), "-");
   int code = 0;
   for (std::size_t i = 0; i < urls.size() && (code == 0 || !options.has("fail-early")); ++i)

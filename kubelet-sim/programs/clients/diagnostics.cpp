@@ -4,6 +4,7 @@
 #include "kubelet-sim/programs/clients/clients.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/api/ip_address.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 
 #include <algorithm>
 
@@ -82,6 +83,9 @@ bool changes_network(const Words& operands) {
 int change_network(Shell& shell, const Words& operands) {
   if (!shell.container().credentials.can(Capability::kNetAdmin))
     return shell.fail(std::string(shell.has_busybox() ? "ip: " : "") + "RTNETLINK answers: Operation not permitted", 2);
+  if (shell.container().is_machine && refuses_at_prompt(shell, "changing the network")) return kRefusalExitCode;
+  // In a container, people type it to try out a capability.
+  if (is_at_prompt(shell)) shell.fail("kubeloop: that is permitted, but the network does not change");
   shell.container().guess(fmt::format("ip {} {} is assumed to succeed, and changes nothing", operands[0], operands[1]));
   return 0;
 }
@@ -131,6 +135,7 @@ int play_netstat(Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
   const bool is_ss = base_name(line[0]) == "ss", has_owners = options.has("p");
   const bool has_servers = options.has("l") || options.has("a");
+  if (refuses_connection_list(shell, options)) return kRefusalExitCode;
   const bool has_both = options.has("t") == options.has("u");
   std::string text = is_ss ? "State  Recv-Q Send-Q Local Address:Port  Peer Address:Port Process\n"
                            : fmt::format(
@@ -165,6 +170,7 @@ int play_ip(Shell& shell, const Words& line) {
   const bool shows = operands.size() == 1 || operands[1] == "s" || operands[1] == "show" || operands[1] == "list";
   if (!shows || !(is("address") || is("link") || is("route"))) return not_simulated(shell);
   if (is("route")) {
+    if (operands.size() > 2 && refuses_at_prompt(shell, "a filter for routes")) return kRefusalExitCode;
     const auto ip = shell.container().network->address;
     shell.print(fmt::format("default via {0}.1 dev eth0\n{0}.0/24 dev eth0 scope link src {1}\n",
                             ip.substr(0, ip.rfind('.')), ip));

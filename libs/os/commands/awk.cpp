@@ -31,6 +31,7 @@ class AwkRun {
 
   void set(const std::string& name, std::string value) {
     variables_[name] = AwkValue::from_input(with_escapes(value, true).text);
+    refuse_idle_variable(name, variables_[name]);
   }
 
   // "awk PROGRAM OFS=, FILE" sets a variable for the files that follow.
@@ -87,6 +88,10 @@ class AwkRun {
     for (const auto& array : arrays_) count(array.second);
   }
 
+  void refuse_idle_variable(const std::string& name, const AwkValue& given) {
+    const bool is_idle = name == "RS" || name == "OFMT" || name == "CONVFMT" || name == "SUBSEP";
+    if (is_idle && given.as_text() != "\n") refuse("setting " + name);
+  }
   [[noreturn]] void refuse(const std::string& name) {
     shell_.process().exit(shell_.fail("kubeloop: awk: " + name + " is not simulated", 2));
   }
@@ -338,6 +343,7 @@ class AwkRun {
 
   void assign(const AwkNode& target, const AwkValue& value_now) {
     if (target.kind == Kind::kVariable) {
+      refuse_idle_variable(target.text, value_now);
       variables_[target.text] = value_now;
     } else if (target.kind == Kind::kElement) {
       arrays_[target.text][value(*target.parts[0]).as_text()] = value_now;

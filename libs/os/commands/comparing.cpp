@@ -56,11 +56,12 @@ int play_checksum(Shell& shell, const Words& line) {
     return sum;
   };
   auto check = [&](std::string&& row, bool /*has_end*/) {
+    if (row.empty()) return;
     const auto space = std::min(row.find(' '), row.size());
     const std::string path = row.substr(std::min(row.find_first_not_of(" *", space), row.size()));
     if (options.has("ignore-missing") && !shell.has_file(path)) return;
     const std::string sum = sum_of(path);
-    const bool is_right = sum == row.substr(0, space);
+    const bool is_right = sum == to_lower(row.substr(0, space));
     if (!options.has('s') && !(is_right && options.has("quiet")))
       shell.print(fmt::format("{}: {}{}\n", path, is_right ? "OK" : "FAILED", sum.empty() ? " open or read" : ""));
     if (!is_right) status = 1;

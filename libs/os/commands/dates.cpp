@@ -6,6 +6,7 @@
 #include <ctime>
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -13,17 +14,27 @@ namespace {
 
 constexpr std::int64_t kLastSecond = std::int64_t{1} << 33;  // in the year 2242; a WallTime holds little more
 
+// Subtracts "+02:00" or "-0500", if that is all of `text`. Returns the rest.
+const char* read_zone_offset(const char* text, std::tm& parts) {
+  std::string offset(trim(text));
+  std::erase(offset, ':');
+  if (offset.size() != 5 || offset.find_first_of("+-") != 0 || !parse_number<int>(offset.substr(1))) return text;
+  const auto number = static_cast<int>(whole_number(offset));
+  parts.tm_min -= number / 100 * 60 + number % 100;
+  return "";
+}
+
 // Reads a date or a time of day at the beginning of `text`, if there is one. Returns the rest.
 const char* read_calendar_date(const char* text, std::tm& parts) {
-  for (const char* format :
-       {"%Y-%m-%dT%T", "%Y-%m-%d %T", "%Y-%m-%d %R", "%Y-%m-%d", "%a %b %d %T UTC %Y", "%T", "%R", "%Y%m%d%H%M"}) {
+  for (const char* format : {"%Y-%m-%dT%T", "%Y-%m-%d %T", "%Y-%m-%d %R", "%Y-%m-%d", "%a %b %d %T UTC %Y",
+                             "%b %d %T %Y", "%b %d, %Y %R", "%T", "%R", "%Y%m%d%H%M"}) {
     std::tm read = parts;
     read.tm_hour = read.tm_min = read.tm_sec = 0;
     const char* rest = strptime(text, format, &read);
     if (!rest) continue;
     parts = read;
     const bool has_fraction = std::string_view(format).ends_with("%T") && *rest == '.';  // which is dropped
-    return has_fraction ? rest + 1 + std::strspn(rest + 1, "0123456789") : rest;
+    return read_zone_offset(has_fraction ? rest + 1 + std::strspn(rest + 1, "0123456789") : rest, parts);
   }
   return text;
 }
@@ -49,7 +60,7 @@ bool add_relative_date(const std::string& text, std::tm& parts) {
       *unit->second += static_cast<int>(std::exchange(count, 1)) * (is_past ? -1 : 1) * (unit->first == "week" ? 7 : 1);
     } else if (name == "yesterday" || name == "tomorrow") {
       parts.tm_mday += name == "tomorrow" ? 1 : -1;
-    } else if (std::ranges::count(split(" now today ago next last z utc", ' '), name) == 0) {
+    } else if (std::ranges::count(split(" now today ago next last z utc gmt", ' '), name) == 0) {
       return false;
     }
   }
@@ -103,6 +114,9 @@ int play_date(Shell& shell, const Words& line) {
     if (!shell.container().credentials.can(Capability::kSysTime))
       return shell.fail(
           fmt::format("date: {} set date: Operation not permitted", shell.has_busybox() ? "can't" : "cannot"));
+    if (shell.container().is_machine && refuses_at_prompt(shell, "setting the clock")) return kRefusalExitCode;
+    // In a container, people type it to try out a capability.
+    if (is_at_prompt(shell)) shell.fail("kubeloop: that is permitted, but the clock does not change");
     shell.container().guess("date is assumed to set the clock, but the cluster's clock goes on");
   }
   if (options.has('r')) {

@@ -1,211 +1,15 @@
-// sed: reads its script into a list of commands, and runs that for each line.
+// sed: runs its script for each line.
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "libs/base/text.hpp"
+#include "libs/os/commands/sed_script.hpp"
 #include "libs/os/shell/commands.hpp"
 #include "libs/os/shell/patterns.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
-
-struct SedAddress {
-  enum class Kind { kNone, kLine, kLast, kMatch, kStep, kFollowing } kind = Kind::kNone;
-  std::int64_t line = 0, step = 0;
-  std::optional<RegularExpression> expression;
-};
-
-struct SedCommand {
-  SedAddress from, to;
-  bool is_negated = false, is_active = false;  // active: between `from` and `to`
-  std::int64_t active_until = 0;
-  char name = 0;
-  std::optional<RegularExpression> expression;  // s
-  std::string text;                             // the replacement, the text of a, i and c, or a label
-  std::string signs;                            // y
-  bool is_everywhere = false, is_printed = false;
-  std::int64_t number = 1;  // which match to replace; the exit code of q
-  std::size_t end = 0;      // {: the position of its }
-};
-
-class SedParser {
- public:
-  SedParser(Process& process, std::string_view text, bool is_extended)
-      : process_(process), text_(text), is_extended_(is_extended) {}
-
-  std::vector<SedCommand> commands;
-  std::string error;
-
-  void run() {
-    std::vector<std::size_t> open;
-    while (error.empty()) {
-      while (at_ < text_.size() && (is_space(text_[at_]) || text_[at_] == ';')) ++at_;
-      if (at_ >= text_.size()) break;
-      SedCommand command;
-      command.from = address();
-      if (take(',')) command.to = take('+') ? SedAddress{SedAddress::Kind::kFollowing, number()} : address();
-      while (next() == ' ') ++at_;
-      command.is_negated = take('!');
-      while (next() == ' ') ++at_;
-      command.name = next();
-      ++at_;
-      if (command.name == '{') open.push_back(commands.size());
-      if (command.name == '}') {
-        if (open.empty()) {
-          error = "unexpected `}'";
-          break;
-        }
-        commands[open.back()].end = commands.size();
-        open.pop_back();
-      }
-      read_arguments(command);
-      commands.push_back(std::move(command));
-    }
-    if (!open.empty() && error.empty()) error = "unmatched `{'";
-    std::set<std::string_view> labels = {""};
-    for (const auto& command : commands) {
-      if (command.name == ':') labels.insert(command.text);
-    }
-    for (const auto& command : commands) {
-      if ((command.name == 'b' || command.name == 't') && !labels.contains(command.text) && error.empty())
-        error = fmt::format("can't find label for jump to `{}'", command.text);
-    }
-  }
-
- private:
-  char next() const { return at_ < text_.size() ? text_[at_] : '\0'; }
-  bool take(char c) {
-    if (next() != c) return false;
-    ++at_;
-    return true;
-  }
-
-  std::int64_t number() {
-    std::int64_t value = whole_number(text_.substr(std::min(at_, text_.size())));
-    while (is_digit(next())) ++at_;
-    return value;
-  }
-
-  // The text until the next `end` without a backslash. With `\n` and `\t` as the signs that they mean.
-  std::string part(char end, bool is_expression) {
-    std::string result;
-    bool is_in_set = false;
-    for (; at_ < text_.size(); ++at_) {
-      char c = text_[at_];
-      if (c == end && !is_in_set) break;
-      if (is_expression && c == '[') is_in_set = true;
-      if (is_expression && c == ']' && !result.ends_with('[') && !result.ends_with("[^")) is_in_set = false;
-      if (c != '\\' || at_ + 1 >= text_.size()) {
-        result += c;
-        continue;
-      }
-      char escaped = text_[++at_];
-      if (escaped == 'n' || escaped == 't') {
-        result += escaped == 'n' ? '\n' : '\t';
-      } else {
-        if (escaped != end) result += '\\';
-        result += escaped;
-      }
-    }
-    if (at_ >= text_.size()) error = "unterminated `s' command";
-    ++at_;
-    return result;
-  }
-
-  std::optional<RegularExpression> compiled(const std::string& text, bool ignores_case) {
-    if (text.empty() && last_) return last_;
-    auto result = RegularExpression::parse(text, is_extended_, ignores_case, &process_);
-    if (!result && error.empty()) error = "Invalid regular expression";
-    last_ = result;
-    return result;
-  }
-
-  SedAddress address() {
-    SedAddress result;
-    while (next() == ' ') ++at_;
-    if (is_digit(next())) {
-      result.kind = SedAddress::Kind::kLine;
-      result.line = number();
-      if (take('~')) {
-        result.kind = SedAddress::Kind::kStep;
-        result.step = number();
-      }
-    } else if (take('$')) {
-      result.kind = SedAddress::Kind::kLast;
-    } else if (next() == '/' || next() == '\\') {
-      if (next() == '\\') ++at_;
-      char end = next();
-      ++at_;
-      result.kind = SedAddress::Kind::kMatch;
-      const std::string text = part(end, true);
-      result.expression = compiled(text, take('I'));
-    }
-    return result;
-  }
-
-  void read_arguments(SedCommand& command) {
-    static constexpr std::string_view kPlain = "dDpPqQnNhHgGxl={}";
-    if (command.name == 's') {
-      char end = next();
-      ++at_;
-      std::string pattern = part(end, true);
-      command.text = part(end, false);
-      bool ignores_case = false;
-      for (; at_ < text_.size() && (is_digit(next()) || std::string_view("gpIi").contains(next())); ++at_) {
-        if (is_digit(next())) command.number = next() - '0';
-        command.is_everywhere |= next() == 'g';
-        command.is_printed |= next() == 'p';
-        ignores_case |= next() == 'i' || next() == 'I';
-      }
-      command.expression = compiled(pattern, ignores_case);
-    } else if (command.name == 'y') {
-      char end = next();
-      ++at_;
-      command.signs = part(end, false);
-      command.text = part(end, false);
-      if (command.signs.size() != command.text.size()) error = "strings for `y' command are different lengths";
-    } else if (std::string_view("aic").contains(command.name)) {
-      while (next() == ' ') ++at_;
-      if (take('\\')) take('\n');  // blanks after this belong to the text
-      command.text = text_with_escapes();
-    } else if (std::string_view(":bt").contains(command.name)) {
-      while (next() == ' ') ++at_;
-      command.text = rest_of_line(command.name == ':' ? "\n;" : "\n;}");
-    } else if (!kPlain.contains(command.name) || command.name == '\0') {
-      error = fmt::format("unknown command: `{}'", command.name);
-    } else if (command.name == 'q' || command.name == 'Q') {
-      while (next() == ' ') ++at_;
-      command.number = is_digit(next()) ? number() : 0;
-    }
-  }
-
-  // A backslash at the end of a line continues it.
-  std::string text_with_escapes() {
-    std::string result;
-    for (; at_ < text_.size() && text_[at_] != '\n'; ++at_) {
-      const bool is_escaped = text_[at_] == '\\';
-      if (is_escaped && ++at_ == text_.size()) break;
-      const char c = text_[at_];
-      result += is_escaped && c == 'n' ? '\n' : is_escaped && c == 't' ? '\t' : c;
-    }
-    return result;
-  }
-
-  std::string rest_of_line(std::string_view ends) {
-    std::size_t end = std::min(text_.find_first_of(ends, at_), text_.size());
-    std::string result(text_.substr(std::min(at_, end), end - std::min(at_, end)));
-    at_ = end;
-    while (ends.contains(';') && result.ends_with(' ')) result.pop_back();
-    return result;
-  }
-
-  Process& process_;
-  std::string_view text_;
-  bool is_extended_;
-  std::size_t at_ = 0;
-  std::optional<RegularExpression> last_;
-};
 
 class SedRun {
  public:
@@ -453,11 +257,10 @@ int play_sed(Shell& shell, const Words& line) {
     files.erase(files.begin());
   }
   shell.use_memory(script.size() * kTreeBytes);
-  SedParser parser(shell.process(), script, options.has('E'));
-  parser.run();
-  if (parser.error.starts_with("can't find label"))
-    return shell.fail("sed: " + parser.error, shell.has_busybox() ? 1 : 4);
-  if (!parser.error.empty()) return shell.fail(fmt::format("{}: -e expression #1, char 0: {}", line[0], parser.error));
+  const SedScript parsed = parse_sed(shell.process(), script, options.has('E'));
+  if (parsed.error.starts_with("can't find label"))
+    return shell.fail("sed: " + parsed.error, shell.has_busybox() ? 1 : 4);
+  if (!parsed.error.empty()) return shell.fail(fmt::format("{}: -e expression #1, char 0: {}", line[0], parsed.error));
   bool is_missing = false;
   auto run = [&](const Words& paths, SedRun::Print print) {
     auto path = paths.begin();
@@ -470,7 +273,7 @@ int play_sed(Shell& shell, const Words& line) {
         if (!stream) is_missing = report_missing(shell, line, *path);
       }
     };
-    auto commands = parser.commands;
+    auto commands = parsed.commands;
     const int status = SedRun(shell, commands, options.has('n'), next, std::move(print)).run();
     return !is_missing ? status : shell.has_busybox() ? 1 : 2;
   };

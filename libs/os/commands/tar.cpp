@@ -8,6 +8,7 @@
 #include "libs/os/archive/tar_header.hpp"
 #include "libs/os/shell/commands.hpp"
 #include "libs/os/shell/patterns.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -101,9 +102,10 @@ struct Archive {
     };
     const bool is_wanted = (options.operands.empty() || std::ranges::any_of(options.operands, is_named)) &&
                            std::ranges::none_of(options.values("exclude"), is_excluded);
-    if (is_wanted && (options.has('t') || options.has('v'))) shell.print(name + "\n");
+    std::erase_if(missing, is_named);
     for (auto count = whole_number(options.value("strip-components")); count > 0 && !name.empty(); --count)
       name.erase(0, std::min(name.find('/'), name.size()) + 1);
+    if (is_wanted && (options.has('t') || (options.has('v') && !name.empty()))) shell.print(header.name + "\n");
     if (!is_wanted || options.has('t') || name.empty()) return read_data(header.size, nullptr);
     if (options.has('O')) return read_data(header.size, shell.process().streams[1].get());
     extract(header, "." + absolute_path("/", name));
@@ -117,6 +119,7 @@ struct Archive {
       if (!*header) break;
       unpack(**header);
     }
+    for (const auto& name : missing) report(name, "Not found in archive");
     // The writer must not find the pipe closed.
     while (!shell.read(*stream).empty()) continue;
   }
@@ -142,6 +145,7 @@ struct Archive {
   const CommandLine& options;
   StreamPointer stream;
   FilePointer own_file;  // null: the archive is the input or the output
+  Words missing = options.operands;  // those that no entry has matched
   int status = 0;
 };
 
@@ -162,6 +166,7 @@ int play_tar(Shell& shell, const Words& line) {
   const bool packs = options.has('c');
   Archive archive{shell, options, shell.process().streams[packs ? 1 : 0]};
   if (!packs && !options.has('x') && !options.has('t')) archive.give_up("you must specify one of -c, -x and -t");
+  if (options.has('t') && options.has('v') && is_at_prompt(shell)) shell.fail("kubeloop: tar lists only the names");
   if (path != "-") {
     const auto stream = shell.open(path, packs ? Process::Open::kTruncate : Process::Open::kRead);
     if (!stream) archive.give_up(fmt::format("{}: Cannot open: {}", path, stream.error()));

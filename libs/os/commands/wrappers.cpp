@@ -6,6 +6,7 @@
 
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -132,8 +133,10 @@ int play_wrapper(Shell& shell, const Words& line) {
   if (options.has("install") || options.has('l')) return not_simulated(shell);
   Words command = rest_of(options.operands, name == "gosu" ? 1 : 0);
   if (command.empty()) return 0;
-  if (name == "gosu" || options.has('u'))
+  if (name == "gosu" || options.has('u')) {
+    if (refuses_at_prompt(shell, "changing the user in a container")) return kRefusalExitCode;
     shell.container().guess(fmt::format("{} is assumed to succeed, and the user stays the same", name));
+  }
   if (name == "sudo") {
     command.insert(command.begin(), "env");
     return play_env(shell, command);

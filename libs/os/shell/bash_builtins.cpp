@@ -11,6 +11,7 @@
 #include "libs/os/shell/counted_bytes.hpp"
 #include "libs/os/shell/expansion.hpp"
 #include "libs/os/shell/prompt.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 #include "libs/os/shell/reading.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -18,13 +19,16 @@ namespace {
 
 constexpr std::string_view kSimulatedShellOptions =
     "dotglob extglob failglob globstar inherit_errexit lastpipe nocaseglob nocasematch nullglob";
+// These concern only the typing at a prompt.
+constexpr std::string_view kTypingShellOptions =
+    "cdspell checkhash checkjobs checkwinsize cmdhist complete_fullquote direxpand dirspell expand_aliases "
+    "force_fignore histappend histreedit histverify hostcomplete lithist mailwarn no_empty_cmd_completion progcomp "
+    "progcomp_alias promptvars";
 constexpr std::string_view kOtherShellOptions =
-    "assoc_expand_once autocd cdable_vars cdspell checkhash checkjobs checkwinsize cmdhist compat31 compat32 compat40 "
-    "compat41 compat42 compat43 compat44 complete_fullquote direxpand dirspell execfail expand_aliases extdebug "
-    "extquote force_fignore globasciiranges globskipdots gnu_errfmt histappend histreedit histverify hostcomplete "
-    "huponexit interactive_comments lithist localvar_inherit localvar_unset login_shell mailwarn "
-    "no_empty_cmd_completion noexpand_translation patsub_replacement progcomp progcomp_alias promptvars "
-    "restricted_shell shift_verbose sourcepath varredir_close xpg_echo";
+    "assoc_expand_once autocd cdable_vars compat31 compat32 compat40 compat41 compat42 compat43 compat44 execfail "
+    "extdebug extquote globasciiranges globskipdots gnu_errfmt huponexit interactive_comments localvar_inherit "
+    "localvar_unset login_shell noexpand_translation patsub_replacement restricted_shell shift_verbose sourcepath "
+    "varredir_close xpg_echo";
 constexpr std::string_view kBashKeywords =
     "! [[ ]] case do done elif else esac fi for function if in then time until while { }";
 
@@ -48,12 +52,15 @@ struct BashBuiltins {
     int status = 0;
     for (const auto& name : options.operands) {
       const bool is_on = shell.has_option(name), is_simulated = is_among_names(kSimulatedShellOptions, name);
+      const bool is_other = is_among_names(kOtherShellOptions, name);
       shell.take_step();
-      if (!options.has('o') && !is_simulated && !is_among_names(kOtherShellOptions, name)) {
+      if (!options.has('o') && !is_simulated && !is_other && !is_among_names(kTypingShellOptions, name)) {
         status = builtin_complaint(shell, line, name + ": invalid shell option name");
       } else if (is_changed && options.has('o')) {
         if (!shell.set_option(name, options.has('s')))
           status = builtin_complaint(shell, line, name + ": invalid option name");
+      } else if (is_changed && is_other && refuses_at_prompt(shell, "the option " + name + " of bash")) {
+        status = kRefusalExitCode;
       } else if (is_changed) {
         options.has('s') ? void(shell.scope_.options.insert(name)) : void(shell.scope_.options.erase(name));
         if (!is_simulated)

@@ -12,6 +12,7 @@
 #include "libs/os/shell/counted_bytes.hpp"
 #include "libs/os/shell/declarations.hpp"
 #include "libs/os/shell/prompt.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 #include "libs/os/shell/quoting.hpp"
 #include "libs/os/shell/reading.hpp"
 #include "libs/os/shell/scanning.hpp"
@@ -232,6 +233,7 @@ struct Builtins {
       if (shell.is_bash() && (line[i] == "ERR" || line[i] == "RETURN"))
         number = line[i] == "ERR" ? kErrorTrap : kReturnTrap;
       if (shell.is_bash() && line[i] == "DEBUG") {
+        if (!is_reset && refuses_at_prompt(shell, "the trap for DEBUG")) return kRefusalExitCode;
         shell.container().guess("the trap for DEBUG is assumed to have no effect");
         continue;
       }
@@ -369,6 +371,7 @@ struct Builtins {
   static int ulimit(Shell& shell, const Words& line) {
     const CommandLine options(shell, line);
     if (options.operands.empty()) shell.print(options.has('n') ? "1048576\n" : "unlimited\n");
+    if (!options.operands.empty() && refuses_at_prompt(shell, "changing a limit")) return kRefusalExitCode;
     if (!options.operands.empty()) shell.container().guess("ulimit is assumed to succeed, and changes nothing");
     return 0;
   }

@@ -6,12 +6,12 @@
 
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 #include "libs/os/shell/text_format.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
 
-constexpr int kUsageExitCode = 2;
 constexpr std::size_t kMaxGivenOptions = 1000;  // commands search them for each line of their input
 
 struct DeclaredOption {
@@ -19,6 +19,7 @@ struct DeclaredOption {
   std::string_view name;  // "": it has no effect
   bool needs_value = false, may_have_value = false;
   std::string_view choices;  // "": any value
+  bool is_only_for_workloads = false;
 };
 
 struct DeclaredOptions {
@@ -29,7 +30,9 @@ struct DeclaredOptions {
 DeclaredOption declared_option(std::string_view word) {
   const auto first = word.find_first_of("-+"), sign = word.find_first_of("=?");
   DeclaredOption option{split(word.substr(0, sign).substr(first), ',')};
-  if (word[0] != '~') option.name = first > 0 ? word.substr(0, 1) : trim(option.spellings[0], "-+");
+  option.is_only_for_workloads = word[0] == '!';
+  if (word[0] != '~' && word[0] != '!')
+    option.name = first > 0 ? word.substr(0, 1) : trim(option.spellings[0], "-+");
   if (sign == std::string_view::npos) return option;
   option.may_have_value = true;
   option.needs_value = word[sign] == '=';
@@ -65,6 +68,7 @@ std::string options_help(const std::string& program, const DeclaredOptions& decl
   std::string text = fmt::format("Usage: {} [OPTION]... [ARGUMENT]...\nkubeloop simulates this program, with {}\n",
                                  program, declared.all.empty() ? "no options." : "these options:");
   for (const auto& one : declared.all) {
+    if (one.is_only_for_workloads) continue;
     std::string_view value = one.choices.empty() ? "VALUE" : one.choices;
     if (value == "PAIR") value = "NAME VALUE";
     text += fmt::format("  {}", fmt::join(one.spellings, ", "));
@@ -101,7 +105,7 @@ class OptionReader {
  private:
   void refuse(const std::string& why) {
     exit_code =
-        shell_.fail(fmt::format("{0}: {1}; '{0} --help' lists what kubeloop has", program_, why), kUsageExitCode);
+        shell_.fail(fmt::format("{0}: {1}; '{0} --help' lists what kubeloop has", program_, why), kRefusalExitCode);
   }
 
   bool is_option(const std::string& word) const {
@@ -139,7 +143,10 @@ class OptionReader {
     }
     // Scripts try the options of BSD first, as in `stat -f%z FILE || stat -c%s FILE`.
     if (!option && spelling == "-%") return refuse("invalid option -- '%'");
-    if (!option) return refuse(fmt::format("the option {} is unknown or not simulated", spelling));
+    if (!option || (option->is_only_for_workloads && is_at_prompt(shell_)))
+      return refuse(fmt::format("the option {} is unknown or not simulated", spelling));
+    if (option->is_only_for_workloads)
+      shell_.container().guess(fmt::format("the option {} of {} is assumed to have no effect", spelling, program_));
     if (++given_ > kMaxGivenOptions) return refuse("so many options are not simulated");
     if (!value && option->needs_value) {
       if (next_ + (option->choices == "PAIR" ? 1 : 0) >= line_.size())
@@ -177,7 +184,8 @@ std::optional<int> check_builtin_options(Shell& shell, const Words& line) {
 }
 
 void refuse_unknown(Shell& shell, std::string_view program, std::string_view what) {
-  shell.process().exit(shell.fail(fmt::format("{}: {} is unknown or not simulated", program, what), kUsageExitCode));
+  const std::string text = fmt::format("{}: {} is unknown or not simulated", program, what);
+  shell.process().exit(shell.fail(text, kRefusalExitCode));
 }
 
 bool CommandLine::has(std::string_view name) const {

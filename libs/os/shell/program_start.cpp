@@ -10,6 +10,7 @@
 #include "libs/os/shell/commands.hpp"
 #include "libs/os/shell/confined_programs.hpp"
 #include "libs/os/shell/counted_bytes.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 
 namespace kubeloop::kubelet_sim {
 namespace {
@@ -189,6 +190,8 @@ int Shell::exec(const Words& line) {
   trace_call(*process_, {TracedCall::Kind::kStart, path});
   name_ = base_name(name);
   if (const std::string refusal = refusal_by_profiles(*this, line); !refusal.empty()) return fail(refusal);
+  if (const std::string refusal = refusal_of_unread_setting(*this, line); !refusal.empty())
+    return fail(refusal, kRefusalExitCode);
   const auto binary = process_->files->is_used() ? process_->files->find(path) : nullptr;
   if (binary && binary->run) return binary->run(*this, line);
   if (!binary) note_unlisted_program(*this, name, path);

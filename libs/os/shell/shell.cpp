@@ -11,6 +11,7 @@
 #include "libs/os/kernel/made_up.hpp"
 #include "libs/os/shell/commands.hpp"
 #include "libs/os/shell/prompt.hpp"
+#include "libs/os/shell/prompt_refusals.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -99,6 +100,7 @@ void Shell::play_input() {
   constexpr std::size_t kMaxCommandBytes = 256 << 10;
   is_interactive_ = input()->is_terminal;
   process_->handled[SIGINT] = is_interactive_;
+  if (container().is_machine && has_line_editing(*this)) note_unread_login_files(*this);
   if (const auto path = variable("HOME") + "/.bashrc"; is_bash() && has_line_editing(*this) && find_file(path)) {
     run({"source", path});
     if (jump_ != Jump::kExit) jump_ = Jump::kNone;
@@ -236,12 +238,13 @@ bool Shell::set_option(std::string_view name, bool is_on) {
     is_on ? void(scope_.options.insert(other)) : void(scope_.options.erase(other));
   if (other == "H" || other == "histexpand")
     is_on ? void(scope_.options.erase("nohistexpand")) : void(scope_.options.insert("nohistexpand"));
+  if (!is_on && (other == "B" || other == "braceexpand") && is_at_prompt(*this)) return false;
   constexpr std::string_view kWithoutEffect =
       "b notify B braceexpand h hashall H histexpand history ignoreeof m monitor o emacs vi";
   constexpr std::string_view kGuessed = "v verbose P physical T functrace posix";
   const auto is_among = [&](std::string_view names) { return std::ranges::count(split(names, ' '), other) > 0; };
   if (std::ranges::count(kSetOptions, other) > 0 || is_among("e u x f a") || is_among(kWithoutEffect)) return true;
-  if (!is_among(kGuessed)) return false;
+  if (!is_among(kGuessed) || (is_on && is_at_prompt(*this))) return false;
   if (is_on) container().guess(fmt::format("the option {} of the shell is assumed to have no effect", name));
   return true;
 }
