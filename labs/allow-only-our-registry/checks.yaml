@@ -16,7 +16,12 @@ checks:
       with:
         policies: {objects: validatingadmissionpolicies}
         bindings: {objects: validatingadmissionpolicybindings}
-      expr: (policies + bindings).exists(o, '%s'.format([o.spec]).contains('stage'))
+      # Names and messages decide nothing.
+      expr: >-
+        (policies + bindings).exists(o, '%s'.format([[
+          o.spec.?matchResources.orValue({}), o.spec.?matchConstraints.orValue({}),
+          (o.spec.?matchConditions.orValue([]) + o.spec.?variables.orValue([]) + o.spec.?validations.orValue([]))
+            .map(part, part.expression)]]).contains('stage'))
 - name: Every container is checked
   say: No policy refuses a pod in accounts whose second container has a public image.
   refuses:

@@ -26,10 +26,12 @@ checks:
     reaches: {namespace: sandbox, pod: copy, to: "db.{{ns}}:6379", blocked: true}
   - say: The pod {{app}} can now connect to the pod locks.
     reaches: {namespace: {{ns}}, pod: {{app}}, to: "locks:6379", blocked: true}
-  - say: An ingress rule is not limited to port 6379.
+  - say: An ingress rule is not limited to TCP port 6379.
     objects: networkpolicies
     namespace: {{ns}}
-    expr: objects.all(policy, policy.spec.?ingress.orValue([]).all(rule, rule.ports.all(p, p.port == 6379)))
+    expr: >-
+      objects.all(policy, policy.spec.?ingress.orValue([]).all(rule,
+        rule.ports.all(p, p.port == 6379 && p.?endPort.orValue(6379) == 6379 && p.protocol == 'TCP')))
   brokenBy: kubectl -n {{ns}} patch networkpolicy db-clients -p '{"spec":{"ingress":[{}]}}'
 - name: The database can still open connections
   say: The pod db can no longer open connections.

@@ -33,8 +33,14 @@ checks:
     matches: {metadata: {labels: {app.kubernetes.io/managed-by: Helm}}}
 - name: The given values are unchanged
   say: company.yaml was edited.
-  answer: {file: company.yaml, matches: "count: 1", lacks: "annotations|service"}
+  compare:
+    with: {file: {file: company.yaml}}
+    expr: "file == [{'server': {'count': dyn(1), 'resources': dyn({'limits': {'memory': '128Mi'}})}}]"
   also:
   - say: site/values.yaml was edited.
-    answer: {file: site/values.yaml, matches: "count: 1", lacks: "team|false"}
+    compare:
+      with: {file: {file: site/values.yaml}}
+      expr: >-
+        file == [{'server': {'count': dyn(1), 'annotations': dyn({}), 'resources': dyn({})},
+          'service': {'enabled': dyn(true)}}]
   brokenBy: "echo 'service: {enabled: false}' >> company.yaml"

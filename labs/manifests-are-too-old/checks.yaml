@@ -32,5 +32,12 @@ checks:
   say: extras.yaml is not free of removed API versions.
   answer: {file: extras.yaml, lacks: "(^|\n) *apiVersion:[^#\n]*beta"}
   also:
+  - say: extras.yaml does not have all four objects in versions that the cluster serves.
+    compare:
+      with: {file: {file: extras.yaml}}
+      expr: >-
+        ['batch/v1 CronJob', 'policy/v1 PodDisruptionBudget', 'autoscaling/v[12] HorizontalPodAutoscaler',
+          'networking.k8s.io/v1 Ingress'].all(wanted, file.map(one, one.?items.orValue([one])).flatten()
+            .exists(one, (one.apiVersion + ' ' + one.kind).matches(wanted)))
   - say: extras.yaml still has a field of an old API version.
     answer: {file: extras.yaml, lacks: "\n *(targetAverageUtilization|serviceName|servicePort):"}

@@ -16,8 +16,10 @@ checks:
 - name: The API server has no profiling
   say: The API server does not run with profiling turned off.
   object: pod/kube-system/kube-apiserver-controlplane
-  # There is no /debug/pprof to try.
-  expr: "'--profiling=false' in self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])"
+  # There is no /debug/pprof to try. Of several such flags, the last one counts.
+  expr: >-
+    (self.spec.containers[0].command + self.spec.containers[0].?args.orValue([]))
+      .filter(word, word.matches('^--profiling(=|$)')).join(' ').matches('=(false|False|FALSE|f|F|0)$')
 - name: The scheduler has no profiling
   say: The scheduler does not run with profiling turned off.
   onNode:
@@ -29,9 +31,9 @@ checks:
       if [ -n "$file" ]; then
         yq .enableProfiling $scheduler/root$file
       else
-        tr '\0' '\n' < $scheduler/cmdline | sed -n 's/^--profiling=//p'
+        tr '\0' '\n' < $scheduler/cmdline | grep -E '^--profiling(=|$)'
       fi
-    matches: false$
+    matches: (^|=)(false|False|FALSE|f|F|0)$
 - name: The kubelet refuses anonymous requests
   say: The kubelet of {{worker}} does not answer an anonymous request with Unauthorized.
   onNode: {node: "{{worker}}", run: "curl -sk https://localhost:10250/pods", equals: Unauthorized}

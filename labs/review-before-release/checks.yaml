@@ -11,7 +11,12 @@ checks:
   answer: {file: Dockerfile, lacks: "{{password}}"}
   also:
   - say: The Dockerfile passes a password into the build.
-    answer: {file: Dockerfile, lacks: "(^|\n)ARG [A-Z_]*PASS"}
+    compare:
+      with: *dockerfile
+      expr: >-
+        stages.all(stage, stage.steps.all(step, step.instruction != 'arg' || !step.text.lowerAscii().contains('pass')))
+  - say: The Dockerfile passes a password into the build.
+    answer: {file: Dockerfile, lacks: "(^|\n)ARG [A-Z_]*PASS"}    # before the first stage
 - name: The image runs as the right user
   say: The user of the finished image is not {{uid}}.
   compare:
@@ -29,16 +34,30 @@ checks:
     count: {$gte: 1}
 - name: The pod runs as the right user
   say: deployment.yaml does not run the program as the user {{uid}}.
-  answer: {file: deployment.yaml, matches: "runAsUser: +{{uid}}", lacks: "\n[^#\n]*runAsUser: 0"}
+  compare:
+    with: &manifest
+      file: {file: deployment.yaml}
+    # A container's user overrides that of its pod.
+    expr: >-
+      file.filter(one, one.kind == 'Deployment').map(one, one.spec.template.spec).exists(pod, pod.containers.all(c,
+        c.?securityContext.?runAsUser.orValue(pod.?securityContext.?runAsUser.orValue(0)) == {{uid}}))
   also:
   - say: No pod of {{app}} runs as the user {{uid}}.
     exec-in: {selector: app={{app}}, command: [id, -u], stdout: {equals: "{{uid}}"}}
 - name: The pod shares nothing with its node
   say: In deployment.yaml, the pod shares a namespace with its node.
-  answer: {file: deployment.yaml, lacks: "\n[^#\n]*host(PID|IPC|Network): true"}
+  compare:
+    with: *manifest
+    expr: >-
+      file.filter(one, one.kind == 'Deployment').map(one, one.spec.template.spec).exists(pod,
+        ['hostPID', 'hostIPC', 'hostNetwork'].all(key, pod[?key].orValue(false) == false))
   also:
   - say: In deployment.yaml, the pod shares files with its node.
-    answer: {file: deployment.yaml, lacks: "\n[^#\n]*hostPath:"}
+    compare:
+      with: *manifest
+      expr: >-
+        file.filter(one, one.kind == 'Deployment').map(one, one.spec.template.spec).exists(pod,
+          pod.?volumes.orValue([]).all(volume, !has(volume.hostPath)))
   - say: The cluster has not rolled out the corrected Deployment.
     object: deployment/default/{{app}}
     rolledOut: true
@@ -55,5 +74,9 @@ checks:
       with: *dockerfile
       expr: stages.all(stage, stage.steps.all(step, !step.text.contains('apk ') || step.user.matches('^(root|0)')))
   - say: In deployment.yaml, the pod has no volume for /tmp.
-    answer: {file: deployment.yaml, matches: "\n[^#\n]*mountPath: .?/tmp"}
+    compare:
+      with: *manifest
+      expr: >-
+        file.filter(one, one.kind == 'Deployment').map(one, one.spec.template.spec).exists(pod,
+          pod.containers.exists(c, c.volumeMounts.exists(mount, mount.mountPath in ['/tmp', '/tmp/'])))
   brokenBy: sed -i.orig /ca-certificates/d Dockerfile

@@ -64,6 +64,7 @@ checks:
 - name: Old logs are kept for {{days}} days
   say: The API server does not keep old logs for {{days}} days.
   object: pod/kube-system/kube-apiserver-controlplane
+  # Of several such flags, the last one counts.
   expr: >-
-    (self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).join(' ')
-      .matches('--audit-log-maxage[= ]{{days}}( |$)')
+    [(self.spec.containers[0].command + self.spec.containers[0].?args.orValue([])).join(' ').split('--audit-log-maxage')]
+      .all(parts, size(parts) > 1 && parts[size(parts) - 1].matches('^[= ]{{days}}( |$)'))
