@@ -5,10 +5,8 @@ sed "s|REQUEST|$(base64 -w0 {{user}}.csr)|; s|SIGNER|kubernetes.io/kube-apiserve
   request.yaml | kubectl create -f -
 # The certificate appears in the status shortly after the approval.
 kubectl certificate approve {{user}}
-until [ -s {{user}}.crt ]; do
-  kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d > {{user}}.crt
-  sleep 0.2
-done
+until kubectl get csr {{user}} | grep Issued; do sleep 0.2; done
+kubectl get csr {{user}} -o jsonpath='{.status.certificate}' | base64 -d > {{user}}.crt
 # Keep the cluster's address and CA, but replace your own credentials.
 kubectl config view --minify --raw > {{user}}.conf
 kubectl --kubeconfig {{user}}.conf config unset users

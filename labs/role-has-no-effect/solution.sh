@@ -1,3 +1,4 @@
+kubectl -n {{ns}} describe rolebinding,role scaler
 # The binding names an account of another namespace, and a ClusterRole that does not exist.
 # The role lacks the verb list, and looks for Deployments in the core group.
 kubectl -n {{ns}} delete rolebinding scaler

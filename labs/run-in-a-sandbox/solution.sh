@@ -1,7 +1,7 @@
 # Find the node whose containerd has the handler.
-for node in node-1 node-2 node-3; do
-  kubeloop ssh $node -- 'hostname; grep -A 1 runtimes /etc/containerd/config.toml'
-done
+kubeloop ssh node-1 -- grep -A 1 runtimes /etc/containerd/config.toml
+kubeloop ssh node-2 -- grep -A 1 runtimes /etc/containerd/config.toml
+kubeloop ssh node-3 -- grep -A 1 runtimes /etc/containerd/config.toml
 kubectl label node {{node}} example.com/sandbox=gvisor
 # The RuntimeClass sends its pods to that node.
 kubectl apply -f - <<END

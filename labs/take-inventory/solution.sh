@@ -4,3 +4,4 @@ kubectl -n {{ns}} get pods -o jsonpath='{.items[*].spec.containers[*].image}' > 
 kubectl -n {{ns}} get pod cache -o jsonpath='{.metadata.labels}' > labels.json
 # The values of a Secret are in base64.
 kubectl -n {{ns}} get secret partner -o jsonpath='{.data.token}' | base64 -d > token.txt
+head ips.txt images.txt labels.json token.txt

@@ -12,12 +12,14 @@ rules:
   resources: [{group: apps, resources: [deployments, deployments/scale]}]
 END
 # Besides the flags, the API server needs mounts for the policy and for the log.
-kubeloop ssh controlplane -- "sed -i \"\$(cat)\" /etc/kubernetes/manifests/kube-apiserver.yaml" <<'END'
-s|^    - kube-apiserver|&\n    - --audit-policy-file=/etc/kubernetes/audit/policy.yaml|
-s|^    - kube-apiserver|&\n    - --audit-log-path=/var/log/kubernetes/audit.log|
-s|^    - kube-apiserver|&\n    - --audit-log-maxage={{days}}|
-s|^    volumeMounts:|&\n    - {name: audit-policy, mountPath: /etc/kubernetes/audit, readOnly: true}|
-s|^    volumeMounts:|&\n    - {name: audit-log, mountPath: /var/log/kubernetes}|
-s|^  volumes:|&\n  - {name: audit-policy, hostPath: {path: /etc/kubernetes/audit, type: Directory}}|
-s|^  volumes:|&\n  - {name: audit-log, hostPath: {path: /var/log/kubernetes, type: DirectoryOrCreate}}|
+kubeloop ssh controlplane -- bash <<'END'
+sed -i \
+  -e 's|^    - kube-apiserver|&\n    - --audit-policy-file=/etc/kubernetes/audit/policy.yaml|' \
+  -e 's|^    - kube-apiserver|&\n    - --audit-log-path=/var/log/kubernetes/audit.log|' \
+  -e 's|^    - kube-apiserver|&\n    - --audit-log-maxage={{days}}|' \
+  -e 's|^    volumeMounts:|&\n    - {name: audit-policy, mountPath: /etc/kubernetes/audit, readOnly: true}|' \
+  -e 's|^    volumeMounts:|&\n    - {name: audit-log, mountPath: /var/log/kubernetes}|' \
+  -e 's|^  volumes:|&\n  - {name: audit-policy, hostPath: {path: /etc/kubernetes/audit, type: Directory}}|' \
+  -e 's|^  volumes:|&\n  - {name: audit-log, hostPath: {path: /var/log/kubernetes, type: DirectoryOrCreate}}|' \
+  /etc/kubernetes/manifests/kube-apiserver.yaml
 END

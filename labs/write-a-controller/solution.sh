@@ -1,3 +1,4 @@
+# For each Site, make its ConfigMap as it should be. The owner reference has it deleted with the Site.
 kubeloop ssh controlplane -- 'cat >> /root/controller.sh' <<'END'
 sites | while read -r name uid generation theme; do
   kubectl -n {{ns}} apply -f - <<MANIFEST || continue

@@ -1,3 +1,4 @@
+# Bind each waiting pod to the schedulable node of the pool that has the fewest pods.
 kubeloop ssh controlplane -- 'cat >> /root/scheduler.sh' <<'END'
 names() { kubectl -n {{ns}} get "$@" -o jsonpath='{.items[*].metadata.name}'; }
 scores() {

@@ -1,3 +1,3 @@
 right:
-  drop-618d4d: The report only shows what to fix.
-  drop-6f3df5: The report only shows what to fix.
+  drop-b86f77: The report only shows what to fix.
+  drop-30e3a0: The report only shows what to fix.
