@@ -78,7 +78,7 @@ class Released(unittest.TestCase):
         if any(root.glob(f"{self.cluster_directories}/cluster.json")):
             self.skip_if_clock_is_early()
         (root / "bin").symlink_to(pathlib.Path(os.environ["KUBELOOP"]).resolve().parent)
-        records = [f"{self.cluster_directories}/{name}.json" for name in ("attempt", "cluster", "daemons")]
+        records = [f"{self.cluster_directories}/{name}.json*" for name in ("attempt", "cluster", "daemons")]
         for pattern in ("state/exam.json", *records):
             for path in root.glob(pattern):
                 text = path.read_text().replace(RELEASED_ROOT, str(root))
@@ -95,7 +95,7 @@ class Released(unittest.TestCase):
             self.skipTest("the clock is earlier than the archive, and pods do not start before their recorded start")
 
     def move_ports(self):
-        patterns = ("cluster.json", "daemons.json", "kubeconfig", "credentials/*.conf", "data/etcd-peers")
+        patterns = ("cluster.json*", "daemons.json", "kubeconfig", "credentials/*.conf", "data/etcd-peers")
         texts = {path: path.read_text() for pattern in patterns
                  for path in self.home.root.glob(f"{self.cluster_directories}/{pattern}")}
         old = {port for text in texts.values() for _, port in PORT.findall(text)}
