@@ -1,6 +1,10 @@
 """Tests that the review of each exam stays. KUBELOOP names the program."""
+import contextlib
 import json
+import os
+import pty
 import shutil
+import subprocess
 
 from exam_machine_test import Case, suite
 
@@ -79,6 +83,20 @@ class Reopening(Case):
         self.assertIn('\nssh controlplane "sed -i ', solution)
         script = f"ssh task-1 <<'TYPED'\n{{\n{solution}\nkubeloop lab check --watch\n}} < /dev/null\nTYPED"
         self.assertIn("Solved!", self.reopened(1, script))
+
+    def test_the_review_its_page_and_a_terminal_show_the_solution_with_its_output(self):
+        self.kubeloop("exam start --track cka --seed 1 new-pods-get-no-node")
+        self.kubeloop("exam finish --report html=page.html", code=4)
+        self.kubeloop("exam task 1 --reopen")
+        typed = []
+        pty_end, program_end = pty.openpty()
+        with subprocess.Popen([os.environ["KUBELOOP"], "lab", "solution"], env=self.environment, stdout=program_end):
+            os.close(program_end)
+            with contextlib.suppress(OSError), open(pty_end, encoding="utf-8") as screen:
+                typed.extend(screen)
+        for text in (self.kubeloop("exam review 1"), (self.root / "user/page.html").read_text(), "".join(typed)):
+            self.assertRegex(text, r"(?s)\$ kubectl .*kube-scheduler-controlplane +0/1 .*\$ ssh controlplane\n"
+                                   r" *controlplane \$ sed -i .*\+    - kube-scheduler\n.*controlplane \$ exit\n")
 
     def test_the_tasks_of_three_exams_stay_as_far_as_there_is_room(self):
         for seed in range(3):
