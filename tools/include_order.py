@@ -51,8 +51,8 @@ INNER_ORDER = {
     "kubelet-sim/programs": "clients servers",
     "clusters": "spec flow launcher balancer faults observe cluster programs",
     "scenario-runner": "verdict language lint checks diagnosis steps views run sweep",
-    "features/toolbox": "python console kubectl helm docker security addons test-images control-plane kubeadm "
-                        "programs clusters static-pods steps commands",
+    "features/toolbox": "catalogue python console kubectl helm docker security addons test-images control-plane "
+                        "kubeadm programs clusters static-pods steps commands",
     "features/manifests": "provided find render references install report check commands",
 }
 

@@ -86,7 +86,8 @@ class Catalogue(unittest.TestCase):
         for entry in ENTRIES:
             for package, programs in entry.get("packages", {}).items():
                 with self.subTest(package):
-                    install = f"rm /usr/bin/{programs[0]}; apt-get install -y {package}; which {' '.join(programs)}"
+                    each = f"for p in {' '.join(programs)}; do"
+                    install = f"{each} rm /usr/bin/$p; done; apt-get install -y {package}; {each} which $p; done"
                     self.assertIn("stand-in for " + entry["name"], self.told(install)[1])
 
     def test_the_rest_is_refused_with_what_there_is(self) -> None:

@@ -56,7 +56,7 @@ entries:
   objects: *serverObjects
 
 - name: Argo CD
-  lacks: whose pods deploy nothing, and whose CRDs accept any fields
+  lacks: whose pods neither deploy nor serve, and whose CRDs accept any fields
   chart: argo-cd
   repositories: [https://argoproj.github.io/argo-helm]
   versions: ["9.1.4:v3.2.0", "8.0.17:v3.0.6", "7.7.3:v2.13.0"]
@@ -405,6 +405,7 @@ entries:
 - name: the container tools
   lacks: *present
   packages: {containerd.io: [containerd], docker.io: [docker], docker-ce: [dockerd], docker-ce-cli: [docker], podman: [podman]}
+- {name: GnuPG, lacks: "without its programs, since apt checks no signatures here", packages: {gnupg: []}}
 - {name: lsb-release, lacks: *present, packages: {lsb-release: [lsb_release]}}
 
 # Every chart has these definitions. "expanded" takes the context and an entry's objects, and writes their manifests.

@@ -1,5 +1,5 @@
 // Renders an entry's chart for one of its addresses, and decides which packages a node can have.
-#include "features/toolbox/catalogue/downloads.hpp"
+#include "features/toolbox/stand_in_downloads.hpp"
 
 #include "features/toolbox/helm/rendering.hpp"
 #include "features/toolbox/node_support.hpp"

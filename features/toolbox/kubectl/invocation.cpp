@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "features/toolbox/catalogue/downloads.hpp"
 #include "features/toolbox/kubectl/kustomize/kustomize.hpp"
 #include "features/toolbox/kubectl/record_sizes.hpp"
+#include "features/toolbox/stand_in_downloads.hpp"
 #include "libs/api/selectors/label_selector.hpp"
 #include "libs/base/text.hpp"
 #include "libs/http/url.hpp"

@@ -64,8 +64,8 @@ constexpr const char* own_syntax = nullptr;
 #define ON_NODES(names, node_program) {{names}, function_in_row<NodeProgram>(node_program, #node_program), true},
 #define IMAGE_PROGRAM(names_, command) {{.names = (names_), .image_program = (command)}},
 constexpr ToolboxRow kToolboxRows[] = {
-#include "features/toolbox/catalogue/downloads.hpp"
 #include "features/toolbox/programs/programs.inc"
+#include "features/toolbox/stand_in_downloads.hpp"
 };
 #undef PROGRAM
 #undef ON_NODES

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "features/toolbox/catalogue/downloads.hpp"
 #include "features/toolbox/kubectl/kustomize/kustomize.hpp"
 #include "features/toolbox/kubectl/kustomize/steps.hpp"
+#include "features/toolbox/stand_in_downloads.hpp"
 #include "libs/api/codec/yaml.hpp"
 #include "libs/base/text.hpp"
 #include "libs/os/shell/commands.hpp"
