@@ -55,8 +55,9 @@ class ForgottenSsh(Case):
             self.write_program(f"stand-ins/{name}", f'echo "$0" >> {self.root}/user/reached')
         self.environment |= {"PATH": str(self.root / "stand-ins"), "SHELL": str(self.root / "stand-ins/bash")}
         before = self.state_of(decoys)
+        script = "exec 2>&1\n"  # two streams would have no order
         # The machine gets the same directories, so that its writes succeed.
-        script = "".join(f"mkdir -p {path}\n" for path in before if path.is_dir())
+        script += "".join(f"mkdir -p {path}\n" for path in before if path.is_dir())
         script += "".join(f"{line}echo; echo typed line {number}\n" for number, line in enumerate(lines))
         self.start_exam()
         text = self.kubeloop("exam task 1 --shell", f"{script}grep -rq . {decoys}/etc/kubernetes && echo written there\n")
