@@ -49,7 +49,7 @@ def scenario(event: str, nodes: int, pods: int, zones: int) -> Json:
                "spec": {"selector": {"app": "web"}, "ports": [{"port": 80}]}}
     setup = [deployment("web", pods, millicpu), *([{"apply": service}] if nodes % 3 == 0 else []), rolled_out("web"),
              {"sleep": "5s"}]
-    return {"apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": f"{event}-{nodes}"},
+    return {"apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": f"{event}-{nodes}-{pods}"},
             "spec": {"question": "What happens?", "answer": "This.", "times": ["virtual"],
                      "cluster": {"nodePools": [pool]}, "setup": setup, "steps": steps[event]}}
 

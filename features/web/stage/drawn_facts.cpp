@@ -65,9 +65,19 @@ DrawnFacts drawn_write(const Moment& moment) {
   return drawn_as(moment.is<fact::RolledOut>() ? "rolled-out" : "other");
 }
 
+// The picture has only the totals, and the points of each plugin on 50 nodes would take all room.
+json drawn_decision(const fact::Placement& placement) {
+  json note = note_with_all_scores(placement);
+  if (!note.contains("scores")) return note;
+  for (json& score : note["scores"]) {
+    if (score.is_object()) score.erase("plugins");
+  }
+  return note;
+}
+
 DrawnFacts drawn_work(const Moment& moment) {
   if (const auto* f = moment.as<fact::Placement>())
-    return {f->part == fact::Placement::Part::kUnschedulable ? "unschedulable" : "decision", note_with_all_scores(*f)};
+    return {f->part == fact::Placement::Part::kUnschedulable ? "unschedulable" : "decision", drawn_decision(*f)};
   if (const auto* f = moment.as<fact::KubeletStep>()) {
     return drawn_as("kubelet", {{"name", f->name},
                                 {"subject", f->subject},

@@ -20,7 +20,7 @@ using nlohmann::json;
 // A kubelet writes the status a second after it has acted, and other components write within one turn.
 constexpr Duration kSettling = 1500ms;
 constexpr Duration kSettlingOfTurn = 200ms;
-constexpr std::size_t kMaxFactBytes = 8000;
+constexpr std::size_t kMaxFactBytes = 16000;
 constexpr std::size_t kMaxSubjects = 5000;
 
 // Anybody who may post notes decides how large a moment's facts are.

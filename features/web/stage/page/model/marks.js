@@ -200,7 +200,7 @@ const MARKS = {
     response: [code, CODE_NAMES[code]].join(' ').trim() + (message ? ': ' + causeIn(message) : ''),
   }),
   'admission': () => 'admission',
-  'decision': ({facts}) => 'choose ' + facts.selected,
+  'decision': ({facts}) => 'choose ' + (facts.selected ?? 'a node'),
   'unschedulable': ({facts}) => ({label: 'no node fits', tone: 'bad', note: refusalsOf(facts)}),
   'kubelet': kubeletMark,
   'proxy': ({facts}) => (facts.name === 'lost' ? 'request lost' : `stop using the pod: ${facts.lost} lost`),

@@ -118,7 +118,7 @@ function placeWords(measure, selector, anchor) {
   if (!(words instanceof HTMLElement) || !words.parentElement || !anchor) return;
   const lane = measure.box(words.parentElement);
   const left = middleOf(anchor) - words.offsetWidth / 2 - lane.left;
-  words.style.marginLeft = Math.max(0, Math.min(lane.right - lane.left - words.offsetWidth - 1, left)) + 'px';
+  words.style.marginLeft = Math.max(0, Math.min(lane.right - lane.left - words.offsetWidth - 3, left)) + 'px';
 }
 
 /**

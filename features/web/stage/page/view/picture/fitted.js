@@ -10,7 +10,8 @@ import {sceneOf} from './scene.js';
 const SAMPLED_FRAMES = 16;
 const MEASURED_FRAMES = 3; // the fullest of the samples
 const LEAST_COLUMNS = 28; // the picture is at least so many em wide
-const SINGLE_SIZES = [10, 16]; // from and to, beside the panel
+const LARGEST_BY_ITSELF = 16;
+const SMALLEST_SINGLE = 10;
 const EMPTIER = 0.7; // a single step with this share of the text may be larger again
 // In sixteenths of a rem, each with whether details are left out. If the last is too large, the picture scrolls.
 const SIZES = [
@@ -129,13 +130,15 @@ export class FittedPicture {
     const view = scene?.parentElement;
     if (!(scene instanceof HTMLElement) || !(arrows instanceof SVGElement) || !view?.clientWidth || !shot) return;
     const isSingle = Boolean(shot.frame.single);
+    // The groups of one frame may be many times those of the others, so each frame finds its own size.
+    const isByItself = isSingle || shot.groupsNodes;
     const sizes = SIZES.filter(({size, isCompact}) => isCompact || size * LEAST_COLUMNS <= view.offsetWidth).filter(
-      ({size}) => !isSingle || (size >= SINGLE_SIZES[0] && size <= SINGLE_SIZES[1]),
+      ({size}) => (!isByItself || size <= LARGEST_BY_ITSELF) && (!isSingle || size >= SMALLEST_SINGLE),
     );
     const room = [isSingle, view.offsetWidth, view.offsetHeight, getComputedStyle(view).font].join();
     if (isSingle && textLength(scene) < this.shrunkAt * EMPTIER) this.known.delete(room);
     let fit = this.known.get(room);
-    fit ??= isSingle ? sizes[0] : fitOfAll(view, (this.fullest ??= this.fullestOf(shot.story)), sizes);
+    fit ??= isByItself ? sizes[0] : fitOfAll(view, (this.fullest ??= this.fullestOf(shot.story)), sizes);
     const fits = (/** @type {Fit} */ size) => {
       applyFit(scene, size);
       return heightOf(scene) <= view.offsetHeight + 1 && scene.scrollWidth <= view.offsetWidth;
