@@ -137,7 +137,8 @@ class BesideGnu(unittest.TestCase):
         rows = [(program_table.as_typed(name), options) for heading, rows in SECTIONS.items()
                 for names, options in rows for name in names if "web servers" not in heading]  # nodes have none
         names = " ".join(name for name, _ in rows if " " not in name)
-        self.ours(f"apt-get update; apt-get install -y $(for p in {names}; do type -P $p >/dev/null || echo $p; done)")
+        is_there = 'type -P $p >/dev/null || [ "$(type -t $p)" = builtin ]'
+        self.ours(f"apt-get update; apt-get install -y $(for p in {names}; do {is_there} || echo $p; done)")
         script = "".join(f"{refusal_and_help(name)}; echo ====\n" for name, _ in rows)
         for (name, options), answer in zip(rows, self.ours(script).split("====\n")[:-1], strict=True):
             with self.subTest(name):
