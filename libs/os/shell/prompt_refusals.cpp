@@ -36,7 +36,9 @@ constexpr UnreadSettings kUnreadSettings[] = {
      "DOCKER_HOST=unix://*/run/docker.sock DOCKER_CONTEXT=default DOCKER_CONTENT_TRUST=0 DOCKER_TLS_VERIFY "
      "DOCKER_DEFAULT_PLATFORM=linux/amd64"},
     {"etcdctl", "ETCDCTL_USER ETCDCTL_PASSWORD ETCDCTL_DISCOVERY_SRV"},
-    {"helm", "HELM_KUBEAPISERVER HELM_KUBEAS* HELM_KUBETOKEN HELM_MAX_HISTORY HELM_REPOSITORY_CONFIG"},
+    {"helm",
+     "HELM_KUBEAPISERVER HELM_KUBEAS* HELM_KUBECAFILE HELM_KUBEINSECURE* HELM_KUBETLS* HELM_KUBETOKEN "
+     "HELM_MAX_HISTORY HELM_REPOSITORY_*"},
     {"helm kubeadm kubectl k", "https_proxy HTTPS_PROXY"},
     {"jq", "", "~/.jq"},
     {"kubectl k", "KUBERC=off KUBERNETES_MASTER", "~/.kube/kuberc"},
