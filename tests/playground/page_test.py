@@ -117,7 +117,7 @@ class Learning(PageTest):
         tab.until_prompt()
         tab.do("hint")
         tab.until_text(".p-side", "Hint 1")
-        tab.until(f"{read_store('notes')}.then((notes) => notes[0]['api-server-is-gone'].hints === 1)")
+        tab.until(f"{read_store('notes')}.then((notes) => notes[0]?.['api-server-is-gone'].hints === 1)")
         tab.press("echo mark-$((6 * 7))\n")
         tab.until_shown("mark-42")
         tab.do("restart")
