@@ -79,8 +79,9 @@ std::string recording_script(const std::vector<TypedCommand>& commands) {
     const std::string& node = commands[i].node;
     std::string session;
     for (; i < commands.size() && commands[i].node == node; ++i) session += recorded_command(commands[i]) + "\n_next\n";
-    if (!node.empty()) session = fmt::format("ssh {} {}\n", shell_word(node), shell_word(prelude + session));
-    script += session;
+    // Not as an argument, which `ps` on the node would show.
+    const std::string input = shell_word(concatenated({"{ ", prelude, session, "} < /dev/null\n"}));
+    script += node.empty() ? session : fmt::format("printf %s {} | kubeloop ssh {}\n", input, shell_word(node));
   }
   return script;
 }
