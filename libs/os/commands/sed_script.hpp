@@ -1,5 +1,7 @@
 // A script of sed, as a list of commands. sed.cpp runs it.
 #pragma once
+#include <cstdint>
+
 #include "libs/os/shell/patterns.hpp"
 
 namespace kubeloop::kubelet_sim {
