@@ -39,6 +39,12 @@ TEST_CASE("a prompt refuses the options that only workloads may pass") {
   CHECK(node.run("netstat -an >/dev/null") == "kubeloop: only the listening ports are listed\n");
 }
 
+TEST_CASE("a node does not deny that a process has open files or a program") {
+  NodeShell node;
+  check_refusals(node, {{"sleep 9 & readlink /proc/$!/exe", "/exe"}, {"ls -l /proc/*/fd", "/proc/*/fd"}});
+  CHECK(node.run("ls /proc/99999/fd") == Contains("No such file"));
+}
+
 TEST_CASE("a workload goes on where the prompt of its container refuses") {
   NodeShell node;
   const std::string script = "nice -n 5 echo low; TZ=Asia/Tokyo date +%Z; ulimit -n 5; echo $?";

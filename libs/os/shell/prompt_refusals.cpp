@@ -82,6 +82,23 @@ std::string first_set_variable(Shell& shell, std::string_view names) {
   return "";
 }
 
+// The first argument of a reader of files that a real /proc/PID has and a node's lacks; "" if there is none.
+std::string first_missing_process_file(const Shell& shell, std::string_view program, const Words& line) {
+  constexpr std::string_view kReaders = "cat find grep head ls readlink realpath stat tail";
+  constexpr std::string_view kRealEntries = "cgroup cwd exe fd fdinfo io limits maps mountinfo net ns smaps stat task";
+  if (!shell.container().is_machine || std::ranges::count(split(kReaders, ' '), program) == 0) return "";
+  for (const std::string& word : line) {
+    if (!word.starts_with("/proc/")) continue;
+    const auto parts = split(word, '/');
+    if (parts.size() < 4 || std::ranges::count(split(kRealEntries, ' '), parts[3]) == 0) continue;
+    const std::string folder = concatenated({"/proc/", parts[2]});
+    const auto& files = shell.process().files;
+    const bool is_process = parts[2].contains('*') || (parts[2] != "sys" && files->find(folder));
+    if (is_process && !files->find(concatenated({folder, "/", parts[3]}))) return word;
+  }
+  return "";
+}
+
 // Seconds since 1970 are the same in every zone.
 bool is_date_without_zone(std::string_view program, const Words& line) {
   return program == "date" && (has_word(line, "-u") || line == Words{line[0], "+%s"});
@@ -106,6 +123,8 @@ bool refuses_connection_list(Shell& shell, const CommandLine& options) {
 std::string refusal_of_unread_setting(Shell& shell, const Words& line) {
   const std::string_view program = base_name(line[0]);
   if (!is_at_prompt(shell) || is_date_without_zone(program, line)) return "";
+  if (const auto path = first_missing_process_file(shell, program, line); !path.empty())
+    return fmt::format("{}: {} is not simulated", program, path);
   for (const UnreadSettings& row : kUnreadSettings) {
     if (!row.programs.contains(program) || std::ranges::count(split(row.programs, ' '), program) == 0) continue;
     const auto is_given = [&](std::string_view word) { return !word.empty() && has_word(line, word); };
