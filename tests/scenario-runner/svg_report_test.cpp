@@ -30,6 +30,15 @@ TEST_CASE("the SVG diagram has the question, a lane for each actor, each sentenc
   CHECK(failed.contains(">line 3: no such file<"));
 }
 
+TEST_CASE("the SVG diagram has a word on each arrow, and what a command has printed") {
+  RunReport report = tests::sample_report();
+  report.plain_story.sentences[0].quoted = "first line\nsecond line";
+  const std::string svg = to_sequence_svg({report});
+  CHECK(tests::occurrences(svg, ">watch<") == 1);
+  CHECK(tests::occurrences(svg, ">request<") == 3);
+  CHECK(svg.contains(">second line<"));
+}
+
 TEST_CASE("names in the SVG diagram never become markup") {
   RunReport report = tests::sample_report(tests::kHostile);
   report.plain_story.sentences[0].actor = tests::kHostile;

@@ -88,6 +88,41 @@ std::vector<std::pair<std::string, WallTime>> all_stretches(const StageRecording
   return all;
 }
 
+// The cards at each step of the short story, without those of objects that are gone.
+std::vector<nlohmann::json> pictures_of_story(const StageRecording& recording) {
+  std::vector<nlohmann::json> pictures;
+  std::map<std::string, nlohmann::json> picture;
+  for (const auto& step : nlohmann::json::parse(recording.steps)) {
+    const auto sets = step.value("sets", nlohmann::json::object());
+    for (const auto& [key, card] : sets.items()) picture[key] = card;
+    std::erase_if(picture, [](const auto& entry) { return entry.second.is_null(); });
+    if (step["kind"] == "story") pictures.emplace_back(picture);
+  }
+  return pictures;
+}
+
+TEST_CASE("a recording that is cut has the whole short story, with the same cards at each sentence") {
+  const auto scenario = load_scenario(source_folder() + "/scenarios/deployment-rollout.yaml");
+  REQUIRE(scenario.has_value());
+  StatesOfRun states;
+  StageRecording whole;
+  StageRecording cut;
+  VirtualRunOptions options;
+  options.commit_observer = &states;
+  run_in_virtual_time(*scenario, options, [&](VirtualCluster& /*cluster*/, const std::vector<FlowEvent>& events) {
+    StoryFrame frame{.first_step = events.front().time, .last_step = events.back().time, .has_setup = false};
+    frame.acts.push_back({.begin = frame.first_step, .concerns_all = true});
+    const PlainStory story = tell_story(events, states.objects, frame);
+    whole = record_stage(events, states.objects, frame, {}, {&story});
+    cut = record_stage(events, states.objects, frame, {}, {&story}, {.steps = 5});
+  });
+  CHECK(whole.cut.empty());
+  CHECK_FALSE(cut.cut.empty());
+  CHECK(cut.steps.size() < whole.steps.size());
+  CHECK(pictures_of_story(whole).size() > 5);
+  CHECK(pictures_of_story(cut) == pictures_of_story(whole));
+}
+
 TEST_CASE("a recording that is cut ends with the same cards, and has the same phases of pods, as a whole one") {
   for (const char* name : {"deployment-rollout", "crash-loop"}) {
     const auto scenario = load_scenario(source_folder() + "/scenarios/" + name + ".yaml");
