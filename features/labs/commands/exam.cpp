@@ -1,6 +1,7 @@
 // `kubeloop exam`: several labs against the clock, without hints or checks. A task gets its cluster when it is opened.
 // The title and the id of a lab are hints, so only the result shows them.
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <filesystem>
 
@@ -363,6 +364,7 @@ awaitable<Result<int>> exam_finish(LabCall& call) {
     if (!result) co_return failure(result.error());
     outcome.tasks.push_back(std::move(*result));
   }
+  if (isatty(STDERR_FILENO) == 1) call.terminal.line("Preparing the review ...");
   add_transcripts(*exam, outcome);
   if (auto kept = hand_in(call, outcome, exam->started); !kept) co_return failure(kept.error());
   if (auto kept = remember_exam(call, outcome); !kept) co_return failure(kept.error());

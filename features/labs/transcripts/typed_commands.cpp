@@ -22,13 +22,13 @@ std::optional<std::string> unquoted_words(std::string_view words) {
   char quote = 0;
   for (std::size_t at = 0; at < words.size(); ++at) {
     const char c = words[at], next = at + 1 < words.size() ? words[at + 1] : ' ';
+    const bool is_expansion = c == '`' || (c == '$' && next != '/') || (quote == 0 && (c == '<' || c == '>'));
+    const bool is_escape = c == '\\' && next != '\n' && (quote == 0 || std::string_view("$`\"\\").contains(next));
     if (c == quote || (quote == 0 && (c == '\'' || c == '"'))) {
       quote = quote == 0 ? c : '\0';
-    } else if (quote == '\'') {
-      text += c;
-    } else if (c == '`' || (c == '$' && next != '/') || (quote == 0 && (c == '<' || c == '>'))) {
+    } else if (is_expansion && quote != '\'') {
       return std::nullopt;
-    } else if (c == '\\' && next != '\n' && (quote == 0 || std::string_view("$`\"\\").contains(next))) {
+    } else if (is_escape && quote != '\'') {
       text += words[++at];
     } else {
       text += c;
