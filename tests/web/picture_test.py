@@ -90,9 +90,9 @@ class Picture(unittest.TestCase):
         self.assertIn("tolerat", tab.text("[data-route=decided]"))
 
     def test_a_new_pod_goes_through_the_api_server_and_the_scheduler(self) -> None:
-        tab = self.play("deployment-rollout")
+        tab = self.play(self.file_of(scenario("drain", 12, 60, 3)))
         tab.go_to("creates the pod")
-        self.assertRegex(tab.text(".s-binding"), "scheduler: bind to node-")
+        self.assertRegex(tab.text(".s-binding"), "scheduler: bind to worker-")
         ends = tab.run("[...document.querySelectorAll('[data-arrow=deed], .s-hub')]"
                        ".map((e) => e.getBoundingClientRect().bottom)")
         self.assertEqual((len(ends), max(ends)), (2, ends[0]))
