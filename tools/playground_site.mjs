@@ -144,7 +144,6 @@ const site = {
   'welcome.bin': gzipSync(await call({call: 'runScenarios', names: ['pod-creation']})),
   'scenarios.bin': gzipSync(JSON.stringify(byTopic(scenarios))),
   'labs.json': '{"archives": []}\n',
-  'notices.txt': notices(),
   [values.script]: script,
   [values.style]: style,
   [`worker-${engine}.js`]: worker,
@@ -155,7 +154,9 @@ const kept = JSON.stringify({engine, files: ['./', ...Object.keys(site)]});
 site['service_worker.js'] = read(page, 'service_worker.js')
   .replace("'SITE_FILES'", `'${kept}'`)
   .replace('export {};', '');
+// Like the manual, these are loaded only when they are opened.
 site['recordings.html'] = recordings;
+site['notices.txt'] = notices();
 
 fs.rmSync(output, {recursive: true, force: true});
 fs.mkdirSync(output, {recursive: true});
