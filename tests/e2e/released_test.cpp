@@ -209,7 +209,7 @@ TEST_CASE("today's files have a format mark, and a file of a newer format is ref
   released.succeed({"import", home.file("killed.json"), "--out", home.file("imported")});
   check_refusal("imported/state.json", {"run", home.file("imported/replay.yaml")}, 4);
   check_refusal("recording.json", {"sched", "diff", home.file("recording.json"), home.file("recording.json")}, 4, 1);
-  check_refusal("result.json", {"lab", "results", home.file("result.json")}, 5, 1);
+  check_refusal("result.json", {"lab", "results", home.file("result.json")}, 6, 1);
 
   const std::string snapshot = home.file("state/lab-small/data/containers");
   json containers = json::from_cbor(read_text(snapshot));
@@ -222,7 +222,7 @@ TEST_CASE("today's files have a format mark, and a file of a newer format is ref
   CHECK(read_text(snapshot) == bytes);
 
   released.succeed({"lab", "reset", "small"});
-  check_refusal("state/lab-small/attempt.json", {"lab", "check", "small"});
+  check_refusal("state/lab-small/attempt.json", {"lab", "check", "small"}, 2, 1);
   check_refusal("state/lab-small/start.json", {"lab", "check", "small"});
 }
 

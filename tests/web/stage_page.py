@@ -88,7 +88,7 @@ class Tab(Browser):
 
     def cells_of(self, keys):
         """Finds each object in the panel, as a viewer does, and returns its columns; None if it is not there."""
-        return self.run("""Object.fromEntries(%s.map((key) => {
+        script = """((key) => {
             document.querySelector('.s-tabs [data-with=object]').click();
             const field = document.querySelector('.s-find');
             field.value = key;
@@ -96,8 +96,9 @@ class Tab(Browser):
             const link = [...document.querySelectorAll('.s-links button')].find((e) => e.dataset.key === key);
             link?.click();
             const cells = [...document.querySelectorAll('.s-cells div')].map((e) => [...e.children].map((c) => c.textContent));
-            return [key, link ? Object.fromEntries(cells) : null];
-        }))""" % json.dumps(keys))
+            return link ? Object.fromEntries(cells) : null;
+        })(%s)"""
+        return {key: self.run(script % json.dumps(key)) for key in keys}
 
     def stored_keys(self):
         return self.run("[...document.querySelectorAll('.s-object')].map((e) => e.dataset.key)")

@@ -144,6 +144,9 @@ awaitable<Result<int>> exam_review(LabCall& call) {
     const std::string ago = command.exams_ago > 0 ? fmt::format(" --ago {}", command.exams_ago) : "";
     print_text(fmt::format("\nRepair it as you left it: kubeloop exam task {} --reopen{}\n", command.number, ago));
   }
+  const bool is_whole_text = command.number == 0 && command.output != "json" && command.reports.empty();
+  if (is_whole_text && command.exams_ago == 0 && path_exists(folder_of_tasks(review->number)))
+    call.terminal.line("\n`kubeloop exam task N --reopen` lets you repair a task. Grades and standing do not change.");
   if (auto written = write_outcome_reports(call, exam); !written) co_return failure(written.error());
   co_return 0;
 }

@@ -93,8 +93,9 @@ std::string first_missing_process_file(const Shell& shell, std::string_view prog
     if (parts.size() < 4 || std::ranges::count(split(kRealEntries, ' '), parts[3]) == 0) continue;
     const std::string folder = concatenated({"/proc/", parts[2]});
     const auto& files = shell.process().files;
-    const bool is_process = parts[2].contains('*') || (parts[2] != "sys" && files->find(folder));
-    if (is_process && !files->find(concatenated({folder, "/", parts[3]}))) return word;
+    // Any name below /proc/sys is assumed to exist, so /proc/*/fd expands to that and to no process.
+    if (parts[2] == "sys" && parts[3] != "net") return concatenated({"/proc/*/", parts[3]});
+    if (files->find(folder) && !files->find(concatenated({folder, "/", parts[3]}))) return word;
   }
   return "";
 }

@@ -30,10 +30,11 @@ export function showRecording(root, {steps, ...recorded}, title, description, sc
   player.take(steps, 0);
   const opening = description + ' Press Play, or → for the first step.';
   const stage = new Stage(root, {...recorded, title, opening, scenario, isLive: false}, player);
-  // `kubeloop run --ui` serves the page; a file waits for its viewer. A failed run is shown as it ended.
-  const hasFailed = scenario.some((step) => step.verdict !== 'passed');
-  player.choose({isShort: !hasFailed});
-  if (hasFailed) player.goLive();
+  // `kubeloop run --ui` serves the page; a file waits for its viewer. A failed run is shown as it ended, unless it
+  // has a question: that story tells of the failed check.
+  const showsEnd = scenario.some((step) => step.verdict !== 'passed') && !player.question?.question;
+  player.choose({isShort: !showsEnd});
+  if (showsEnd) player.goLive();
   else if (location.search.includes('token=') && location.pathname === '/') player.mode = 'playing';
   player.shownAt = performance.now();
   stage.update();

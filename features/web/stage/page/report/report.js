@@ -70,8 +70,9 @@ function visit(fragment) {
     present = open(wanted);
   }
   const {page, stage, viewing} = present;
-  // Whoever opens a run that has failed wants to know where.
-  page.goTo(place || (page.run.verdict === 'passed' ? 'stage' : 'steps'));
+  // Whoever opens a run that has failed wants to know where. The story of a question tells that.
+  const tellsStory = page.run.verdict !== 'error' && stage.player.question?.question;
+  page.goTo(place || (page.run.verdict === 'passed' || tellsStory ? 'stage' : 'steps'));
   viewing.show(parsePlace(place) ?? {});
   if (!/^objects?\b/.test(place)) return;
   // At the end of the run, the stage's panel has the whole history of the object.

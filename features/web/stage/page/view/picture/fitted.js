@@ -11,7 +11,7 @@ const SAMPLED_FRAMES = 16;
 const MEASURED_FRAMES = 3; // the fullest of the samples
 const LEAST_COLUMNS = 28; // the picture is at least so many em wide
 const LARGEST_BY_ITSELF = 16;
-const SMALLEST_SINGLE = 10;
+const SMALLEST_SINGLE = 12;
 const EMPTIER = 0.7; // a single step with this share of the text may be larger again
 // In sixteenths of a rem, each with whether details are left out. If the last is too large, the picture scrolls.
 const SIZES = [
