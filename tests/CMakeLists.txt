@@ -10,7 +10,8 @@ set(left_to_ci e2e/html_page web/diagnosis web/live web/picture web/recording we
 
 # kubeloop_suite(name label command...)
 function(kubeloop_suite name labels)
-  if(name IN_LIST left_to_ci)
+  string(REGEX REPLACE "/[0-9]$" "" whole ${name})
+  if(whole IN_LIST left_to_ci)
     set(launcher ${CMAKE_SOURCE_DIR}/.ci/if_changed ${name})
     list(APPEND labels ci)
   endif()
@@ -158,7 +159,7 @@ endif()
 # kubeloop_script_test(suite [FILE file] [ARGS arguments...] [ENVIRONMENT variables...]): a suite in Python that runs the
 # programs. Its file is <suite>_test.py, unless another is named. A long suite runs in parts: SUITE, SUITE/2 and SUITE/3.
 set(long_suites manifests/diagnosis e2e/all_heartbeats e2e/programs persistence/restart released/formats
-                scheduling/whatif)
+                scheduling/whatif web/live web/picture web/recording)
 set(python_tests ${Python3_EXECUTABLE} -B -W ignore)
 function(kubeloop_script_test suite)
   cmake_parse_arguments(PARSE_ARGV 1 "" "" FILE "ARGS;ENVIRONMENT")

@@ -1,5 +1,6 @@
 """Tests in a headless Chromium that the one picture is true and legible, from 1 node to 100."""
 import json
+import re
 import unittest
 
 from large_scenarios import large_scenarios, scenario
@@ -70,7 +71,8 @@ class Picture(unittest.TestCase):
         self.assertEqual(answer, "This.")
         self.assertGreater(len(told), 8)
         for sentence in told:
-            self.assertIn("".join(sentence.split(" … ")[0].split()), "".join(printed.split()))
+            deed = re.sub(r"^The (\w+ controller|scheduler) ", "", sentence)  # the terminal may say "It"
+            self.assertIn("".join(deed.split(" … ")[0].split()), "".join(printed.split()))
         self.assertEqual(self.texts(tab, ".s-pod:not([data-gone]) .s-revision"), ["rev 2"] * 4)
         self.assertIn("only a part of all steps", tab.text(".head"))
         tab.key("a")
