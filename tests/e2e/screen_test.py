@@ -110,7 +110,7 @@ class ScreenTest(unittest.TestCase):
     def test_the_result_of_an_exam_is_one_screen_and_its_review_is_paged(self):
         self.in_pipe("exam start --track ckad --count 3 --seed 1")
         shown = self.on_terminal("exam finish", code=4)
-        self.assertRegex(shown, r"(?s)^0 % in .*\nTASK .*\nDOMAIN .*kubeloop exam review")
+        self.assertRegex(shown, r"(?s)^Preparing the review \.\.\.\n0 % in .*\nTASK .*\nDOMAIN .*kubeloop exam review")
         self.assertLess(shown.count("\n"), ROWS)
         self.on_terminal("exam review")
         rows = self.paged().splitlines()[2:]

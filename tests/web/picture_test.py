@@ -76,6 +76,7 @@ class Picture(unittest.TestCase):
         self.assertEqual(self.texts(tab, ".s-pod:not([data-gone]) .s-revision"), ["rev 2"] * 4)
         self.assertIn("only a part of all steps", tab.text(".head"))
         tab.key("a")
+        tab.key("ArrowLeft")  # the answer has a heading of its own
         self.assertIn("it lacks most steps", tab.text(".s-count"))
 
     def test_an_outage_is_shown_node_by_node_with_its_waits_and_its_decisions(self) -> None:
