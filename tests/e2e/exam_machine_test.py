@@ -6,9 +6,11 @@ import os
 import pathlib
 import pty
 import select
+import shutil
 import subprocess
 import sys
 import tempfile
+import termios
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
@@ -133,18 +135,45 @@ class Terminal(Case):
         while not text.endswith(end.encode()):
             self.assertTrue(select.select([self.terminal], [], [], 60)[0], text)
             text += os.read(self.terminal, 1)
-        return text.decode()
+        return text.decode(errors="replace")
 
     def type(self, line, until):
         os.write(self.terminal, f"{line}\r".encode())
         return self.read_until(until)
 
-    def test_an_exam_from_the_first_task_to_the_result(self):
+    def open_shell(self):
         self.start_exam()
         pid, self.terminal = pty.fork()
         if pid == 0:
+            os.chdir(self.root / "user")
             os.execve(os.environ["KUBELOOP"], ["kubeloop", "exam", "task", "1", "--shell"], self.environment)
         self.addCleanup(os.close, self.terminal)
+        return pid
+
+    @unittest.skipUnless(shutil.which("vim"), "there is no Vim")
+    def test_the_real_vim_changes_only_the_opened_file(self):
+        self.environment["TERM"], prompt = "xterm", "(task 1) learner$ "
+        self.open_shell()
+        self.read_until(prompt)
+        self.type("echo old > a.txt; vim a.txt", "1L")
+        self.type("Anew\x1b:!swapoff -a", "E145")
+        for command in ("w b.txt", "w ~/c.txt", "w! >> ~/d.txt", "saveas ~/e.txt"):
+            self.type(f"\r:{command}", "use :wq")
+        self.type("\r:e! #\rAnew\x1b:wq", prompt)
+        self.assertIn("oldnew", self.type("cat a.txt", prompt))
+        self.assert_host_is_unchanged()
+
+    def test_the_pager_runs_no_commands(self):
+        self.write_program("editors/less", 'cat > /dev/null; echo "restricted: $LESSSECURE."')
+        self.environment |= {"TERM": "xterm", "PAGER": "swapoff"}
+        self.open_shell()
+        self.read_until("(task 1) learner$ ")
+        termios.tcsetwinsize(self.terminal, (2, 80))
+        self.type("kubeloop exam finish > /dev/null; kubeloop exam review", "restricted: 1.")
+        self.assert_host_is_unchanged()
+
+    def test_an_exam_from_the_first_task_to_the_result(self):
+        pid = self.open_shell()
         first, second, node = "(task 1) learner$ ", "(task 2) learner$ ", "root@node-1:~# "
         self.read_until(first)
         self.assertIn("this machine is no node", self.type("systemctl restart kubelet", first))

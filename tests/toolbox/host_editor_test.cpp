@@ -17,12 +17,15 @@ TEST_CASE("the copy for an editor has a harmless name") {
   CHECK(name_of_edited_copy(std::string(5000, 'a')).size() == 68);
 }
 
-TEST_CASE("the editor gets a private copy, without modelines") {
+TEST_CASE("the editor gets a private copy, and is one that can be restricted") {
   namespace fs = std::filesystem;
   std::string folder = fs::temp_directory_path() / "kubeloop-editors-XXXXXX";
   REQUIRE(mkdtemp(folder.data()));
   const std::string search = std::getenv("PATH");
   setenv("PATH", folder.c_str(), 1);
+  std::ofstream(folder + "/nvim") << "#!/bin/sh\n";
+  fs::permissions(folder + "/nvim", fs::perms::owner_all);
+  fs::create_symlink("nvim", folder + "/vi");
   const auto without = edit_on_host({"vim", "f.yaml", ""});
   std::ofstream(folder + "/vim") << "#!/bin/sh\nfor last; do :; done\necho \"$*\" >> \"$last\"\n";
   fs::permissions(folder + "/vim", fs::perms::owner_all);
@@ -30,9 +33,9 @@ TEST_CASE("the editor gets a private copy, without modelines") {
   setenv("PATH", search.c_str(), 1);
   fs::remove_all(folder);
 
-  CHECK(without.editor == "no editor found on your machine: install vim, vi or nano");
+  CHECK(without.editor == "no editor found on your machine: install Vim or nano");
   CHECK(edited.editor.empty());
-  CHECK(edited.text.starts_with("old\n-n -i NONE --cmd set nomodeline "));
+  CHECK(edited.text.starts_with("old\n-Z -n -i NONE --cmd set nomodeline "));
   const std::string line = edited.text.substr(0, edited.text.rfind('\n'));
   const fs::path copy = line.substr(line.rfind(' ') + 1);
   CHECK(copy.filename() == "f.yaml");

@@ -1,6 +1,7 @@
 // Finds an editor, runs it on a copy at the user's terminal, and reads the copy again.
 #include "features/toolbox/commands/host_editor.hpp"
 
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -18,6 +19,13 @@ namespace fs = std::filesystem;
 constexpr std::size_t kMaxCopyNameBytes = 64;
 constexpr std::string_view kPlainExtensions[] = {"conf", "json", "service", "sh", "toml", "txt", "yaml", "yml"};
 
+// Neovim, nvi and the editors of busybox have no restricted mode, whatever they are called.
+bool can_be_restricted(const fs::path& editor) {
+  std::error_code ignored;
+  const std::string real_name = fs::canonical(editor, ignored).filename();
+  return real_name.starts_with(editor.filename() == "nano" ? "nano" : "vi");
+}
+
 // The one that was typed, or else another. Empty if there is none.
 fs::path find_host_editor(const std::string& typed) {
   const char* first = typed == "nano" ? "nano" : typed == "vi" ? "vi" : "vim";
@@ -25,26 +33,22 @@ fs::path find_host_editor(const std::string& typed) {
   for (const char* name : {first, "vim", "vi", "nano"}) {
     for (auto folder : split(search ? search : "", ':')) {
       const fs::path path = fs::path(folder) / name;
-      if (path.is_absolute() && access(path.c_str(), X_OK) == 0) return path;
+      if (path.is_absolute() && access(path.c_str(), X_OK) == 0 && can_be_restricted(path)) return path;
     }
   }
   return {};
 }
 
+// The user means the simulated machine, so the editor runs no command and writes no file but the copy.
 // Modelines would let the text set options. The user's vimrc may switch them on, so they go off again for the file.
 std::vector<std::string> editor_command(const fs::path& editor, const fs::path& copy) {
-  std::error_code ignored;
-  const bool is_vim = fs::canonical(editor, ignored).filename().string().contains("vim");
-  if (is_vim || editor.filename() == "vim") {
-    return {editor,  "-n",
-            "-i",    "NONE",
-            "--cmd", "set nomodeline",
-            "--cmd", "autocmd BufReadPre * set nomodeline modelines=0",
-            copy};
-  }
-  if (editor.filename() == "nano") return {editor, copy};
-  // This vi may not know Vim's flags, or be a Vim nevertheless.
-  return {"/usr/bin/env", "VIMINIT=set nocompatible nomodeline", editor, copy};
+  if (editor.filename() == "nano") return {editor, "--restricted", copy};
+  const std::string refusal_of_other_files =
+      fmt::format(R"(autocmd BufWriteCmd,FileWriteCmd,FileAppendCmd /\(*{}/{}$\)\@!* )"
+                  R"(echoerr "kubeloop: only the opened file can be written; use :wq, and then cp")",
+                  copy.parent_path().filename().string(), copy.filename().string());
+  const std::string no_modelines = "set nomodeline | autocmd BufReadPre * set nomodeline modelines=0";
+  return {editor, "-Z", "-n", "-i", "NONE", "--cmd", no_modelines, "-c", refusal_of_other_files, copy};
 }
 
 kubelet_sim::EditMessage refused_edit(std::string why) {
@@ -81,7 +85,7 @@ std::string name_of_edited_copy(std::string_view name) {
 kubelet_sim::EditMessage edit_on_host(const kubelet_sim::EditMessage& request) {
   if (request.name.empty()) return refused_edit("the request names no file");
   const fs::path editor = find_host_editor(request.editor);
-  if (editor.empty()) return refused_edit("no editor found on your machine: install vim, vi or nano");
+  if (editor.empty()) return refused_edit("no editor found on your machine: install Vim or nano");
   std::error_code error;
   std::string folder = fs::absolute(fs::temp_directory_path(error) / "kubeloop-edit-XXXXXX", error);
   if (error || !mkdtemp(folder.data())) return refused_edit("cannot create a temporary directory on your machine");

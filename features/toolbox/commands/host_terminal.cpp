@@ -58,8 +58,10 @@ std::optional<int> run_at_terminal(std::vector<std::string> command, const std::
   arguments.push_back(nullptr);
   struct sigaction ignore{};
   struct sigaction before{};
+  struct sigaction on_suspend{};
   ignore.sa_handler = SIG_IGN;
   sigaction(SIGINT, &ignore, &before);
+  sigaction(SIGTSTP, &ignore, &on_suspend);  // Ctrl-Z would lead to the prompt of the user's own computer
   const pid_t child = fork();
   if (child == 0) {
     for (int descriptor = STDERR_FILENO + 1; descriptor < kMostOpenFiles; ++descriptor) close(descriptor);
@@ -72,6 +74,7 @@ std::optional<int> run_at_terminal(std::vector<std::string> command, const std::
   while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) {
   }
   sigaction(SIGINT, &before, nullptr);
+  sigaction(SIGTSTP, &on_suspend, nullptr);
   if (child < 0 || (WIFEXITED(status) && WEXITSTATUS(status) == kCannotRun)) return std::nullopt;
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }

@@ -363,6 +363,9 @@ awaitable<Result<int>> run_exam_machine(lab::Host host, std::string cluster) {
   const auto directory = simulator::ClusterDirectory::of(cluster);
   if (!directory) co_return failure(directory.error());
   setenv(kLabShellVariable, std::string(kOnExamMachine).c_str(), 1);
+  // What kubeloop pages for this machine goes to a less that runs no commands and saves no files.
+  if (const char* pager = std::getenv("PAGER"); pager != nullptr && *pager != '\0') unsetenv("PAGER");
+  setenv("LESSSECURE", "1", 1);
   std::fflush(stdout);
   print_verbatim_from_now_on();
   ExamMachine machine(std::move(host), *directory);
