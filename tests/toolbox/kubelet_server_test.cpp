@@ -139,6 +139,18 @@ TEST_CASE("the TLS versions and ciphers of the control plane and the kubelet") {
                "node-1");
 }
 
+TEST_CASE("etcd answers only a client with a certificate of its authority") {
+  SetupWorld world;
+  const auto curl_as = [](const std::string& pair) {
+    return fmt::format("curl -sSk --cert {0}.crt --key {0}.key https://127.0.0.1:2379/health; echo code $?",
+                       "/etc/kubernetes/pki/" + pair);
+  };
+  world.expect("curl -sSk https://127.0.0.1:2379/health", "alert certificate required");
+  world.expect("wget --no-check-certificate -O- https://127.0.0.1:2379/health", "alert certificate required");
+  world.expect(curl_as("apiserver-kubelet-client"), "alert unknown ca");
+  world.expect(curl_as("etcd/healthcheck-client"), "code 0");
+}
+
 TEST_CASE("nginx offers the TLS versions of the configuration that it has read") {
   NodeShell node;
   node.give_kubeconfig();

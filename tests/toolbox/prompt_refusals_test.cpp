@@ -34,6 +34,9 @@ TEST_CASE("a prompt refuses the options that only workloads may pass") {
                         {"echo a | sed '1r /etc/hosts'", "`r'"},
                         {"echo a | awk -v RS=, 1", "RS"},
                         {"awk 'BEGIN {OFMT = \"%d\"}'", "OFMT"},
+                        {"echo a b | tr -c a-z '[\\n*]'", "[CHAR*COUNT]"},
+                        {"echo abc | tr abc '[x*2]y'", "[CHAR*COUNT]"},
+                        {"date -d 'first friday'", "notation"},
                         {"trap 'echo x' DEBUG", "DEBUG"}});
   CHECK(node.run("ps --help | grep -c sort; shopt -s histappend checkwinsize; echo $?") == "0\n0\n");
   CHECK(node.run("netstat -an >/dev/null") == "kubeloop: only the listening ports are listed\n");
@@ -79,16 +82,21 @@ TEST_CASE("kubectl refuses the fields of a kubeconfig that it would not follow")
   check_refusals(node, {{"k config set-cluster own --proxy-url http://localhost:3128; k get ns", "proxy-url"}});
 }
 
-TEST_CASE("a login, sudo and systemctl name the settings that they leave out") {
+TEST_CASE("sudo and systemctl refuse the settings that they lack, and a login names the files that it skips") {
   NodeShell node;
   node.run("echo 'export A=1' > .bash_profile");
   node.open_terminal();
   CHECK(node.type("bash\n") == Contains("reads only ~/.bashrc, not /root/.bash_profile"));
   CHECK(node.run("echo 'Defaults env_reset,requiretty' >> /etc/sudoers; sudo true") ==
-        "kubeloop: these Defaults of sudoers have no effect here: requiretty\n");
+        "kubeloop: these Defaults of sudoers are not simulated: requiretty\n");
+  CHECK(node.run("sudo echo ran 2>/dev/null; echo $?") == "1\n");
   CHECK(node.run("printf '[Service]\\n#Nice=1\\nUser=nobody\\nExecStart=/bin/sleep \\\\\\n 1d\\nLimitCORE=0\\n' "
                  "> /etc/systemd/system/own.service; systemctl start own") ==
-        "kubeloop: User is not simulated, so own.service starts without it\n");
+        "kubeloop: User is not simulated; remove it from the unit\n");
+  CHECK(node.run("systemctl is-active own") == "inactive\n");
+  CHECK(node.run("sed -i 's/nobody/root/; 1i[Unit]\\nWants=docker.service' /etc/systemd/system/own.service; "
+                 "systemctl daemon-reload; systemctl start own; systemctl is-active own") ==
+        "kubeloop: Wants is not simulated; start the other unit yourself\nactive\n");
 }
 
 TEST_CASE("a command fails without the option that the real one needs") {
@@ -113,6 +121,7 @@ TEST_CASE("each saved report of a scanner says that it is simulated, and a forei
         "kube-bench --noresults --nosummary > r"}) {
     CHECK_MESSAGE(node.run("rm -f r; { " + command + "; } 2>/dev/null; grep -c kubeloop r") == "1\n", command);
   }
+  CHECK(node.run("bom document query s name:nginx >/dev/null") == Contains("Simulated by kubeloop"));
   check_refusals(node, {{"printf 'SPDXVersion: SPDX-2.3\\nPackageName: log4j\\n' > f; trivy sbom f", "other SBOMs"}});
 }
 

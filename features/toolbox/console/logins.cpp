@@ -247,7 +247,7 @@ int run_sudo(Machine& machine, Shell& shell, const Words& line) {
   if (options.has('n') && !is_root(shell) && !rules.allows(*account, whole, true))
     return shell.fail("sudo: a password is required");
   if (const Words idle = rules.idle_defaults(); !idle.empty())
-    shell.fail(fmt::format("kubeloop: these Defaults of sudoers have no effect here: {}", fmt::join(idle, ", ")));
+    return shell.fail(fmt::format("kubeloop: these Defaults of sudoers are not simulated: {}", fmt::join(idle, ", ")));
   return change_user(shell, *account, std::move(login));
 }
 

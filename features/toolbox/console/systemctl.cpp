@@ -22,8 +22,11 @@ constexpr std::string_view kOtherUnitVerbs =
 
 // Patterns for the settings that are simulated, or that change nothing here.
 constexpr std::string_view kAcceptedUnitSettings =
-    "After Before Delegate Description Documentation Environment EnvironmentFile ExecStart KillMode Limit* "
-    "OOMScoreAdjust RemainAfterExit Restart RestartSec StartLimit* TasksMax Timeout* Type WantedBy";
+    "*Accounting After Before Delegate Description Documentation Environment EnvironmentFile ExecReload ExecStart "
+    "Group=root KillMode Limit* OOMScoreAdjust RemainAfterExit Restart RestartSec Standard*=journal StartLimit* "
+    "TasksMax Timeout* Type User=root WantedBy Wants=*.target";
+// The service itself runs the same without them.
+constexpr std::string_view kUnitDependencies = "BindsTo PartOf RequiredBy Requires Upholds Wants";
 
 // The names of all others in the text of a unit.
 std::set<std::string_view> idle_unit_settings(std::string_view text) {
@@ -32,7 +35,9 @@ std::set<std::string_view> idle_unit_settings(std::string_view text) {
   for (const auto line : split(text, '\n')) {
     const auto name = trim(line.substr(0, line.find('=')));
     const bool is_setting = !is_continued && line.contains('=') && name.find_first_of("#;") != 0;
-    const auto fits = [&](std::string_view pattern) { return matches_pattern(pattern, name); };
+    const auto fits = [&](std::string_view pattern) {
+      return matches_pattern(pattern, pattern.contains('=') ? trim(line) : name);
+    };
     if (is_setting && std::ranges::none_of(split(kAcceptedUnitSettings, ' '), fits)) names.insert(name);
     is_continued = line.ends_with('\\');
   }
@@ -111,13 +116,19 @@ struct UnitCommand {
   }
 
   // Only in the administrator's own files: those of packages need no such setting here.
-  void warn_of_other_settings() {
+  bool refuses_other_settings() {
     std::set<std::string_view> names;
     for (const auto& [path, text] : service.unit) {
       if (path.starts_with("/etc/")) names.merge(idle_unit_settings(text));
     }
-    for (const auto name : names)
-      shell.fail(fmt::format("kubeloop: {} is not simulated, so {}.service starts without it", name, service.name));
+    bool refuses = false;
+    for (const auto name : names) {
+      const bool is_dependency = std::ranges::count(split(kUnitDependencies, ' '), name) > 0;
+      shell.fail(fmt::format("kubeloop: {} is not simulated; {}", name,
+                             is_dependency ? "start the other unit yourself" : "remove it from the unit"));
+      refuses |= !is_dependency;
+    }
+    return refuses;
   }
 
   int refuse_masked(std::string_view verb) {
@@ -131,13 +142,15 @@ struct UnitCommand {
       if (service.process) service.process->run_at(service.starts_at);
     }
     warn_of_changes();
-    warn_of_other_settings();
     if (options.has("no-block")) return 0;
     jobs.longest = std::max(jobs.longest, delay + kSystemdJob);
     jobs.starting.push_back(&service);
     return 0;
   }
-  int start() { return is_masked(files(), service.name) ? refuse_masked("start") : start_after(0s); }
+  int start() {
+    if (is_masked(files(), service.name)) return refuse_masked("start");
+    return refuses_other_settings() ? 1 : start_after(0s);
+  }
   int stop() {
     stop_service(machine, service);
     jobs.longest = std::max(jobs.longest, kSystemdJob);
@@ -145,6 +158,7 @@ struct UnitCommand {
   }
   int restart() {
     if (is_masked(files(), service.name)) return refuse_masked("restart");
+    if (refuses_other_settings()) return 1;
     stop();
     return start_after(kSystemdJob);
   }

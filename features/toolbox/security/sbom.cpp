@@ -184,7 +184,8 @@ int run_bom(Machine& machine, Shell& shell, const Words& line) {
   }
   const Sbom sbom = read_sbom(shell, words[2]);
   if (is_outline) shell.print(fmt::format("SPDX Document {}\n", sbom.name));
-  if (is_outline && sbom.is_simulated) shell.print(fmt::format("  {}\n", kSbomComment));
+  // The lines of a query are values, which scripts count and compare.
+  if (sbom.is_simulated) shell.write(is_outline ? 1 : 2, fmt::format("  {}\n", kSbomComment));
   for (const auto& [name, version] : sbom.release.packages) {
     if (is_outline) shell.print(fmt::format("  CONTAINS PACKAGE {}@{}\n", name, version));
     if (is_query && name.contains(trim(words[3].substr(words[3].find(':') + 1), "\"")))

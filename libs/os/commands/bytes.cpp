@@ -65,7 +65,7 @@ void print_decoded_base64(Shell& shell, Stream& stream) {
     std::string piece = shell.read(stream);
     is_over = piece.empty();
     shell.scan(piece.size());
-    std::erase_if(piece, is_space);
+    std::erase_if(piece, [&](char c) { return c == '\n' || (shell.has_busybox() && is_space(c)); });
     digits += piece;
     const bool is_cut = is_over && !digits.empty();  // as the parts of a token are
     if (is_cut) digits.resize(4, '=');

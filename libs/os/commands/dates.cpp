@@ -27,7 +27,8 @@ const char* read_zone_offset(const char* text, std::tm& parts) {
 // Reads a date or a time of day at the beginning of `text`, if there is one. Returns the rest.
 const char* read_calendar_date(const char* text, std::tm& parts) {
   for (const char* format : {"%Y-%m-%dT%T", "%Y-%m-%d %T", "%Y-%m-%d %R", "%Y-%m-%d", "%a %b %d %T UTC %Y",
-                             "%b %d %T %Y", "%b %d, %Y %R", "%T", "%R", "%Y%m%d%H%M"}) {
+                             "%b %d %T %Y", "%b %d, %Y %R", "%b %d, %Y", "%b %d %Y %T", "%b %d %Y",
+                             "%a, %d %b %Y %T", "%d %b %Y %T", "%d %b %Y", "%T", "%R", "%Y%m%d%H%M"}) {
     std::tm read = parts;
     read.tm_hour = read.tm_min = read.tm_sec = 0;
     const char* rest = strptime(text, format, &read);
@@ -109,7 +110,11 @@ int play_date(Shell& shell, const Words& line) {
   const std::string text = has_time_operand ? *operand : options.value('s', options.value('d', "now"));
   auto time = has_time_operand ? parse_clock_operand(text, now) : parse_date(text, now);
   if (!time && shell.has_busybox() && text.find_first_of("@-:") != text.npos) time = parse_date(text, now);
-  if (!time) return shell.fail(fmt::format("date: invalid date '{}'", text));
+  if (!time) {
+    shell.fail(fmt::format("date: invalid date '{}'", text));
+    if (is_at_prompt(shell)) shell.fail("kubeloop: or its notation is not simulated; '2030-01-31 12:00' always works");
+    return 1;
+  }
   if (has_time_operand || options.has('s')) {
     if (!shell.container().credentials.can(Capability::kSysTime))
       return shell.fail(

@@ -9,7 +9,7 @@ namespace {
 
 // Gives a file that is no folder another name on the same disk.
 FileResult<void> add_name(Shell& shell, const FilePointer& file, const std::string& path) {
-  const auto entry = shell.process().files->look_up(shell.absolute(path), false);
+  const auto entry = shell.process().files->look_up_as(shell.container().credentials, shell.absolute(path), false);
   if (!entry || entry->file) return std::unexpected(entry ? kFileExists : entry.error());
   if (entry->folder->disk() != file->disk()) return std::unexpected("Invalid cross-device link");
   if (entry->is_read_only) return std::unexpected(kReadOnly);
@@ -192,7 +192,7 @@ int play_rm(Shell& shell, const Words& line) {
   for (const auto& path : options.operands) {
     const auto file = shell.find_file(path, false);
     if (!file) {
-      if ((path.empty() || !shell.remove_file(path)) && !options.has('f'))
+      if ((path.empty() || !shell.remove_file(path)) && (!options.has('f') || shell.why_missing(path) == kDenied))
         status = report_problem(shell, line, "remove", path, kNoSuchFile);
     } else if (file->is_folder() && !options.has('r') && !(options.has('d') && file->entries().empty())) {
       status = report_problem(shell, line, "remove", path, kIsFolder);

@@ -133,7 +133,7 @@ struct FileListing {
   }
 
   void print_folder(const Item& folder) {
-    if (!folder.file->allows(shell.container().credentials, File::kRead)) return report(folder.name, kDenied);
+    if (!may_list(shell, *folder.file)) return report(folder.name, kDenied);
     Words names = shell.names_in(folder.name);
     if (options.has('a')) names.insert(names.begin(), {".", ".."});
     Items items;
@@ -241,7 +241,7 @@ int play_ls(Shell& shell, const Words& line) {
     if (const auto file = shown_file(shell, path, follows)) {
       (file->is_folder() && !options.has('d') ? folders : files).push_back({path, file});
     } else {
-      listing.report(path, kNoSuchFile);
+      listing.report(path, shell.why_missing(path));
     }
   }
   listing.sort(files);

@@ -67,6 +67,20 @@ struct Archive {
     shell.read_exactly(*stream, tar_padding(size));
   }
 
+  bool keeps_owners() const { return shell.container().credentials.user == 0 && !options.has('o'); }
+  decltype(File::mode) mode_of(const TarHeader& header) const {
+    return options.has("no-same-permissions") ? header.mode & ~shell.scope().umask : header.mode;
+  }
+
+  // One that was there before gets the mode and the owner of the entry too.
+  void adjust_folder(const TarHeader& header, const std::string& path) {
+    const auto folder = shell.find_file(path);
+    if (folder->mode != mode_of(header))
+      status |= play_chmod(shell, {"chmod", fmt::format("{:04o}", mode_of(header)), path});
+    if (keeps_owners() && (folder->user != header.user || folder->group != header.group))
+      status |= play_chown(shell, {"chown", fmt::format("{}:{}", header.user, header.group), path});
+  }
+
   void extract(const TarHeader& header, const std::string& path) {
     const char type = header.type;
     const auto kind = type == TarHeader::kFolder ? File::Kind::kFolder
@@ -74,7 +88,7 @@ struct Archive {
                                                  : File::Kind::kRegular;
     if (options.has("skip-old-files") && shell.find_file(path, false)) return read_data(header.size, nullptr);
     shell.make_folders(path + "/..");
-    if (type == TarHeader::kFolder && shell.has_folder(path)) return;
+    if (type == TarHeader::kFolder && shell.has_folder(path)) return adjust_folder(header, path);
     if (type == TarHeader::kHardLink) return void(status |= play_ln(shell, {"ln", "-f", "--", header.target, path}));
     if (const auto old = shell.find_file(path, false); old && !old->is_folder()) shell.remove_file(path);
     const auto made = shell.create(path, kind);
@@ -85,10 +99,9 @@ struct Archive {
     if (!made) return;
     File& file = **made;
     if (type == TarHeader::kLink) file.set_text(header.target.substr(0, kMaxPathBytes), file.modified);
-    file.mode = header.mode;
-    if (options.has("no-same-permissions")) file.mode &= ~shell.scope().umask;
+    file.mode = mode_of(header);
     if (!options.has('m')) file.modified = header.modified;
-    if (shell.container().credentials.user != 0 || options.has('o')) return;
+    if (!keeps_owners()) return;
     file.user = header.user;
     file.group = header.group;
   }

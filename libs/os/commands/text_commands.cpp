@@ -65,6 +65,18 @@ std::string signs_of_set(std::string_view text) {
   return result;
 }
 
+// "[x*]", "[x*3]" or "[=x=]"
+bool has_repeat_or_equivalence(std::string_view set) {
+  const std::string plain = with_escapes(std::string(set), true).text;
+  for (auto at = plain.find('['); at != plain.npos && at + 3 < plain.size(); at = plain.find('[', at + 1)) {
+    const std::string_view rest = std::string_view(plain).substr(at + 1);
+    if (rest[1] == '*' && rest.find(']', 2) == rest.find_first_not_of("0123456789", 2) && rest.contains(']'))
+      return true;
+    if (rest[0] == '=' && rest.substr(2).starts_with("=]")) return true;
+  }
+  return false;
+}
+
 std::string with_visible_controls(std::string_view text) {
   std::string out;
   for (const char c : text) {
@@ -266,6 +278,8 @@ int play_tr(Shell& shell, const Words& line) {
   CommandLine options(shell, line);
   if (options.operands.size() < (options.has('d') || options.has('s') ? 1 : 2))
     return shell.fail(line[0] + ": missing operand");
+  if (!shell.has_busybox() && std::ranges::any_of(options.operands, has_repeat_or_equivalence))
+    refuse_unknown(shell, "tr", "a set with [CHAR*COUNT] or [=CHAR=]");
   std::string from = signs_of_set(options.operands[0]);
   std::string to = options.operands.size() > 1 ? signs_of_set(options.operands[1]) : "";
   if (options.has('c') || options.has('C')) {

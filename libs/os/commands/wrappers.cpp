@@ -218,6 +218,8 @@ int play_xargs(Shell& shell, const Words& line) {
   auto run = [&](const Words& words) {
     if (options.has('t')) shell.fail(fmt::format("{}", fmt::join(words, " ")));
     int code = shell.run(words);
+    if (code == 255)
+      shell.process().exit(shell.fail(fmt::format("xargs: {}: exited with status 255; aborting", words[0]), 124));
     if (code != 0) status = code == 127 ? 127 : 123;
   };
   if (!placeholder.empty()) {

@@ -41,7 +41,7 @@ File::~File() {
 }
 
 bool File::allows(const Credentials& who, Access access) const {
-  if (who.can(Capability::kDacOverride)) return access != kExecute || (mode & 0111) != 0;
+  if (who.can(Capability::kDacOverride)) return access != kExecute || is_folder() || (mode & 0111) != 0;
   const bool is_in_group = who.group == group || std::ranges::count(who.other_groups, group) > 0;
   return (mode >> (who.user == user ? 6 : is_in_group ? 3 : 0) & access) != 0;
 }
@@ -157,7 +157,8 @@ void FileSystem::add_mount_points() {
   }
 }
 
-FileResult<FileSystem::Entry> FileSystem::follow(std::string_view given, bool follows_link, int links) {
+FileResult<FileSystem::Entry> FileSystem::follow(std::string_view given, bool follows_link, int links,
+                                                 const Credentials* who) {
   if (!std::exchange(is_used_, true)) {
     add_mount_points();
     if (const auto change = std::exchange(waiting_change_, nullptr)) change(*this);
@@ -171,6 +172,7 @@ FileResult<FileSystem::Entry> FileSystem::follow(std::string_view given, bool fo
     if (path.size() > kMaxPathBytes) return std::unexpected("File name too long");
     if (!entry.file) return std::unexpected(kNoSuchFile);
     if (!entry.file->is_folder()) return std::unexpected(kNotFolder);
+    if (who && !entry.file->allows(*who, File::kExecute)) return std::unexpected(kDenied);
     const std::size_t end = std::min(path.find('/', at), path.size());
     entry.folder = std::exchange(entry.file, nullptr);
     const auto& entries = entry.folder->entries();
@@ -187,7 +189,7 @@ FileResult<FileSystem::Entry> FileSystem::follow(std::string_view given, bool fo
     }
     if (++links > kMaxLinks) return std::unexpected("Too many levels of symbolic links");
     std::string target = absolute_path(path.substr(0, at - 1), entry.file->text() + std::string(path.substr(end)));
-    if (const auto other = entry.file->other_root.lock()) return other->follow(target, follows_link, links);
+    if (const auto other = entry.file->other_root.lock()) return other->follow(target, follows_link, links, who);
     entry = top;
     entry.path = std::move(target);
     at = 1;
@@ -205,7 +207,7 @@ FilePointer FileSystem::find(std::string_view path, bool follows_link) {
 }
 
 FileResult<FileSystem::Entry> FileSystem::writable(std::string_view path, const Credentials& who) {
-  auto entry = look_up(path);
+  auto entry = look_up_as(who, path);
   if (!entry || (entry->file && entry->file->kind == File::Kind::kDevice)) return entry;
   if (entry->file && entry->file->is_folder()) return std::unexpected(kIsFolder);
   const bool is_pipe = entry->file && entry->file->kind == File::Kind::kFifo;
@@ -216,7 +218,10 @@ FileResult<FileSystem::Entry> FileSystem::writable(std::string_view path, const 
 
 FileResult<FilePointer> FileSystem::create(std::string_view path, File::Kind kind, const Credentials& who,
                                            WallTime now) {
-  if (kind != File::Kind::kRegular && find(path, false)) return std::unexpected(kFileExists);
+  if (kind != File::Kind::kRegular) {
+    if (const auto present = look_up_as(who, path, false); present && present->file)
+      return std::unexpected(kFileExists);
+  }
   auto entry = writable(path, who);
   if (!entry) return std::unexpected(entry.error());
   if (kind != File::Kind::kFifo) note_change(*entry);  // its other end would not be in the same view
@@ -233,7 +238,7 @@ FileResult<FilePointer> FileSystem::create(std::string_view path, File::Kind kin
 }
 
 FileResult<void> FileSystem::remove(std::string_view path, const Credentials& who) {
-  auto entry = look_up(path, false);
+  auto entry = look_up_as(who, path, false);
   if (!entry || !entry->file) return std::unexpected(entry ? kNoSuchFile : entry.error());
   if (entry->is_read_only) return std::unexpected(kReadOnly);
   if (std::ranges::any_of(mounts_, [&](const auto& mount) { return is_within(mount.first, entry->path); })) {

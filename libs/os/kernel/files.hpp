@@ -135,7 +135,13 @@ class FileSystem {
   // Makes the change now, or before anybody first looks at a file. It replaces a change that still waits.
   void change_when_used(std::function<void(FileSystem&)> change);
 
-  FileResult<Entry> look_up(std::string_view path, bool follows_link = true) { return follow(path, follows_link, 0); }
+  FileResult<Entry> look_up(std::string_view path, bool follows_link = true) {
+    return follow(path, follows_link, 0, nullptr);
+  }
+  // kDenied unless `who` may search each folder on the way.
+  FileResult<Entry> look_up_as(const Credentials& who, std::string_view path, bool follows_link = true) {
+    return follow(path, follows_link, 0, &who);
+  }
   FilePointer find(std::string_view path, bool follows_link = true);  // null if there is none
   // The entry, if `who` may write that file or create it.
   FileResult<Entry> writable(std::string_view path, const Credentials& who);
@@ -154,7 +160,7 @@ class FileSystem {
 
  private:
   void add_mount_points();
-  FileResult<Entry> follow(std::string_view path, bool follows_link, int links);
+  FileResult<Entry> follow(std::string_view path, bool follows_link, int links, const Credentials* who);
 
   std::map<std::string, Mount, std::less<>> mounts_;
   std::function<void(FileSystem&)> make_roots_, waiting_change_;

@@ -274,7 +274,7 @@ FileResult<StreamPointer> Process::open_untraced(std::string_view path, Open how
   work(kCommandCost);
   FilePointer file;
   if (how == Open::kRead) {
-    auto entry = files->look_up(path);
+    auto entry = files->look_up_as(container_.credentials, path);
     if (!entry || !entry->file) return std::unexpected(entry ? kNoSuchFile : entry.error());
     file = entry->file;
     if (file->is_folder()) return std::unexpected(kIsFolder);

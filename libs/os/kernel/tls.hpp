@@ -26,6 +26,7 @@ struct TlsSettings {
   bool is_self_signed = false;     // of a certificate that is not simulated
   bool lacks_certificate = false;  // so every handshake fails
   bool reads_client_certificate = false;
+  std::string client_authorities{};  // PEM; unless it is empty, a client needs a certificate from one of them
 };
 
 struct TlsAgreement {

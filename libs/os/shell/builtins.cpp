@@ -271,11 +271,14 @@ struct Builtins {
     const CommandLine options(shell, line);
     std::string target = options.operands.empty() ? shell.variable("HOME") : options.operands[0];
     if (target == "-") target = shell.variable("OLDPWD");
-    if (!shell.has_folder(target) && !shell.is_assumed(target)) {
+    const auto folder = shell.find_file(target);
+    const bool is_folder = folder && folder->is_folder();
+    if (is_folder ? !folder->allows(shell.container().credentials, File::kExecute) : !shell.is_assumed(target)) {
+      const auto why = is_folder ? kDenied : shell.why_missing(target);
       if (shell.kind_ == ShellKind::kBash)
-        return shell.fail(fmt::format("{}cd: {}: {}", shell.error_prefix(), target, kNoSuchFile));
+        return shell.fail(fmt::format("{}cd: {}: {}", shell.error_prefix(), target, why));
       return shell.fail(fmt::format("{}cd: can't cd to {}{}", shell.error_prefix(), target,
-                                    shell.has_busybox() ? ": No such file or directory" : ""),
+                                    shell.has_busybox() ? concatenated({": ", why}) : ""),
                         2);
     }
     shell.assign("OLDPWD", shell.scope_.folder);

@@ -26,7 +26,7 @@ void note_unwritten_file(Shell& shell, const std::string& file) {
 }  // namespace
 
 int report_missing(Shell& shell, const Words& line, const std::string& file) {
-  std::string_view problem = shell.has_folder(file) ? kIsFolder : shell.find_file(file) ? kDenied : kNoSuchFile;
+  std::string_view problem = shell.has_folder(file) ? kIsFolder : shell.find_file(file) ? kDenied : shell.why_missing(file);
   if (problem == kNoSuchFile) note_unwritten_file(shell, file);
   bool is_cat = base_name(line[0]) == "cat" || base_name(line[0]) == "head" || base_name(line[0]) == "tail";
   if (shell.has_busybox())
@@ -37,6 +37,7 @@ int report_missing(Shell& shell, const Words& line, const std::string& file) {
 
 int report_problem(Shell& shell, const Words& line, std::string_view what, const std::string& file,
                    std::string_view problem, int code) {
+  if (problem == kNoSuchFile) problem = shell.why_missing(file);
   if (problem == kNoSuchFile && (what == "access" || what == "stat")) note_unwritten_file(shell, file);
   return shell.fail(
       fmt::format("{}: {} {} '{}': {}", line[0], shell.has_busybox() ? "can't" : "cannot", what, file, problem), code);
@@ -44,6 +45,11 @@ int report_problem(Shell& shell, const Words& line, std::string_view what, const
 
 std::string path_below(const std::string& folder, std::string_view name) {
   return folder + (folder.ends_with('/') ? "" : "/") + std::string(name);
+}
+
+bool may_list(const Shell& shell, const File& folder) {
+  const Credentials& who = shell.container().credentials;
+  return folder.allows(who, File::kRead) && folder.allows(who, File::kExecute);
 }
 
 void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after,
@@ -59,6 +65,7 @@ void walk_files(Shell& shell, const std::string& path, const FileVisit& before, 
   }
   shell.take_step();
   if ((!before || before(path, *file, depth)) && file->is_folder()) {
+    if (!may_list(shell, *file)) shell.fail(fmt::format("{}: {}", path, kDenied));
     for (const auto& name : shell.names_in(path))
       walk_files(shell, path_below(path, name), before, after, follows_links, depth + 1);
   }

@@ -65,6 +65,7 @@ inline constexpr std::size_t kMaxByteCount = std::size_t{1} << 50;
 int report_problem(Shell& shell, const Words& line, std::string_view what, const std::string& file,
                    std::string_view problem, int code = 1);
 std::string path_below(const std::string& folder, std::string_view name);
+bool may_list(const Shell& shell, const File& folder);
 // Visits a file and, if `before` returns true, all that is below it. A `path` that ends with a slash is followed even
 // without `follows_links`.
 using FileVisit = std::function<bool(const std::string& path, File& file, int depth)>;

@@ -44,12 +44,22 @@ FileResult<void> check_removal(Shell& shell, const std::string& path, std::strin
 
 FilePointer Shell::find_file(std::string_view path, bool follows_link) const {
   process_->work(kCommandCost / 5 + kScanCost * std::ssize(path));
-  return path.empty() ? nullptr : process_->files->find(absolute(path), follows_link);
+  if (path.empty()) return nullptr;
+  const auto entry = process_->files->look_up_as(container().credentials, absolute(path), follows_link);
+  return entry ? entry->file : nullptr;
+}
+
+std::string_view Shell::why_missing(std::string_view path) const {
+  FileSystem& files = *process_->files;
+  const auto unpaid = files.unpaid_names;  // find_file() has paid for this path
+  const auto entry = files.look_up_as(container().credentials, absolute(path));
+  files.unpaid_names = unpaid;
+  return !entry && entry.error() == kDenied ? kDenied : kNoSuchFile;
 }
 
 bool Shell::is_assumed(std::string_view given) const {
   const std::string path = absolute(given);
-  if (given.empty() || path.size() > kMaxPathBytes || find_file(path)) return false;
+  if (given.empty() || path.size() > kMaxPathBytes || find_file(path) || why_missing(path) == kDenied) return false;
   // Only the kubelet puts a token there, whatever the image is.
   if (is_within(path, "/var/run/secrets/kubernetes.io") || is_within(path, "/run/secrets/kubernetes.io")) return false;
   doubt_absence(*process_, path);
@@ -79,7 +89,7 @@ bool Shell::is_executable(std::string_view path) const {
 
 Words Shell::names_in(std::string_view folder) const {
   Words names;
-  if (const auto file = find_file(folder)) {
+  if (const auto file = find_file(folder); file && file->allows(container().credentials, File::kRead)) {
     for (const auto& [name, entry] : file->entries()) names.push_back(name);
   }
   process_->work(kCommandCost * std::ssize(names) / 10);

@@ -170,7 +170,8 @@ int Shell::exec(const Words& line) {
   }
   const auto script = find_script(*process_->files, path);
   const bool is_confined = !process_->line.empty();  // the runtime starts the first program before the profile applies
-  if ((script && (script->is_folder() || !is_executable(path))) ||
+  const bool is_closed = name.contains('/') && process_->files->is_used() && why_missing(path) == kDenied;
+  if (is_closed || (script && (script->is_folder() || !is_executable(path))) ||
       (is_confined && !check_file_access(*process_, path, 'x'))) {
     return fail(fmt::format("{}{}: {}", error_prefix(), name, kDenied), 126);
   }

@@ -112,6 +112,8 @@ class Shell {
   // returns false if it fails.
   std::string absolute(std::string_view path) const { return absolute_path(scope_.folder, path); }
   FilePointer find_file(std::string_view path, bool follows_link = true) const;
+  // kDenied if a folder on the way to `path` is closed to the user; otherwise kNoSuchFile.
+  std::string_view why_missing(std::string_view path) const;
   // Of many images nobody knows all files. Where one could be, it is taken to exist, so that real manifests run.
   bool is_assumed(std::string_view path) const;
   bool has_file(std::string_view path) const { return find_file(path) || is_assumed(path); }  // or folder
