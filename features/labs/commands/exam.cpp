@@ -70,7 +70,11 @@ Result<void> save_exam(const Exam& exam) {
 // It must have a task with that number.
 Result<Exam> load_exam(int number = 1) {
   const auto text = simulator::read_file(exam_file());
-  if (!text) return failure(404, "NotFound", "no exam is running; start one with `kubeloop exam start --track ckad`");
+  if (!text) {
+    return failure(404, "NotFound",
+                   "no exam is running; start one with `kubeloop exam start --track ckad`\n"
+                   "`kubeloop exam review` shows a finished one");
+  }
   try {
     const auto file = nlohmann::json::parse(*text);
     if (auto known = api::check_format_mark(file, exam_file(), kExamFormat); !known) return failure(known.error());

@@ -170,12 +170,13 @@ awaitable<Result<int>> lab_status(LabCall& call) {
     print_json({{"labs", labs}});
     co_return 0;
   }
-  print_text(labs.empty() ? "No lab is running, and none has a result yet.\n" : table_text(table));
+  std::string text = labs.empty() ? "" : table_text(table);
   for (const auto& cluster : lab::attempt_names()) {
     if (!lab::is_reopened_task(cluster)) continue;
-    print_text(fmt::format("Task {} of a finished exam is reopened; `kubeloop lab stop --all` ends it too.\n",
-                           task_of_cluster(cluster)));
+    text += fmt::format("Task {} of a finished exam is reopened; `kubeloop lab stop --all` ends it too.\n",
+                        task_of_cluster(cluster));
   }
+  print_text(text.empty() ? "No lab is running, and none has a result yet.\n" : text);
   call.terminal.line(running_labs().empty() ? "\n`kubeloop lab next` suggests a lab."
                                             : "\n`kubeloop lab task ID` continues a running lab.");
   co_return 0;
