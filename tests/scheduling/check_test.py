@@ -36,6 +36,11 @@ class BuiltIn(Checked):
         self.assertEqual((len(report["plugins"]), len(report["fields"]), list(report["unusedFields"])), (14, 24, ["gangs"]))
         self.assertEqual(self.check("--cases", 5, "--seed", 7), self.check("--cases", 5, "--seed", 7))
 
+    def test_it_says_that_no_profile_serves_ordinary_pods(self):
+        for profile, count in (({"schedulerName": "packer"}, 1), ({}, 0)):
+            text = kubeloop("sched", "check", "--cases", 5, "--scheduler-config", self.config(profile))
+            self.assertEqual(text.count("it serves only packer:"), count)
+
     def test_a_lost_filter_is_found_and_its_scenario_fails_by_itself(self):
         for plugin in ("TaintToleration", "NodePorts", "SchedulingGates"):
             failure = self.check("--scheduler-config", self.config(without(plugin)), code=4)["failure"]

@@ -176,6 +176,25 @@ class Noise(Case):
             run = self.diff(replay, "--scheduler=kubeloop", "--fail-if=evictions>+0")
             self.assertEqual(set(run["allRuns"]["evictions"]["a"]), counts)
 
+    def test_the_workloads_of_one_step_arrive_in_several_orders(self):
+        def deployment(name, cpu):
+            template = {"metadata": {"labels": {"app": name}}, "spec": pod(name, cpu)["spec"]}
+            return clusters.thing("apps/v1", "Deployment", name, "default", spec={
+                "selector": {"matchLabels": {"app": name}}, "template": template})
+
+        scenario = self.scenario({"nodePools": [{"name": "w", "count": 1, "capacity": {"cpu": 4}}]},
+                                 {"apply": [deployment("large", "3"), deployment("small", "2")]}, {"sleep": "1m"})
+        runs = self.diff(scenario, "--scheduler=kubeloop", "--fail-if=cpu>+0")["allRuns"]["cpu"]
+        self.assertEqual((set(runs["a"]), runs["b"]), ({50, 75}, runs["a"]))
+
+    def test_an_idle_plugin_is_named_if_a_setting_or_a_limit_concerns_it(self):
+        words = ("sched", "diff", self.replay([node("a"), node("b"), pod("one"), pod("two")]), "--scheduler-config")
+        idle = "no pod has preempted another"
+        self.assertNotIn(idle, kubeloop(*words, self.config(PACKING), "--fail-if=pending>+0"))
+        self.assertIn(idle, kubeloop(*words, self.config(PACKING), "--fail-if=evictions>+0"))
+        without = {**PACKING, "plugins": {**PACKING["plugins"], "postFilter": {"disabled": [{"name": "*"}]}}}
+        self.assertIn(idle, kubeloop(*words, self.config(without), "--fail-if=pending>+0"))
+
     def test_a_limit_that_nothing_could_break_is_refused(self):
         replay = self.replay([node("a"), node("b", zone="west"), owned(pod("one")), pod("two")])
         for metric in ("skew", "same-node", "same-zone", "stranded-gpus", "wait"):

@@ -6,6 +6,7 @@
 
 #include <filesystem>
 #include <ranges>
+#include <set>
 
 #include "clusters/spec/program_launch.hpp"
 #include "features/scheduling/check/rule_search.hpp"
@@ -35,6 +36,7 @@ struct CheckedScheduler {
   SearchResult found;
   std::vector<std::string> saved;  // the failure's file, or those of the unrepeated ones
   Judgement judgement;
+  std::set<std::string> names;  // the values of schedulerName that it serves
 };
 
 std::string so_many(std::int64_t count, const char* noun) {
@@ -210,6 +212,10 @@ std::string sched_check_text(const CheckedScheduler& checked, const std::string&
     if (found.fields.contains(field.name)) continue;
     unreached.push_back(field.name + (why == found.unused_fields.end() ? "" : " (" + why->second + ")"));
   }
+  if (!checked.names.contains("default-scheduler")) {
+    text += fmt::format("  it serves only {}: a pod without that schedulerName gets no node from it\n",
+                        fmt::join(checked.names, " and "));
+  }
   add("  rules: ", rules);
   add("  plugins reached: ", std::views::keys(found.plugins));
   add("  fields reached: ", std::views::keys(found.fields));
@@ -292,7 +298,7 @@ int check_scheduler(const SchedCheckCommand& command, const Reports& reports) {
   auto found = search_rules(*search);
   terminal.done();
   if (!found) return terminal.fail(found.error());
-  CheckedScheduler checked{command, std::move(*found), {}, {}};
+  CheckedScheduler checked{command, std::move(*found), {}, {}, served_names(search->setup.scheduler).value()};
   for (const Counterexample& one :
        checked.found.failure ? std::vector{*checked.found.failure} : checked.found.unrepeated) {
     const auto path = save_counterexample(command, *search, one);

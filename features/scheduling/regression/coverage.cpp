@@ -64,8 +64,13 @@ std::set<std::string> scored_resource_names(const json& configuration) {
 
 }  // namespace
 
-std::vector<std::string> summarize_untested(std::vector<std::string> lines) {
-  const auto is_routine = [](const std::string& line) {
+std::vector<std::string> summarize_untested(std::vector<std::string> lines, const std::vector<std::string>& settings) {
+  const auto is_routine = [&settings](const std::string& line) {
+    const auto concerns = [&line](std::string_view setting) {  // "NodePorts (filter)" or "* (postFilter)"
+      const auto words = split(setting, ' ');
+      return line.contains(words[0] == "*" ? trim(words[1], "()") : words[0]);
+    };
+    if (std::ranges::any_of(settings, concerns)) return false;
     return line.contains(" plugins that ") ||
            std::ranges::any_of(kUnexercised, [&line](std::string_view known) { return line.ends_with(known); });
   };

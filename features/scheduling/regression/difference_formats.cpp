@@ -119,8 +119,12 @@ std::string changed_jobs_text(const JobChanges& jobs, std::size_t limit) {
 std::string untested_text(const RunDifference& run, bool lists_all = true) {
   if (!run.a) return "";
   if (run.untested.empty()) return "  not tested: no known gaps\n";
+  std::vector<std::string> in_question = run.settings;
+  for (const LimitResult& result : run.limits) {
+    if (std::string_view(result.limit.figure->name) == "evictions") in_question.emplace_back("DefaultPreemption");
+  }
   return fmt::format("  not tested:\n    {}\n",
-                     fmt::join(lists_all ? run.untested : summarize_untested(run.untested), "\n    "));
+                     fmt::join(lists_all ? run.untested : summarize_untested(run.untested, in_question), "\n    "));
 }
 
 // `side` is 0 for A, and 1 for B.

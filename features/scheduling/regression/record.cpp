@@ -7,6 +7,7 @@
 #include "features/scheduling/import/import.hpp"
 #include "features/scheduling/regression/recorder.hpp"
 #include "features/scheduling/replay/direct_replay.hpp"
+#include "libs/api/codec/json_member.hpp"
 #include "scenario-runner/run/readers.hpp"
 #include "scheduler/config/configuration.hpp"
 #include "scheduler/scheduler.hpp"
@@ -50,6 +51,20 @@ std::string repeatable_configuration(nlohmann::json configuration, KubernetesRel
   for (const char* part : {"clientConnection", "leaderElection"}) configuration.erase(part);
   std::string text = configuration.dump();
   return scheduler::check_configuration(text, release) ? text : "";
+}
+
+// The workloads of one step arrive together, so they trade places. Bare pods keep the order that their author chose.
+void shuffle_workloads(ApplyStep& step, Rng& rng) {
+  constexpr std::string_view kWorkloads[] = {"DaemonSet", "Deployment", "Job", "ReplicaSet", "StatefulSet"};
+  std::vector<std::size_t> places;
+  for (std::size_t i = 0; i < step.objects.size(); ++i) {
+    if (std::ranges::count(kWorkloads, api::text_at(step.objects[i], "kind")) > 0) places.push_back(i);
+  }
+  for (std::size_t rest = places.size(); rest > 1; --rest) {
+    const std::size_t last = places[rest - 1], drawn = places[rng.below(rest)];
+    std::swap(step.objects[last], step.objects[drawn]);
+    if (!step.origins.empty()) std::swap(step.origins[last], step.origins[drawn]);
+  }
 }
 
 class ScenarioRecording {
@@ -241,6 +256,11 @@ class ScenarioRecording {
   }
 
   Result<void> record_on_cluster() {
+    Rng arrivals = Rng(scenario_.seed).fork("arrivals");
+    for (Step& step : scenario_.steps) {
+      auto* apply = std::get_if<ApplyStep>(&step.action);
+      if (apply != nullptr && options_.is_further_run) shuffle_workloads(*apply, arrivals);
+    }
     Observers observers = begin();
     PodChanges changes(*recorder_);
     observers.add(changes);

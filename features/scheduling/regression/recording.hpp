@@ -210,8 +210,10 @@ bool tests_nothing(const RecordedRun& run, const SchedRecording& all);
 std::string nothing_tested(const RecordedRun& run);
 // The scheduler names that pods of the run have, but none of its profiles.
 std::set<std::string> unserved_names(const RecordedRun& run);
-// The lines of "not tested", with one line in place of all those about unused plugins and features.
-std::vector<std::string> summarize_untested(std::vector<std::string> lines);
+// The lines of "not tested", with one line in place of all those about unused plugins and features, except
+// those that concern one of the `settings`, which are named as in RunDifference.
+std::vector<std::string> summarize_untested(std::vector<std::string> lines,
+                                            const std::vector<std::string>& settings = {});
 // Null when the decision has no rating of that node.
 const NodeRating* rating_of(const PodDecision& decision, const std::string& node);
 
