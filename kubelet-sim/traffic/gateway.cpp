@@ -73,6 +73,13 @@ const api::GatewayListener* listener_for_host(const Cluster& cluster, const api:
   return best;
 }
 
+bool has_https_listener(const Cluster& cluster, const api::Gateway& gateway, int port) {
+  return std::ranges::any_of(gateway.spec.listeners, [&](const api::GatewayListener& listener) {
+    return listener.port == port && listener.protocol == "HTTPS" &&
+           !api::check_listener(*cluster.gateway_api, gateway, listener).obstacle();
+  });
+}
+
 IngressCertificate gateway_certificate(const Cluster& cluster, const api::Gateway& gateway, int port,
                                        const std::string& host) {
   const auto name = full_name(gateway.metadata);

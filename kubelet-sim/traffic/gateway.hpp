@@ -22,6 +22,8 @@ std::string why_no_listener(const Cluster& cluster, const api::Gateway& gateway,
 // Of those that work on the port, the one with the most specific hostname that fits; or null.
 const api::GatewayListener* listener_for_host(const Cluster& cluster, const api::Gateway& gateway, int port,
                                               std::string_view host);
+// Whether a listener for HTTPS works on the port, which then speaks only TLS.
+bool has_https_listener(const Cluster& cluster, const api::Gateway& gateway, int port);
 // Without a chain, the handshake fails.
 IngressCertificate gateway_certificate(const Cluster& cluster, const api::Gateway& gateway, int port,
                                        const std::string& host);

@@ -28,6 +28,21 @@ std::expected<Port, std::string> port_of_target(const WebAddress& address, const
   return Port{static_cast<int>((*port)->port), protocol};
 }
 
+// A port of a Gateway or of the Ingress controller speaks either HTTP or HTTPS.
+Route checked_for_scheme(const Cluster& cluster, Route route, const std::string& scheme) {
+  if (!route.is_reached() || (scheme != "http" && scheme != "https")) return route;
+  const auto* gateway = route.proxy ? gateway_at(cluster, route.server.ip) : nullptr;
+  if (!gateway && route.receiver != Receiver::kIngress) return route;
+  const bool has_tls = gateway ? has_https_listener(cluster, *gateway, route.port.number) : route.port.number == 443;
+  if (has_tls == (scheme == "https")) return route;
+  route.outcome = Outcome::kRejected;
+  route.steps.push_back(route.reason);
+  route.reason = fmt::format("port {} of {} speaks only {}", route.port.number,
+                             gateway ? "Gateway " + full_name(gateway->metadata) : "the Ingress controller",
+                             has_tls ? "HTTPS" : "plain HTTP");
+  return route;
+}
+
 // It follows the redirect to https, as a browser would, and stops at any other.
 Route route_through_ingress(const Cluster& cluster, Route first, IngressRequest request, const Chooser& choose) {
   if (!first.is_reached() || first.receiver != Receiver::kIngress) return first;
@@ -111,7 +126,7 @@ std::vector<Route> all_routes(const Cluster& cluster, const Party& client, const
         count = std::max(count, backends.size());
         return index % backends.size();
       };
-      const auto first = find_route(cluster, client, ip, port, choose);
+      const auto first = checked_for_scheme(cluster, find_route(cluster, client, ip, port, choose), address.scheme);
       if (first.is_reached() && first.proxy) return GatewayWalk(cluster, client, ip, address).add_routes(first, routes);
       routes.push_back(route_through_ingress(cluster, first, request, choose));
     }

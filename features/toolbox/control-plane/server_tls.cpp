@@ -45,6 +45,9 @@ TlsPointer tls_of_etcd(Process& server, std::int64_t port) {
       TlsSettings tls{tls_offer_of_etcd(line).value_or(TlsOffer())};
       read_key_pair(tls, server, absolute_path("/", component_flag(line, prefix + "cert-file")),
                     absolute_path("/", component_flag(line, prefix + "key-file")));
+      const auto trusted = server.files->find(absolute_path("/", component_flag(line, prefix + "trusted-ca-file")));
+      if (trusted && trusted->text().size() <= kPipeBytes) tls.client_authorities = trusted->text();
+      tls.reads_client_certificate = !tls.client_authorities.empty();
       return std::make_shared<const TlsSettings>(std::move(tls));
     }
   }

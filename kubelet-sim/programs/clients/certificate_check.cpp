@@ -93,6 +93,18 @@ bool is_ingress_controller(const traffic::Cluster& cluster, const Connection& co
   return false;
 }
 
+// Of the Ingress controller or a Gateway; nothing for another server.
+std::optional<TlsSettings> tls_of_proxy(Shell& shell, const Dialed& dialed) {
+  const auto* network = dialed.connection && !dialed.ip.starts_with("127.") ? cluster_network(shell) : nullptr;
+  if (!network) return std::nullopt;
+  const auto port = static_cast<int>(dialed.connection->port);
+  if (is_ingress_controller(network->cluster(), *dialed.connection))
+    return TlsSettings{.is_plain = port != 443, .is_go = false};
+  const auto* gateway = traffic::gateway_at(network->cluster(), dialed.connection->peer);
+  if (!gateway) return std::nullopt;
+  return TlsSettings{.is_plain = !traffic::has_https_listener(network->cluster(), *gateway, port), .is_go = false};
+}
+
 }  // namespace
 
 TlsSettings tls_settings_at(Shell& shell, const Dialed& dialed) {
@@ -103,7 +115,7 @@ TlsSettings tls_settings_at(Shell& shell, const Dialed& dialed) {
     const Listener* listener = node ? node->listener_for(kKubeadmApiPort, "127.0.0.1", shell.process().now()) : nullptr;
     if (listener) settings = listener->tls;
   }
-  return settings ? *settings : TlsSettings();
+  return settings ? *settings : tls_of_proxy(shell, dialed).value_or(TlsSettings());
 }
 
 CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std::string& host,
@@ -137,13 +149,26 @@ CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std
   return check;
 }
 
-WebPage page_for_missing_tls(const TlsSettings& server) {
-  if (server.is_go)
-    return {400, "HTTP/1.0 400 Bad Request\r\n\r\n", {}, "Client sent an HTTP request to an HTTPS server.\n"};
-  return {400,
+std::optional<WebPage> page_for_missing_tls(Shell& shell, const Dialed& dialed) {
+  auto server = dialed.connection->tls ? *dialed.connection->tls : tls_of_proxy(shell, dialed);
+  if (!server && dialed.connection->is_to_api_server) server = TlsSettings();
+  if (!server || server->is_plain) return std::nullopt;
+  if (server->is_go)
+    return WebPage{400, "HTTP/1.0 400 Bad Request\r\n\r\n", {}, "Client sent an HTTP request to an HTTPS server.\n"};
+  return WebPage{400,
           "HTTP/1.1 400 Bad Request\r\n\r\n",
           {},
           "<html>\n<head><title>400 The plain HTTP request was sent to HTTPS port</title></head>\n</html>\n"};
+}
+
+std::string client_certificate_alert(const TlsSettings& server, const std::string& certificate, WallTime now) {
+  if (server.client_authorities.empty()) return "";
+  if (certificate.empty()) return "error:0A00045C:SSL routines::tlsv13 alert certificate required";
+  if (!crypto::has_certificate(server.client_authorities)) return "";  // a placeholder of virtual time
+  const std::string error = crypto::verification_error(certificate, server.client_authorities, now);
+  if (error.empty()) return "";
+  return error.contains("has expired") ? "error:0A000415:SSL routines::sslv3 alert certificate expired"
+                                       : "error:0A000418:SSL routines::tlsv1 alert unknown ca";
 }
 
 bool is_api_server(Shell& shell, const Dialed& dialed) {

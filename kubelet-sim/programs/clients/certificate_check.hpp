@@ -21,8 +21,10 @@ CertificateCheck check_certificate(Shell& shell, const Dialed& dialed, const std
                                    const std::string& named_file, bool checks_name = true);
 // Those of the server that `dialed` has reached; the usual ones if they are not known.
 TlsSettings tls_settings_at(Shell& shell, const Dialed& dialed);
-// What such a server answers to a request without TLS.
-WebPage page_for_missing_tls(const TlsSettings& server);
+// What that server answers to a request without TLS; nothing unless it is known to speak only TLS.
+std::optional<WebPage> page_for_missing_tls(Shell& shell, const Dialed& dialed);
+// OpenSSL's error if the server turns away a client with this certificate (PEM; "": none); otherwise "".
+std::string client_certificate_alert(const TlsSettings& server, const std::string& certificate, WallTime now);
 // For a client that goes on with a certificate that is not simulated.
 void guess_about_certificate(Shell& shell, const CertificateCheck& check, const std::string& host);
 

@@ -205,7 +205,7 @@ class CurlTransfer {
     return {};
   }
 
-  // Only the API server and the kubelet ask for one.
+  // Only the API server, the kubelet and etcd ask for one.
   CurlResult show_certificate(const Dialed& dialed, http::Request& sent) {
     if (url_.scheme != "https" || !options_.has("E")) return {};
     if (!is_api_server(shell_, dialed) && !tls_settings_at(shell_, dialed).reads_client_certificate) return {};
@@ -216,6 +216,14 @@ class CurlTransfer {
     if (shown.error().message().contains("certificate"))
       return {58, fmt::format("could not load PEM client certificate from {}", certificate)};
     return {58, fmt::format("unable to set private key file: '{}' type PEM", key)};
+  }
+
+  CurlResult await_acceptance(const Dialed& dialed) {
+    const auto& server = dialed.connection->tls;
+    if (url_.scheme != "https" || !server || server->client_authorities.empty()) return {};
+    const std::string shown = options_.has("E") ? shell_.text_of_file(options_.value("E")) : "";
+    const std::string alert = client_certificate_alert(*server, shown, shell_.process().wall());
+    return alert.empty() ? CurlResult() : CurlResult{56, "OpenSSL SSL_read: " + alert + ", errno 0"};
   }
 
   CurlResult exchange() {
@@ -246,9 +254,9 @@ class CurlTransfer {
     http::append_request_head(head, sent, "");
     trace(prefixed_lines(head, "> ") + "> \n");
     if (auto result = show_certificate(dialed, sent); result.code != 0) return result;
-    const auto& tls = dialed.connection->tls;
-    const bool lacks_tls = url_.scheme != "https" && tls && !tls->is_plain;
-    auto page = lacks_tls ? page_for_missing_tls(*tls) : fetch_page(shell_, *dialed.connection, sent, began_ + whole);
+    if (auto result = await_acceptance(dialed); result.code != 0) return result;
+    const auto refusal = url_.scheme == "https" ? std::nullopt : page_for_missing_tls(shell_, dialed);
+    auto page = refusal ? *refusal : fetch_page(shell_, *dialed.connection, sent, began_ + whole);
     if (!page && page.error() == "timeout") {
       return {28, fmt::format("Operation timed out after {} milliseconds with 0 bytes received", whole / 1ms)};
     }

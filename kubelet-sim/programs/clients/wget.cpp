@@ -80,6 +80,13 @@ class WgetDownload {
 
   // The TLS of busybox checks nothing.
   int shake_hands(const Dialed& dialed) {
+    const TlsSettings server = tls_settings_at(shell_, dialed);
+    const std::string error =
+        server.is_plain ? negotiate_tls(server, {}).error() : client_certificate_alert(server, "", WallTime());
+    if (!error.empty()) {
+      return fail("error getting response: Connection reset by peer",
+                  "OpenSSL: " + error + "\nUnable to establish SSL connection.", kWgetNetworkError);
+    }
     if (is_busybox_ || options_.has("no-check-certificate")) return 0;
     const auto check = check_certificate(shell_, dialed, url_.host,
                                          options_.value("ca-certificate", shell_.variable("SSL_CERT_FILE")));
@@ -120,7 +127,9 @@ class WgetDownload {
     say("", "connected.\n");
     if (const int code = url_.scheme == "https" ? shake_hands(dialed) : 0) return code;
     say("", "HTTP request sent, awaiting response... ");
-    auto page = fetch_page(shell_, *dialed.connection, request(), shell_.process().now() + timeout);
+    const auto refusal = url_.scheme == "https" ? std::nullopt : page_for_missing_tls(shell_, dialed);
+    auto page =
+        refusal ? *refusal : fetch_page(shell_, *dialed.connection, request(), shell_.process().now() + timeout);
     if (page) return page_ = std::move(*page), 0;
     is_transient_ = true;
     if (page.error() != "timeout") return fail("error getting response", "No data received.", kWgetNetworkError);

@@ -123,6 +123,13 @@ spec:
           -----END PRIVATE KEY-----
   - wait: {object: gateway/default/edge, matches: {status: {listeners: [{name: https, conditions: [{type: Programmed, reason: Programmed}]}]}}, within: 10s}
   - exec-in: {pod: client, command: [sh, -c, "curl -kv https://www.example.test 2>&1"], stdout: {contains: ["subject: CN=*.example.test", "Hostname: web"]}}
+  - exec-in: {pod: client, command: [curl, -s, "http://www.example.test:443"], stdout: {contains: "400 The plain HTTP request was sent to HTTPS port"}}
+  - exec-in: {pod: client, command: [wget, -O-, "http://www.example.test:443"], exitCode: 1, stderr: {contains: "400 Bad Request"}}
+  - exec-in: {pod: client, command: [curl, -k, "https://www.example.test:80"], exitCode: 35, stderr: {contains: "wrong version number"}}
+  - assert: {reaches: {pod: client, to: "http://www.example.test:443", blocked: true, reason: "port 443 of Gateway default/edge speaks only HTTPS"}}
+  - assert: {reaches: {pod: client, to: "https://www.example.test:80", blocked: true, reason: "speaks only plain HTTP"}}
+  - exec-in: {pod: client, command: [curl, -s, "http://172.18.255.200:443"], stdout: {contains: "400 The plain HTTP request"}}
+  - exec-in: {pod: client, command: [curl, -s, "http://kubernetes.default:443/version"], stdout: {contains: "HTTP request to an HTTPS server"}}
   - exec-in: {pod: client, command: [sh, -c, "curl https://www.example.test"], exitCode: 60, stderr: {contains: "self-signed certificate"}}
   # Nothing is written while nothing changes, also after a restart.
   - component: {kill: controller-manager}
