@@ -26,7 +26,8 @@ void note_unwritten_file(Shell& shell, const std::string& file) {
 }  // namespace
 
 int report_missing(Shell& shell, const Words& line, const std::string& file) {
-  std::string_view problem = shell.has_folder(file) ? kIsFolder : shell.find_file(file) ? kDenied : shell.why_missing(file);
+  const std::string_view problem =
+      shell.has_folder(file) ? kIsFolder : shell.find_file(file) ? kDenied : shell.why_missing(file);
   if (problem == kNoSuchFile) note_unwritten_file(shell, file);
   bool is_cat = base_name(line[0]) == "cat" || base_name(line[0]) == "head" || base_name(line[0]) == "tail";
   if (shell.has_busybox())
