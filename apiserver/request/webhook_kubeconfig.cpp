@@ -39,6 +39,12 @@ void add_impersonation(const nlohmann::json& user, http::Headers& headers) {
 
 Result<void> read_webhook_user(const nlohmann::json& user, const std::filesystem::path& folder,
                                WebhookKubeconfig& out) {
+  add_impersonation(user, out.headers);
+  // As in client-go, credentials are sent only over TLS.
+  if (to_lower(out.config.server).starts_with("http://")) {
+    out.config.token.clear();
+    return {};
+  }
   for (const char* key : {"username", "password", "tokenFile"}) {
     if (api::member_of(user, key).is_null() || api::member_of(user, key).is_string()) continue;
     return failure(400, "BadRequest", std::string(key) + " must be a string");
@@ -55,7 +61,6 @@ Result<void> read_webhook_user(const nlohmann::json& user, const std::filesystem
     }
     out.headers.add("Authorization", "Basic " + crypto::base64_encode(name + ":" + api::text_at(user, "password")));
   }
-  add_impersonation(user, out.headers);
   for (const char* key : {"exec", "auth-provider"}) {
     if (!api::member_of(user, key).is_null()) out.ignored_key = key;
   }

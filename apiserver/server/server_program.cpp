@@ -88,7 +88,7 @@ void add_flags(CommandLine& line, ServerProgramOptions& options) {
   add_authentication_flags(line, options.authentication);
   line.add("--insecure", options.hub.is_insecure, "no authentication; plain HTTP without --tls-cert-file");
   options.authorization.add_to(line);
-  line.add("--kubelet-key-file", options.kubelet_key_file, "the kubeconfig of a kubelet-sim that runs with --hide-key");
+  line.add("--kubelet-key-file", options.kubelet_key_file, "the kubeconfig of kubelet-sim, which gives its key");
   line.add("--call-webhook-urls", options.calls_webhook_urls, "false: webhooks are reached only by a service (true)");
   line.add("--pod-ports", options.pod_ports, "send the hub's calls to these ports of pods to 127.0.0.1 instead")
       .checked(check_pod_ports, "NAMESPACE:SELECTOR:PORT:LOCALPORT[:http];...");

@@ -186,6 +186,15 @@ class Calls(Case):
             self.assertEqual(headers["Authorization"], expected)
             self.assertEqual((headers["Impersonate-User"], headers.get_all("Impersonate-Group")), ("bob", ["a", "b"]))
 
+    def test_credentials_are_not_sent_without_tls(self):
+        plain = self.hook(None)
+        (FOLDER / "token").write_text("filed\n")
+        for user in ({"token": "t"}, {"tokenFile": "token"}, {"username": "ada", "password": "a:b"}):
+            self.assertEqual(self.ask(plain.url, user=user), "hooked")
+            self.assertIsNone(plain.calls[-1][2]["Authorization"])
+        self.assertEqual(self.ask(plain.url.replace("//", "//ada:b@")), "hooked")
+        self.assertEqual(plain.calls[-1][2]["Authorization"], basic("ada:b"))
+
     def test_a_name_and_a_port_are_enough(self):
         hook = self.hook()
         self.assertEqual(self.ask(f"localhost:{hook.server_port}"), "hooked")
