@@ -23,6 +23,7 @@ namespace kubeloop::cli {
 namespace {
 
 constexpr int kModeOfResults = 0666;
+constexpr int kModeOfScenarios = 0600;  // they may hold Secrets
 
 std::unexpected<Status> unwritable_result(const std::string& path, int error) {
   return failure(500, "InternalError", path + " cannot be written: " + std::generic_category().message(error));
@@ -179,7 +180,8 @@ Result<void> write_result_file(const std::string& path, ResultKind kind, const s
     return check_stdout();
   }
   if (auto checked = check_result_file(path, kind); !checked) return checked;
-  if (!is_device_or_pipe(path)) return replace_whole_file(path, path, text, kModeOfResults);
+  const int mode = kind == ResultKind::kShrunkScenario ? kModeOfScenarios : kModeOfResults;
+  if (!is_device_or_pipe(path)) return replace_whole_file(path, path, text, mode);
   if (std::ofstream(path, std::ios::binary | std::ios::app) << text << std::flush) return {};
   return unwritable_result(path, errno);
 }
@@ -208,10 +210,9 @@ Result<void> postpone_new_file(const std::string& path, std::string text, std::s
 }
 
 Result<void> write_postponed_files() {
-  constexpr int kPrivateMode = 0600;  // a saved scenario may hold Secrets
   for (const PostponedFile& file : std::exchange(postponed_files, {})) {
     auto written = check_new_file(file.path);
-    if (written) written = replace_whole_file(file.path, file.path, file.text, kPrivateMode);
+    if (written) written = replace_whole_file(file.path, file.path, file.text, kModeOfScenarios);
     if (!written) return written;
     Terminal().line(file.message);
   }

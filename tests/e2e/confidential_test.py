@@ -360,6 +360,16 @@ class Scenarios(Case):
         self.assert_hidden("sched", "record", "s.yaml", f"--set=a={self.plant('option --set of sched')}",
                            f"--out={self.out}/a.json", code=1)
 
+    def test_a_recorded_failure_is_masked_and_a_scenario_that_has_the_value_is_private(self):
+        password = self.plant("log in a recording")
+        self.write("s.yaml", scenario([{"apply": secret("a", stringData={"a": password})}, {"apply": telltale_pod(password)},
+                                       {"sleep": "5s"}, {"assert": {"logs": {"pod": "web", "contains": "other"}}}], restless=True))
+        self.assertIn("(hidden)", self.assert_hidden("sched", "record", "s.yaml", f"--out={self.out}/a.json", code=4)["a.json"])
+        self.run_program("run", "s.yaml", "--shrink=small.yaml")
+        self.run_program("run", "--save=saved.yaml", "-", stdin=json.dumps(secret("a", stringData={"a": password})))
+        for name in ("small.yaml", "saved.yaml"):
+            self.assertEqual((self.work / name).stat().st_mode & 0o777, 0o600, name)
+
 
 class CommandLines(Case):
     def test_errors_that_quote_a_word(self):

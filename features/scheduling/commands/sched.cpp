@@ -9,6 +9,7 @@
 #include "features/scheduling/regression/job_outcome.hpp"
 #include "kubeloop/built_in_files.hpp"
 #include "kubeloop/long_work.hpp"
+#include "kubeloop/results/confidential_values.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "libs/base/real_clock.hpp"
 #include "scenario-runner/language/job_trace.hpp"
@@ -237,6 +238,7 @@ int run_sched_record(SchedCommand command) {
     terminal.line(command.file + " is unchanged, because the new recording contains this failure.");
     return static_cast<int>(Verdict::kAssertion);
   }
+  for (auto& run : *recording) run.failure = without_confidential_values(run.failure);
   if (auto written = write_result_file(command.file, ResultKind::kRecording, recording_text(*recording)); !written)
     return terminal.fail(written.error());
   if (!are_valid) terminal.line("The recording was written, and contains this failure. Do not use it as a baseline.");
