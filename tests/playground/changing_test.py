@@ -92,6 +92,35 @@ class Changing(VisitTest):
         tab.do("paste")
         tab.until_text(".cm-content", "name: kept")
 
+    def test_two_skips_lead_from_a_stopped_node_to_the_eviction(self) -> None:
+        tab = self.tab
+        tab.visit("#cluster")
+        tab.until_prompt()
+        tab.press("kubectl run web --image=nginx\n")
+        tab.until("document.querySelector('.s-node .s-pod[data-phase=ready]')")
+        tab.do("pause")
+        tab.click(".s-node:has(.s-pod) .s-node-name button")
+        tab.do("stop")
+        for wait in ("no heartbeat 50 s", "toleration 5 min"):
+            tab.until_text(".s-timer", wait)
+            tab.do("skip-to")
+        tab.until_text(".s-node .s-pod", "Terminating")
+        tab.until("!document.querySelector('.s-timer, [data-do=skip-to]')")
+
+    def test_on_a_phone_the_diagnosis_leaves_the_nodes_in_view(self) -> None:
+        tab = self.tab
+        tab.set_viewport(390, 844, False)
+        tab.visit("#cluster=paste")
+        self.replace_text((POD % "a").replace("nginx", "nginx, envFrom: [{secretRef: {name: absent}}]"))
+        tab.control("s")
+        tab.until_text(".p-side", "there is no Secret absent")
+        tab.do("layout", "picture")
+        tab.until_text(".s-tabs", "Problems 1")
+        tab.until("""[...document.querySelectorAll('.s-node-name')].filter((name) => {
+            const {left, top} = name.getBoundingClientRect();
+            return name.contains(document.elementFromPoint(left + 5, top + 5));
+        }).length === 3""")
+
     def test_a_paused_clock_stays_paused(self) -> None:
         tab = self.tab
         tab.visit("#cluster")

@@ -134,6 +134,26 @@ class Live(unittest.TestCase):
         tab.wait_for(".s-sentence", "from the API")
         self.assertEqual(self.home.kubectl("get", "pods", "-o", "name"), "")
 
+    def test_a_stopped_node_shows_each_wait_until_the_eviction(self):
+        timings = {"node-lease-renew-interval": "1s", "node-monitor-period": "1s", "node-monitor-grace-period": "12s",
+                   "default-unreachable-toleration-seconds": "9s"}
+        (self.home.folder / "cluster.json").write_text(json.dumps({"nodes": 2, "realTimings": timings}))
+        tab = self.watch("--cluster-config", "cluster.json")
+        self.home.kubectl("run", "web", "--image=nginx")
+        tab.wait_for(".s-node .s-pod[data-phase=ready]")
+        find(tab, "nodes/" + tab.places()["pods/default/web"])
+        self.assertEqual(tab.text(".s-timer"), "")
+        tab.click("[data-do=stop]")
+        tab.wait_for(".s-node[data-silent] > .s-timer", "no heartbeat 12 s")
+        first = tab.text(".s-timer b")
+        self.assertRegex(first, r"^\d+ s left$")
+        tab.wait(f"parseInt(document.querySelector('.s-node > .s-timer b')?.textContent) < {first.split()[0]}")
+        tab.wait_for(".s-node[data-ill] .s-pod .s-timer", "toleration 9 s")
+        self.assertEqual(tab.text(".s-node > .s-timer"), "")
+        self.assertEqual(tab.text("[data-do=skip-to]"), "")  # real time cannot jump
+        tab.wait_for(".s-pod", "Terminating")
+        self.assertEqual(tab.text(".s-timer"), "")
+
     def test_the_page_goes_on_after_a_restart_of_the_hub(self):
         tab = self.watch()
         self.home.kubectl("create", "configmap", "before")

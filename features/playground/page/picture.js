@@ -28,6 +28,7 @@ export class Picture {
       isLive: true,
       began: 0,
       now: () => this.date * 1000,
+      skipTo: (time) => session.skip(Math.ceil(time / 1000 - this.date), session.head.until),
       ask: (route, query) => session.request(route, query),
       act: isFree ? (route, query) => session.request(route, query) : undefined,
     };

@@ -288,8 +288,8 @@ export class Session {
   }
 
   /** @param {number} milliseconds */
-  skip(milliseconds) {
-    this.skipsUntil = Math.max(this.skipsUntil, this.head.until) + milliseconds;
+  skip(milliseconds, from = Math.max(this.skipsUntil, this.head.until)) {
+    this.skipsUntil = from + milliseconds;
     this.touch();
   }
 

@@ -58,7 +58,8 @@ void Director::take_reading(const Happening& happening, const Reading& reading) 
     if (moment.is<fact::KubeletStep, fact::BackOff>()) take_deed(event, moment);
     if (moment.is<fact::Decided>() && !is_brief_ && !moment.is_decided(api::Decision::Outcome::kSettled)) {
       StageStep step{.time = event.time, .kind = "remark", .text = caption_of(moment), .about = moment.key};
-      if (api::text_at(moment.reason, "rule") == "toleration") step.details["tolerates"] = moment.announced_seconds();
+      const Duration length = 1s * moment.announced_seconds();
+      if (api::text_at(moment.reason, "rule") == "toleration") add_wait(step, "toleration", length, length);
       emit(std::move(step));
     }
     if (moment.is<fact::Proxy>()) emit(remark_step(event.time, caption_of(moment)));

@@ -56,4 +56,8 @@ StageStep switch_step(WallTime time, const std::string& name, bool is_on) {
   return step;
 }
 
+void add_wait(StageStep& step, const char* rule, Duration length, Duration longest) {
+  step.details["wait"] = {{"rule", rule}, {"seconds", length / 1s}, {"until", stage_time(step.time + longest)}};
+}
+
 }  // namespace kubeloop::simulator

@@ -47,5 +47,7 @@ std::string caption_of(const Moment& moment);
 StageStep remark_step(WallTime time, std::string text);
 // `name` is that of a daemon, or "nodes/NAME".
 StageStep switch_step(WallTime time, const std::string& name, bool is_on);
+// Begins a wait about the step's object, which its rule allows `length`, and which is over after `longest`.
+void add_wait(StageStep& step, const char* rule, Duration length, Duration longest);
 
 }  // namespace kubeloop::simulator

@@ -3,13 +3,36 @@
 
 #include <fmt/format.h>
 
+#include "controller-manager/framework/options.hpp"
 #include "scenario-runner/views/story/ascii_json.hpp"
 
 namespace kubeloop::simulator {
+namespace {
 
-void Feed::note_switch(WallTime time, const std::string& name, bool is_on) {
+Duration duration_flag(const std::vector<std::string>& argv, const std::string& name, Duration value) {
+  for (std::size_t i = 0; i < argv.size(); ++i) {
+    if (argv[i].starts_with(name + "=")) value = parse_go_duration(argv[i].substr(name.size() + 1)).value_or(value);
+    if (i > 0 && argv[i - 1] == name) value = parse_go_duration(argv[i]).value_or(value);
+  }
+  return value;
+}
+
+}  // namespace
+
+void Feed::note_switch(WallTime time, const std::string& name, bool is_on,
+                       const std::vector<std::string>& controller_argv) {
   const bool is_news = is_on ? off_.erase(name) > 0 : off_.insert(name).second;
-  if (is_news) add(switch_step(time, name, is_on));
+  if (!is_news) return;
+  StageStep step = switch_step(time, name, is_on);
+  // No component knows that a node has stopped, so none records this wait. It ends with a check of all nodes.
+  if (!is_on && step.about.starts_with("nodes/")) {
+    const controller_manager::Options defaults;
+    const auto grace =
+        duration_flag(controller_argv, "--node-monitor-grace-period", defaults.node_monitor_grace_period);
+    const auto period = duration_flag(controller_argv, "--node-monitor-period", defaults.node_monitor_period);
+    add_wait(step, "no-heartbeat", grace, grace + period);
+  }
+  add(step);
 }
 
 void Feed::add(const StageStep& step) {

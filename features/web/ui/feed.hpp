@@ -24,8 +24,10 @@ class Feed {
   explicit Feed(FeedLimits limits = {}) : limits_(limits) {}
 
   void add(const StageStep& step);
-  // Adds a step if that component or "nodes/NAME" has stopped or started since the last call.
-  void note_switch(WallTime time, const std::string& name, bool is_on);
+  // Adds a step if that component or "nodes/NAME" has stopped or started since the last call. The command line of
+  // the controller manager says how long it waits for the heartbeats of a node.
+  void note_switch(WallTime time, const std::string& name, bool is_on,
+                   const std::vector<std::string>& controller_argv = {});
   // The number of the latest step; the first is 1.
   std::uint64_t last() const { return dropped_ + steps_.size(); }
   // {"last": the number of the last step in it, "more": whether others follow, "steps": [...]}. If the tab must begin

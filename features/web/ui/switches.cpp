@@ -28,12 +28,13 @@ awaitable<void> Switches::watch(bool sees_nodes) {
       feed_.note_switch(env_.clock.wall(), name, state == ProcessState::kRunning);
     }
     const Daemon& kubelets = record.daemons["kubelet-sim"];
-    if (sees_nodes && state_of(kubelets.process) == ProcessState::kRunning) co_await look_at_nodes(kubelets.port);
+    if (sees_nodes && state_of(kubelets.process) == ProcessState::kRunning)
+      co_await look_at_nodes(kubelets.port, record.daemons["controller-manager"].argv);
     co_await turned_.wait_until(env_, env_.clock.now() + kLookEvery);
   }
 }
 
-awaitable<void> Switches::look_at_nodes(int port) {
+awaitable<void> Switches::look_at_nodes(int port, std::vector<std::string> controller_argv) {
   auto kubelets = connect_to_daemon(env_, context_, port);
   if (!kubelets) co_return;
   http::Request request("GET", node_control_path(directory_, port, ""));
@@ -45,7 +46,7 @@ awaitable<void> Switches::look_at_nodes(int port) {
   for (const auto& node : api::member_of(list, "nodes")) {
     const std::string name = std::string(kNodePrefix) + api::text_at(node, "name");
     nodes_.insert(name);
-    feed_.note_switch(env_.clock.wall(), name, api::member_of(node, "running") == true);
+    feed_.note_switch(env_.clock.wall(), name, api::member_of(node, "running") == true, controller_argv);
   }
 }
 

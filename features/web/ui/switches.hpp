@@ -5,6 +5,7 @@
 
 #include <set>
 #include <string>
+#include <vector>
 
 #include "clusters/launcher/cluster_directory.hpp"
 #include "features/web/ui/feed.hpp"
@@ -24,7 +25,7 @@ class Switches {
   awaitable<Result<void>> turn(std::string name, bool is_on);
 
  private:
-  awaitable<void> look_at_nodes(int port);
+  awaitable<void> look_at_nodes(int port, std::vector<std::string> controller_argv);
 
   const Env& env_;
   boost::asio::io_context& context_;
