@@ -3,6 +3,7 @@
 
 usage: stage.py delay             from a write until the page has drawn it
        stage.py large             one step with 1,000 nodes and 10,000 pods
+       stage.py blocking          how long the report of each built-in scenario blocks its tab, in CPU time
        stage.py churn [MINUTES]   the memory of the tab and of `kubeloop ui` while pods come and go (default: 60)
 """
 import json
@@ -58,6 +59,34 @@ def large(home):
     print("layout:", tab.layout_faults() or "nothing overlaps", "; memory of `kubeloop ui`:", resident(home.servers[0].pid))
 
 
+def blocking(home):
+    tab, times = None, {}
+
+    def spent(work, *arguments):
+        """The CPU time of the page's thread for the work and the frame after it, in milliseconds."""
+        def now():
+            metrics = tab.call("Performance.getMetrics")["metrics"]
+            return 1000 * next(one["value"] for one in metrics if one["name"] == "ThreadTime")
+        began = 0 if work == tab.open else now()  # a new page counts from 0
+        work(*arguments)
+        tab.run("new Promise((done) => requestAnimationFrame(() => setTimeout(done)))")
+        return now() - began
+
+    for one in json.loads(home.kubeloop("run", "--list", "-o", "json"))["scenarios"]:
+        if (name := one["name"]) == "kubectl-session":  # which needs real time
+            continue
+        url = home.recording(name)
+        tab = tab or home.tab(url)
+        tab.open("about:blank")
+        tab.call("Performance.enable")
+        times[name] = {"to open": spent(tab.open, url), "to the end": spent(tab.key, "End")}
+        tab.run("HTMLAnchorElement.prototype.click = () => {}; document.querySelector('[popovertarget=share]').click()")
+        times[name]["to save"] = spent(tab.run, "document.querySelector('[data-share=svg]').click()")
+    for what in ("to open", "to the end", "to save"):
+        worst = max(times, key=lambda name: times[name][what])
+        print(f"{what}: {summary([one[what] for one in times.values()])}; the worst is {worst}")
+
+
 def renderer_of(tab):
     session, tab.session = tab.session, None  # only the browser itself answers this
     processes = tab.call("SystemInfo.getProcessInfo")["processInfo"]
@@ -88,7 +117,7 @@ def churn(home, minutes=60):
 
 
 if __name__ == "__main__":
-    measure = {"delay": delay, "large": large, "churn": churn}.get(sys.argv[1] if sys.argv[1:] else "")
+    measure = {"delay": delay, "large": large, "blocking": blocking, "churn": churn}.get("".join(sys.argv[1:2]))
     if not measure:
         sys.exit(__doc__)
     own_home = Home()

@@ -24,6 +24,10 @@ SMALL_FAULTS = """(() => {
   }
   return faults;
 })()"""
+HIDDEN_NODES = """[...document.querySelectorAll('.s-node')].slice(0, 2).filter((node) => {
+  const {left, right, top, bottom} = node.querySelector('.s-node-name').getBoundingClientRect();
+  return !node.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
+}).map((node) => node.dataset.key)"""
 # As in the playground.
 EMBED = """(() => {
   const pane = document.createElement('div'), page = document.querySelector('.s-page');
@@ -100,6 +104,14 @@ class Diagnosis(unittest.TestCase):
             for key in ("Home", "]", "]", "PageDown", "End", "p"):
                 tab.key(key)
                 self.assertEqual(tab.run(SMALL_FAULTS), [], (width, key))
+
+    def test_on_a_phone_the_diagnosis_leaves_the_nodes_in_view(self):
+        tab = self.home.tab(broken_shop(self.home) + "#stage", size=(390, 844))
+        self.assertIn("Problems 1", tab.text(".s-tabs"))
+        for is_open in (False, True):
+            self.assertEqual(tab.run("document.querySelector('.s-panel .s-finding').checkVisibility()"), is_open)
+            self.assertEqual(tab.run(HIDDEN_NODES), [])
+            tab.key("p")
 
     def test_a_recording_has_chapters_and_the_problems_of_each_moment(self):
         scenario = ROOT / "tests/simulation/scenarios/long/zone-failure-during-rollout.yaml"

@@ -3,19 +3,21 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 
 import {podGroups, zonesOf} from '../../features/web/stage/page/model/groups.js';
-import {layOut} from '../../features/web/stage/page/model/layout.js';
-import {pictureAfter} from '../../features/web/stage/page/model/picture.js';
+import {nodesOf} from '../../features/web/stage/page/model/layout.js';
+import {applyStep} from '../../features/web/stage/page/model/picture.js';
 import {Player} from '../../features/web/stage/page/model/player.js';
 import {beginningOf} from '../../features/web/stage/page/model/problems.js';
-import {backOffLeft, lifeOf, verdictsOf} from '../../features/web/stage/page/model/pod_life.js';
+import {lifeOf, verdictsOf} from '../../features/web/stage/page/model/pod_life.js';
 import {policyWords} from '../../features/web/stage/page/model/policy_words.js';
 import {labelsOfRevision} from '../../features/web/stage/page/model/revisions.js';
 import {routeOf} from '../../features/web/stage/page/model/route.js';
 import {stopsOf} from '../../features/web/stage/page/model/stops.js';
 import {bearerOfRemark} from '../../features/web/stage/page/model/story.js';
 import {Timeline} from '../../features/web/stage/page/model/timeline.js';
+import {runningTimers, timersAt} from '../../features/web/stage/page/model/timers.js';
 import {printable, shortened} from '../../features/web/stage/page/model/words.js';
 
+const pictureAfter = (steps) => steps.reduce((picture, step) => (applyStep(picture, step), picture), new Map());
 const card = (uid, more) => ({kind: 'X', uid, columns: ['STATUS'], cells: ['Ready'], ...more});
 const write = (actor, about, rev, cause, more) => ({
   t: rev,
@@ -144,7 +146,7 @@ test('a write passes all gates, a refusal stops at one, and a watch event comes 
 });
 
 test('nodes are in natural order, and fill with the requests of pods that have not ended', () => {
-  const layout = layOut(
+  const nodes = nodesOf(
     new Map([
       ['nodes/node-10', card('a')],
       ['nodes/node-2', card('b')],
@@ -156,13 +158,12 @@ test('nodes are in natural order, and fill with the requests of pods that have n
     ]),
   );
   assert.deepEqual(
-    layout.nodes.map(({name, cpu, isSilent}) => [name, cpu, isSilent]),
+    nodes.map(({name, cpu, isSilent}) => [name, cpu, isSilent]),
     [
       ['node-2', 250, false],
       ['node-10', 0, true],
     ],
   );
-  assert.deepEqual(layout.objects.map(({key}) => key), ['pods/a/runs', 'pods/a/done', 'pods/a/waits']);
 });
 
 test('many nodes are grouped by zone and state, or else by pool, and few are not', () => {
@@ -210,11 +211,24 @@ test('scores show only after the filters, and a back-off counts down', () => {
   };
   assert.deepEqual([...verdictsOf(decision, false).values()], [{reason: 'full'}, {}, {}]);
   assert.deepEqual(verdictsOf(decision, true).get('c'), {points: 100, share: 0.25, wins: false});
-  const pod = {containers: [{backOff: [5e6, 25e6]}]};
-  assert.deepEqual(
-    [0, 10.5e6, 99e6].map((now) => backOffLeft(pod, now)),
-    [20, 15, undefined],
-  );
+});
+
+test('a wait runs until its end, or until its cause is gone', () => {
+  const past = [
+    {t: 60, about: 'pods/a/b', wait: {rule: 'toleration', seconds: 300, until: 360}},
+    {t: 5, about: 'nodes/n', wait: {rule: 'no-heartbeat', seconds: 50, until: 60}},
+  ];
+  const names = (now, cards) =>
+    timersAt(runningTimers(past, new Map(Object.entries(cards)), now), now, now).map(({name}) => name);
+  const stopped = {'nodes/n': card('n'), '@off/nodes/n': {}, 'pods/a/b': card('b', {phase: 'ready', node: 'n'})};
+  const tainted = {...stopped, 'nodes/n': card('n', {cells: ['NotReady'], taints: ['unreachable:NoExecute']})};
+  assert.deepEqual(names(10, stopped), ['no heartbeat']);
+  assert.deepEqual(names(10, {'nodes/n': card('n')}), []);
+  assert.deepEqual(names(10, {...stopped, '@off/controller-manager': {}}), []);
+  assert.deepEqual(names(70, tainted), ['toleration']);
+  assert.deepEqual(names(360, tainted), []);
+  const crashing = {'pods/a/c': {containers: [{backOff: [5, 25]}]}};
+  assert.deepEqual([0, 10, 99].map((now) => names(now, crashing)), [['back-off'], ['back-off'], []]);
 });
 
 test('escapes become visible, and a long name keeps its end', () => {

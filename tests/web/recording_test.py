@@ -1,4 +1,5 @@
 """Tests the stage of recorded runs in a headless Chromium. Screenshots go to the folder that SCREENSHOTS names."""
+import json
 import os
 import pathlib
 import unittest
@@ -66,6 +67,46 @@ class Recording(unittest.TestCase):
         self.assertIn("nodeName: big-1", tab.text(".s-diff"))
         tab.key("c")
         self.assertIn("stores the pod web", tab.sentence)
+
+    def test_with_tied_scores_the_chosen_node_is_in_the_table(self):
+        steps = [{"apply": {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name},
+                            "spec": {"containers": [{"name": "a", "image": "nginx"}]}}} for name in "abc"]
+        steps.append({"wait": {"object": "pod/c", "condition": "Ready", "within": "30s"}})
+        (self.home.folder / "s.json").write_text(json.dumps({
+            "apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": "s"},
+            "spec": {"cluster": {"nodes": 8}, "steps": steps}}))
+        tab = self.play("s.json")
+        tables = [(tab.text(".s-bars span"), tab.run("document.querySelector('.s-points th + th').title"))
+                  for _ in tab.steps() if tab.text(".s-points")]
+        chosen = [tab.places()["pods/default/" + name] for name in "abc"]
+        self.assertEqual(tables, [(node + " ★", node) for node in chosen])
+        self.assertTrue(set(chosen) - {"node-1", "node-2"})  # the table has room for two
+
+    def test_a_deleted_pod_is_called_by_its_name(self):
+        tab = self.play("graceful-deletion")
+        tab.key("End")
+        tab.key("/")
+        tab.type("stubborn")
+        self.assertEqual(tab.text(".s-links"), "pods, deleted: stubborn")
+        tab.click(".s-links button")
+        self.assertIn("At this step, stubborn does not exist.", tab.text(".s-details"))
+        self.assertNotIn("pods/default", tab.text(".s-page"))
+
+    def test_a_node_says_that_it_does_not_count_an_ended_pod(self):
+        tab = self.play("preemption")
+        tab.go_to("as Succeeded")
+        self.assertEqual(tab.text(".s-node:has([data-victim]) .s-meter"), "0 of 4 CPU, 0 of 8Gi, without ended pods")
+
+    def test_the_picture_is_left_alone_while_only_the_panel_changes(self):
+        tab = self.play("pod-creation")
+        tab.go_to("scores")
+        tab.run("""window.built = 0; const create = document.createElementNS.bind(document);
+                   document.createElementNS = (space, name) => ((built += name === 'svg'), create(space, name))""")
+        for key in ("p", "?", "Escape"):
+            tab.key(key)
+        self.assertEqual(tab.run("built"), 0)
+        tab.key("ArrowRight")
+        self.assertGreater(tab.run("built"), 0)
 
     def test_victims_are_marked_and_following_hides_the_rest(self):
         tab = self.play("preemption")

@@ -15,10 +15,8 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "tests" / "e2e"), str(ROOT / "tests" / "tools")]
 from browser import Browser, find_chromium  # noqa: E402
 from ports import free_port  # noqa: E402
-from suite import sample_of  # noqa: E402
 
 KUBELOOP = os.environ.get("KUBELOOP", str(ROOT / "build" / "bin" / "kubeloop"))
-STANDARD_KINDS = ("apiservices/", "clusterrole", "flowschemas/", "prioritylevelconfigurations/")
 SIZES = [(1280, 720), (1920, 1080)]
 needs_browser = unittest.skipUnless(find_chromium(), "there is no Chromium (install chromium-headless-shell)")
 
@@ -207,9 +205,7 @@ def differences(home, tab):
     """Between what kubectl prints and what the page shows."""
     printed = home.printed()
     found = [f"only the page has {key}" for key in {*tab.stored_keys(), *tab.places()} - printed.keys()]
-    # Each object takes three drawings of the page, and most are those with which every cluster begins.
-    standard = sorted(key for key in printed if "/kube-" in key or "/system:" in key or key.startswith(STANDARD_KINDS))
-    for key, cells in tab.cells_of(sorted(printed.keys() - set(standard)) + sample_of(standard, 20)).items():
+    for key, cells in tab.cells_of(sorted(printed)).items():
         if cells is None:
             found.append(f"only kubectl has {key}")
             continue

@@ -83,7 +83,7 @@ class Story(unittest.TestCase):
                                   "toleration 5 min 5 min left", "toleration 5 min is over"])
         seen = self.play("crash-loop-is-a-wait")
         self.assertEqual(seen[-1]["backOffs"], ["10s 20s 40s 80s 160s 300s 300s"])
-        self.assertEqual({step["deed"] for step in seen if "again and again" in "".join(step["pods"])}, {""})
+        self.assertEqual({step["deed"] for step in seen if "keeps repeating" in "".join(step["pods"])}, {""})
 
     def test_a_rollout_has_revisions_and_limits_and_its_service_follows(self):
         seen = self.play("deployment-rollout")

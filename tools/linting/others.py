@@ -61,8 +61,8 @@ def eslint(job: Job) -> Result:
 
 def tsc(job: Job) -> Result:
     """Checks the types in the JSDoc comments, as code for a browser."""
-    command = ["tsc", "--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2023", "--module", "es2022",
-               "--moduleResolution", "bundler", "--lib", "es2023,dom,dom.iterable", "--pretty", "false", *job.files]
+    command = ["tsc", "--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2024", "--module", "es2022",
+               "--moduleResolution", "bundler", "--lib", "es2024,dom,dom.iterable", "--pretty", "false", *job.files]
     ended = run(command, job.root)
     if ended.returncode != 0 and not ended.stdout:
         raise breakdown(ended)

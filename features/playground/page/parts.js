@@ -1,8 +1,8 @@
-// What all parts of the page use: the message at the top, buttons, downloads, and base64.
+// What all parts of the page use: the message at the top, buttons, and base64.
 /** @import {Attributes, Content} from '../../web/stage/page/view/elements.js' */
 import {h} from '../../web/stage/page/view/elements.js';
 
-export {button, h, morph} from '../../web/stage/page/view/elements.js';
+export {button, download, h, morph} from '../../web/stage/page/view/elements.js';
 
 /**
  * @param {string} text "" removes the message
@@ -34,16 +34,6 @@ export function linkButton(href, text, attributes) {
 export function choiceField(name, index, text, checked) {
   const value = String.fromCharCode('a'.charCodeAt(0) + index);
   return h('label.p-choice', null, h('input', {type: 'radio', name, value, checked}), h('span', null, text));
-}
-
-/**
- * @param {string} name
- * @param {string} text
- */
-export function download(name, text) {
-  const url = URL.createObjectURL(new Blob([text], {type: 'application/octet-stream'}));
-  h('a', {href: url, download: name}).click();
-  setTimeout(() => URL.revokeObjectURL(url), 60e3);
 }
 
 /**

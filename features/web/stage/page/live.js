@@ -4,7 +4,7 @@
 import {TOKEN, pause, request} from './connection.js';
 import {Player} from './model/player.js';
 import {Timeline} from './model/timeline.js';
-import {h, morph} from './view/elements.js';
+import {h} from './view/elements.js';
 import {labDetails} from './view/lab_details.js';
 import {Stage} from './view/stage.js';
 
@@ -85,19 +85,9 @@ async function followLab(stage) {
 /** @param {HTMLElement} root */
 async function showExamTask(root) {
   root.dataset.exam = '';
-  morph(
-    root,
-    h(
-      'div',
-      null,
-      h(
-        'div.s-details',
-        null,
-        ...labDetails(await request('GET', 'lab'), ''),
-        h('p.s-faint', null, 'In an exam, this page shows only the task.'),
-      ),
-    ),
-  );
+  const task = labDetails(await request('GET', 'lab'), '');
+  const note = h('p.s-faint', null, 'In an exam, this page shows only the task.');
+  root.replaceChildren(h('div.s-details', null, ...task, note));
 }
 
 async function start() {

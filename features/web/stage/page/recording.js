@@ -1,5 +1,6 @@
 // Puts a recorded run on the stage.
-/** @import {ScenarioStep, Source, Step} from './model/types.js' */
+/** @import {Source, Step} from './model/types.js' */
+/** @import {Run} from './report/run.js' */
 import {Player} from './model/player.js';
 import {entriesOf, recordedProblems} from './model/problems.js';
 import {Timeline} from './model/timeline.js';
@@ -18,28 +19,27 @@ import {Stage} from './view/stage.js';
 
 /**
  * @param {HTMLElement} root
- * @param {Recording} recording
+ * @param {Run} run
  * @param {string} title
  * @param {string} description
- * @param {ScenarioStep[]} scenarioSteps with times that count from the beginning
  */
-export function showRecording(root, {steps, ...recorded}, title, description, scenarioSteps) {
+export function showRecording(root, {stage: {steps, ...recorded}, steps: scenarioSteps, verdict}, title, description) {
   const {began} = recorded;
   const scenario = scenarioSteps.map((step) => ({...step, from: began + step.from, to: began + step.to}));
   const player = new Player(new Timeline(), false);
   player.take(steps, 0);
   const opening = description + ' Press Play, or → for the first step.';
   const stage = new Stage(root, {...recorded, title, opening, scenario, isLive: false}, player);
-  // `kubeloop run --ui` serves the page; a file waits for its viewer. A failed run is shown as it ended, unless it
-  // has a question: that story tells of the failed check.
-  const showsEnd = scenario.some((step) => step.verdict !== 'passed') && !player.question?.question;
+  // A run that has not passed is shown as it ended. But the story of a question tells of a failed check.
+  const showsEnd = verdict === 'error' || (verdict !== 'passed' && !player.question?.question);
   player.choose({isShort: !showsEnd});
   if (showsEnd) player.goLive();
+  // `kubeloop run --ui` serves the page; a file waits for its viewer.
   else if (location.search.includes('token=') && location.pathname === '/') player.mode = 'playing';
   player.shownAt = performance.now();
   stage.update();
   stage.draw();
-  return stage;
+  return {stage, showsEnd};
 }
 
 /**

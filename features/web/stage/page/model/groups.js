@@ -2,28 +2,12 @@
 // state. Pure.
 /** @import {Entry, NodeBox} from './layout.js' */
 /** @import {Card} from './types.js' */
-import {cellOf} from './picture.js';
+import {cellOf, hasEnded} from './picture.js';
 
 export const MOST_NAMED_NODES = 8;
 export const MOST_NAMED_PODS = 20;
 const MOST_ZONES = 6; // or pools; more are not told apart
 const MOST_POD_GROUPS = 5; // of one box; the smaller ones are then grouped by their state alone
-
-/**
- * In the order of each group's first member.
- * @template T
- * @param {Iterable<T>} all
- * @param {(one: T) => unknown} keyOf
- */
-export function groupedBy(all, keyOf) {
-  /** @type {Map<unknown, T[]>} */
-  const groups = new Map();
-  for (const one of all) {
-    const key = keyOf(one);
-    groups.get(key)?.push(one) ?? groups.set(key, [one]);
-  }
-  return groups;
-}
 
 /**
  * "worker-12" -> "worker"
@@ -46,8 +30,8 @@ export function zonesOf(nodes, apart) {
   const poolOf = ifFew(({name}) => (isGrouped ? 'pool ' + stemOf(name) : ''));
   const stateOf = (/** @type {NodeBox} */ node) =>
     isGrouped ? [poolOf(node), node.status, node.isSilent, node.card?.taints, apart(node)].join() : node.key;
-  return [...groupedBy(nodes, nodes.some(zoneOf) ? zoneOf : poolOf)]
-    .map(([title, own]) => ({title: String(title), count: own.length, boxes: [...groupedBy(own, stateOf).values()]}))
+  return [...Map.groupBy(nodes, nodes.some(zoneOf) ? zoneOf : poolOf)]
+    .map(([title, own]) => ({title, count: own.length, boxes: [...Map.groupBy(own, stateOf).values()]}))
     .sort((a, b) => a.title.localeCompare(b.title, 'en'));
 }
 
@@ -56,7 +40,7 @@ export function zonesOf(nodes, apart) {
  * @param {Card} pod
  */
 export function sharedState(pod) {
-  const status = pod.deleting ? 'Terminating' : cellOf(pod, 'STATUS');
+  const status = pod.deleting ? 'Terminating' + (hasEnded(pod) ? ', ended' : '') : cellOf(pod, 'STATUS');
   const isOnItsWay = pod.phase !== 'blocked' && pod.node && ['Pending', 'ContainerCreating'].includes(status);
   return {phase: isOnItsWay ? 'preparing' : pod.phase, status};
 }
@@ -69,11 +53,11 @@ export function sharedState(pod) {
 export function podGroups(pods, named, apart) {
   const stateOf = (/** @type {Entry} */ {key, card}) => [...Object.values(sharedState(card)), apart(key)].join();
   const others = pods.filter(({key}) => !named.has(key));
-  const groups = [...groupedBy(others, (pod) => (pod.card.owner ?? stemOf(pod.key)) + stateOf(pod)).values()];
+  const groups = [...Map.groupBy(others, (pod) => (pod.card.owner ?? stemOf(pod.key)) + stateOf(pod)).values()];
   const small = new Set(groups.toSorted((a, b) => b.length - a.length).slice(MOST_POD_GROUPS));
   return [
     ...pods.filter(({key}) => named.has(key)).map((pod) => [pod]),
     ...groups.filter((group) => !small.has(group)),
-    ...groupedBy([...small].flat(), stateOf).values(),
+    ...Map.groupBy([...small].flat(), stateOf).values(),
   ];
 }

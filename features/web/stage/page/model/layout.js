@@ -1,6 +1,8 @@
 // Arranges a picture for the stage: the nodes, with their pods and what these request. Pure.
 /** @import {Card, Picture} from './types.js' */
-import {OFF, cellOf, partsOf} from './picture.js';
+import {OFF, cellOf, hasEnded, partsOf} from './picture.js';
+
+const NATURAL_ORDER = new Intl.Collator('en', {numeric: true}); // "node-2" before "node-10"
 
 /**
  * @typedef {object} Entry
@@ -15,31 +17,13 @@ import {OFF, cellOf, partsOf} from './picture.js';
  * @property {Card | undefined} card none: pods name it, but there is no such Node
  * @property {string} status as kubectl shows it
  * @property {boolean} isSilent its kubelet does not run
- * @property {Entry[]} pods
+ * @property {string[]} pods their keys
  * @property {number} cpu requested, without the pods that have ended
  * @property {number} memory
  */
 
-/**
- * @typedef {object} Layout
- * @property {NodeBox[]} nodes by name
- * @property {Entry[]} objects all but the nodes and the cluster's own
- */
-
-/**
- * Orders "node-2" before "node-10".
- * @param {NodeBox[]} nodes
- */
-function inNaturalOrder(nodes) {
-  const keyed = nodes.map((node) => ({key: node.name.replace(/\d+$/, (digits) => digits.padStart(9, '0')), node}));
-  return keyed.sort(byKey).map(({node}) => node);
-}
-
-/**
- * @param {Picture} picture
- * @returns {Layout}
- */
-export function layOut(picture) {
+/** @param {Picture} picture */
+export function nodesOf(picture) {
   /** @type {Map<string, NodeBox>} */
   const boxes = new Map();
   const box = (/** @type {string} */ name) => {
@@ -62,22 +46,16 @@ export function layOut(picture) {
     }
     return found;
   };
-  /** @type {Layout} */
-  const layout = {nodes: [], objects: []};
   for (const [key, card] of picture) {
-    if (key.startsWith(OFF)) continue;
-    const entry = {key, card};
     if (key.startsWith('nodes/')) box(partsOf(key).name);
-    else if (!card.system) layout.objects.push(entry);
     if (!card.node) continue;
     const node = box(card.node);
-    node.pods.push(entry);
-    if (card.statusPhase === 'Succeeded' || card.statusPhase === 'Failed') continue;
+    node.pods.push(key);
+    if (hasEnded(card)) continue;
     node.cpu += card.cpu ?? 0;
     node.memory += card.memory ?? 0;
   }
-  layout.nodes = inNaturalOrder([...boxes.values()]);
-  return layout;
+  return [...boxes.values()].sort((a, b) => NATURAL_ORDER.compare(a.name, b.name));
 }
 
 /**

@@ -208,7 +208,7 @@ const MARKS = {
   'no-action': ruleMark,
   'step': ruleMark,
   'event': eventMark,
-  'summary': () => '↻ again and again',
+  'summary': () => '↻ this keeps repeating',
   'check': ({facts: {user, may, verbs, on}}) =>
     user ? {label: `${user} ${may ? 'may' : 'may not'} ${verbs} ${on}`, tone: may ? 'ok' : 'bad'} : '',
 };

@@ -40,16 +40,6 @@ export function undoStep(picture, undo) {
 }
 
 /**
- * @param {Step[]} steps
- * @returns {Picture}
- */
-export function pictureAfter(steps) {
-  const picture = new Map();
-  for (const step of steps) applyStep(picture, step);
-  return picture;
-}
-
-/**
  * Splits "pods/default/web". A key with two parts has no namespace.
  * @param {string} key
  */
@@ -73,4 +63,12 @@ export function shortName(key) {
  */
 export function cellOf(card, column) {
   return card.cells[card.columns.indexOf(column)] ?? '';
+}
+
+/**
+ * Such a pod takes no room on its node any more.
+ * @param {Card} pod
+ */
+export function hasEnded({statusPhase}) {
+  return statusPhase === 'Succeeded' || statusPhase === 'Failed';
 }

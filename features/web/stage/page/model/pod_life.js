@@ -77,16 +77,6 @@ export function verdictsOf(decision, isScored) {
 }
 
 /**
- * The seconds until the kubelet starts a container of the pod again; undefined if none backs off.
- * @param {Card} pod
- * @param {number} now
- */
-export function backOffLeft(pod, now) {
-  const backOff = pod.containers?.find((container) => container.backOff && now < container.backOff[1])?.backOff;
-  return backOff && Math.ceil((backOff[1] - Math.max(now, backOff[0])) / 1e6);
-}
-
-/**
  * @typedef {object} WorkItem
  * @property {string} part as in the steps
  * @property {string} title

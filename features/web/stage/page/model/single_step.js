@@ -3,10 +3,9 @@
 /** @import {Mark} from './marks.js' */
 /** @import {Player} from './player.js' */
 /** @import {Frame, Story} from './story.js' */
-/** @import {Timer} from './timers.js' */
 import {lifeOf, verdictsOf, workOf} from './pod_life.js';
 import {routeOf, sideOf} from './route.js';
-import {timersAt} from './timers.js';
+import {runningTimers, timersAt} from './timers.js';
 
 const MOST_OBJECTS = 8; // besides ReplicaSets
 const FIRST_KINDS = ['Service', 'CronJob', 'Job', 'DaemonSet', 'StatefulSet', 'Deployment']; // the last goes first
@@ -57,27 +56,6 @@ function castOfPicture(picture, wanted) {
 }
 
 /**
- * The back-offs and the tolerations that run now.
- * @param {Player} player
- * @param {number} now
- */
-function runningTimers({timeline}, now) {
-  /** @type {Timer[]} */
-  const timers = [];
-  for (const {about = '', t, tolerates: seconds} of timeline.past()) {
-    const pod = seconds ? timeline.picture.get(about) : undefined;
-    const isTainted = timeline.picture.get('nodes/' + pod?.node)?.taints?.some((taint) => taint.endsWith('NoExecute'));
-    if (seconds && isTainted && !pod?.deleting)
-      timers.unshift({about, name: 'toleration', seconds, from: t, until: t + seconds * 1e6});
-  }
-  for (const [about, {containers = []}] of timeline.picture) {
-    for (const [from, until] of containers.flatMap(({backOff}) => (backOff ? [backOff] : [])))
-      timers.push({about, name: 'back-off', seconds: (until - from) / 1e6, from: Math.min(from, now), until});
-  }
-  return timers;
-}
-
-/**
  * @param {Player} player
  * @param {number} now
  * @param {string} selected
@@ -100,7 +78,7 @@ export function singleStep(player, now, selected, told) {
   const actors = [client?.actor ?? (player.isLive ? 'kubectl' : 'kubeloop'), 'scheduler', 'controller-manager'];
   const mark = markOfStep(step);
   const actor = mark.label ? (step.actor ?? '') : '';
-  const timers = timersAt([...(told?.timers ?? []), ...runningTimers(player, now)], now, now);
+  const timers = timersAt([...(told?.timers ?? []), ...runningTimers(timeline.past(), picture, now)], now, now);
   const story = {
     frames: new Map(),
     cast,

@@ -8,7 +8,7 @@
 /** @import {Timer} from './timers.js' */
 /** @import {Request} from './traffic.js' */
 import {markOf} from './marks.js';
-import {applyStep, partsOf} from './picture.js';
+import {applyStep, cellOf, partsOf} from './picture.js';
 import {verdictsOf} from './pod_life.js';
 import {censusOf, tallyOf} from './revisions.js';
 import {isAnswerToClient, sideOf} from './route.js';
@@ -129,11 +129,10 @@ function frameOf(step, picture, last, removed) {
 
 /**
  * Whether a workload has all the pods that it wants.
- * @param {Card | undefined} card
+ * @param {Card} card
  */
 function isFilled(card) {
-  const ready = card?.cells[card.columns.indexOf('READY')]?.split('/')[0];
-  return Boolean(card?.replicas) && ready === String(card?.replicas);
+  return Boolean(card.replicas) && parseInt(cellOf(card, 'READY')) === card.replicas;
 }
 
 /**

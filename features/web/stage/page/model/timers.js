@@ -1,7 +1,10 @@
 // The waits of a story as timers: what is waited for, on which object, and from when until when. Pure.
 /** @import {Picture, Step, Wait} from './types.js' */
+import {OFF, cellOf} from './picture.js';
 
 const SECOND = 1e6;
+/** @type {Record<string, string>} by the rule; all other waits are back-offs */
+const NAMES = {'toleration': 'toleration', 'no-heartbeat': 'no heartbeat'};
 
 /**
  * @typedef {object} Timer
@@ -62,7 +65,7 @@ function timersOfStep(step, steps, picture) {
       steps.findLast((other) => other.t <= t && other.about === key && other.moment?.facts.rule === 'node-stops');
     return keys.map((key) => ({
       about: key,
-      name: 'no heartbeat',
+      name: NAMES[reason.rule],
       seconds,
       from: stopOf(key)?.t ?? t - seconds * SECOND,
       until: t,
@@ -90,11 +93,35 @@ export function timersOf(frames, waits) {
   return [
     ...waits.map(({rule, ...wait}) => ({
       ...wait,
-      name: rule === 'toleration' ? rule : 'back-off',
+      name: NAMES[rule] ?? 'back-off',
       step: steps.find(({t, moment}) => t === wait.from && moment?.kind === 'wait' && moment.keys.includes(wait.about)),
     })),
     ...frames.flatMap(({step, picture}) => timersOfStep(step, steps, picture)),
   ].sort((a, b) => a.from - b.from);
+}
+
+/**
+ * The waits that single steps have begun, as long as their cause is in the picture, and the back-offs of containers.
+ * @param {Iterable<Step>} past the latest first
+ * @param {Picture} picture
+ * @param {number} now
+ */
+export function runningTimers(past, picture, now) {
+  /** @type {Timer[]} */
+  const timers = [];
+  for (const {about = '', t, wait} of past) {
+    const card = wait && picture.get(about);
+    if (!card || card.deleting) continue;
+    const holds = card.phase
+      ? picture.get('nodes/' + card.node)?.taints?.some((taint) => taint.endsWith('NoExecute'))
+      : picture.has(OFF + about) && !picture.has(OFF + 'controller-manager') && /^Ready/.test(cellOf(card, 'STATUS'));
+    if (holds) timers.push({...wait, about, name: NAMES[wait.rule], from: Math.min(t, now)});
+  }
+  for (const [about, {containers = []}] of picture) {
+    for (const [from, until] of containers.flatMap(({backOff}) => (backOff ? [backOff] : [])))
+      timers.push({about, name: 'back-off', seconds: (until - from) / SECOND, from: Math.min(from, now), until});
+  }
+  return timers.sort((a, b) => a.from - b.from);
 }
 
 /**

@@ -9,7 +9,6 @@ import {partsOf} from './picture.js';
  * @property {string} service its key; "" if `to` names none
  * @property {string} pod the key of the pod that a lost request was sent to
  * @property {string} fate arrives, refused (by a policy), fails or lost
- * @property {string} policy the key of the one that refuses it
  */
 
 /**
@@ -66,7 +65,6 @@ export function requestOf({moment, about = ''}, picture) {
       service: about,
       pod,
       fate: 'lost',
-      policy: '',
     };
   }
   if (moment?.kind !== 'check' || !facts.to) return undefined;
@@ -78,13 +76,12 @@ export function requestOf({moment, about = ''}, picture) {
   const words = String(facts.because).split(/[\s/,:]+/);
   const isNamed = (/** @type {string} */ key) =>
     key.startsWith('networkpolicies/') && words.includes(partsOf(key).name);
-  const policy = (facts.blocked && [...picture.keys()].find(isNamed)) || '';
+  const isRefused = facts.blocked && [...picture.keys()].some(isNamed);
   return {
     from: podOfCheck(picture, facts),
     to: facts.to,
     service: picture.has(service) ? service : '',
     pod: '',
-    fate: policy ? 'refused' : facts.blocked ? 'fails' : 'arrives',
-    policy,
+    fate: isRefused ? 'refused' : facts.blocked ? 'fails' : 'arrives',
   };
 }

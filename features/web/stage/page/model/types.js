@@ -68,9 +68,8 @@
  * @typedef {object} Refused
  * @property {string} reason
  * @property {string} [plugin]
- * @property {string} [node] in a large cluster there are `count` and `examples` instead
+ * @property {string} [node] in a large cluster there is `count` instead
  * @property {number} [count]
- * @property {string[]} [examples]
  */
 
 /**
@@ -139,7 +138,7 @@
  * @property {Decision} [decision]
  * @property {string} [part] of a pod's life: admit, volumes, sandbox, pull, start, hook, probe or stop
  * @property {boolean} [failed]
- * @property {number} [tolerates] for so many seconds, the pod may stay on its tainted node
+ * @property {Omit<Wait, 'about' | 'from'>} [wait] that it begins, with its latest end
  * @property {Record<string, [number, number]>} [tally] among skipped steps: by owner, its pods and the ready ones
  * @property {Told} [moment] of a step of the short story
  * @property {string} [output] that kubectl has printed in it
@@ -219,6 +218,7 @@
  * @property {boolean} isLive
  * @property {number} began from when the clock of a recording counts
  * @property {() => number} [now] the time of a live cluster that has a clock of its own
+ * @property {(time: number) => void} [skipTo] lets that clock jump
  * @property {ScenarioStep[]} [scenario] of a recording
  * @property {string[]} daemons the processes of the control plane
  * @property {boolean} [isCut] the recording lacks some of all steps

@@ -40,13 +40,13 @@ function open(index) {
     .map(([id, name]) => h('li', null, h('a', {'href': page.link(id), 'data-tab': id}, name)));
   partOf('.parts').replaceChildren(...tabs);
   const [title, lead] = ['h1', '.head .lead'].map((selector) => article.querySelector(selector)?.textContent ?? '');
-  const stage = showRecording(partOf('.s-page'), run.stage, title, lead, run.steps);
+  const {stage, showsEnd} = showRecording(partOf('.s-page'), run, title, lead);
   const {viewing, elements} = share(stage, prefix, (place) => address.note(place));
   partOf('.sharing').replaceChildren(...elements);
   partOf('.findings', article).replaceChildren(...finalFindings(stage));
   const select = document.querySelector('.runs select');
   if (select instanceof HTMLSelectElement) select.selectedIndex = index;
-  return {index, page, stage, viewing};
+  return {index, page, stage, viewing, showsEnd};
 }
 
 /**
@@ -69,10 +69,8 @@ function visit(fragment) {
     present?.stage.close();
     present = open(wanted);
   }
-  const {page, stage, viewing} = present;
-  // Whoever opens a run that has failed wants to know where. The story of a question tells that.
-  const tellsStory = page.run.verdict !== 'error' && stage.player.question?.question;
-  page.goTo(place || (page.run.verdict === 'passed' || tellsStory ? 'stage' : 'steps'));
+  const {page, stage, viewing, showsEnd} = present;
+  page.goTo(place || (showsEnd ? 'steps' : 'stage'));
   viewing.show(parsePlace(place) ?? {});
   if (!/^objects?\b/.test(place)) return;
   // At the end of the run, the stage's panel has the whole history of the object.

@@ -1,12 +1,11 @@
-// The SVG shapes for one CSS box: its rings, its background and its border. Gradients become bands of plain colours,
-// because the page has only gradients with hard stops.
+// The SVG shapes for one CSS box: its rings, its background and its border.
 /** @import {Attributes} from '../view/elements.js' */
 import {h} from '../view/elements.js';
 
 /** @typedef {{x: number, y: number, width: number, height: number}} Box */
 
 const COLOUR = String.raw`((?:rgba?|color|oklab|oklch)\([^)]*\))`;
-const STOP = new RegExp(COLOUR + String.raw`((?: -?[\d.]+(?:px|%))*)`, 'g');
+const BAR = new RegExp(String.raw`^linear-gradient\(90deg, ${COLOUR} ([\d.]+)%, ${COLOUR}`);
 const RING = new RegExp(COLOUR + String.raw` 0px 0px 0px ([\d.]+)px(?! inset)`, 'g');
 const SIDES = ['top', 'right', 'bottom', 'left'];
 /** @type {Map<string, number[]>} red, green, blue and alpha, by CSS colour */
@@ -65,44 +64,20 @@ function stroke(colour, width, style) {
 }
 
 /**
- * A slanted gradient, which the page uses for hatching, gets its first colour.
+ * The only gradient of a picture is a bar, which has one colour up to a share of its width, and then another.
  * @param {Box} box
  * @param {number} radius
  * @param {string} image the computed background-image
  */
-function bands(box, radius, image) {
-  const [, repeats, degrees = '180'] = /^(repeating-)?linear-gradient\((?:(\d+)deg)?/.exec(image) ?? [];
-  if (!/^(repeating-)?linear-/.test(image)) return [];
-  const angle = Number(degrees);
-  const [start, size] = /** @type {['x' | 'y', 'width' | 'height']} */ (angle % 180 ? ['x', 'width'] : ['y', 'height']);
-  let reached = 0;
-  const stops = [...image.matchAll(STOP)].flatMap(([, colour, places]) =>
-    places
-      .trim()
-      .split(' ')
-      .map((place) => {
-        reached = Math.max(reached, (parseFloat(place) || 0) * (place.endsWith('%') ? box[size] / 100 : 1));
-        return {colour, at: reached};
-      }),
-  );
-  if (angle % 90) return stops.slice(0, 1).map(({colour}) => rectangle(box, radius, 0, paint('fill', colour)));
-  const period = repeats && reached >= 1 ? reached : box[size];
-  const shapes = [];
-  for (let offset = 0; offset < box[size]; offset += period) {
-    for (const [index, {colour, at}] of stops.entries()) {
-      const from = offset + (index === 0 ? 0 : at);
-      const to = Math.min(box[size], offset + (stops[index + 1]?.at ?? period));
-      const isBackwards = angle === 0 || angle === 270;
-      const band = {...box, [start]: box[start] + (isBackwards ? box[size] - to : from), [size]: to - from};
-      const fill = paint('fill', colour);
-      if (to > from && fill.fill !== 'none') shapes.push(rectangle(band, 0, 0, fill));
-    }
-  }
-  return shapes;
+function bar(box, radius, image) {
+  const [, filled, share, empty] = BAR.exec(image) ?? [];
+  if (!filled) return [];
+  const part = {...box, width: (box.width * Math.min(100, Number(share))) / 100};
+  return [rectangle(box, radius, 0, paint('fill', empty)), rectangle(part, radius, 0, paint('fill', filled))];
 }
 
 /**
- * Where the sides differ, each is a trapezoid, as in CSS. That is how the page draws arrowheads.
+ * Where the sides differ, each is a line.
  * @param {Box} box
  * @param {number} radius
  * @param {CSSStyleDeclaration} style
@@ -113,26 +88,14 @@ function border(box, radius, style) {
     colour: style.getPropertyValue(`border-${side}-color`),
     line: style.getPropertyValue(`border-${side}-style`),
   }));
-  const [top, right, bottom, left] = sides;
+  const [top] = sides;
   if (new Set(sides.map((side) => JSON.stringify(side))).size === 1)
     return top.width > 0 ? [rectangle(box, radius, -top.width / 2, stroke(top.colour, top.width, top.line))] : [];
-  /**
-   * A corner, counted clockwise from the top left.
-   * @param {number} index
-   * @param {number} depth from 0 on the outer edge of the border to 1 on its inner edge
-   */
-  const corner = (index, depth) => {
-    const x = index % 4 === 1 || index === 2 ? box.width - depth * right.width : depth * left.width;
-    const y = index % 4 >= 2 ? box.height - depth * bottom.width : depth * top.width;
-    return `${rounded(box.x + x)},${rounded(box.y + y)}`;
-  };
   return sides.flatMap(({width, colour, line}, at) => {
-    const fill = paint('fill', colour);
-    if (width === 0 || fill.fill === 'none') return [];
-    if (line === 'dashed' || line === 'dotted')
-      return h('path', {d: `M${corner(at, 0.5)}L${corner(at + 1, 0.5)}`, ...stroke(colour, width, line)});
-    const points = [corner(at, 0), corner(at + 1, 0), corner(at + 1, 1), corner(at, 1)].join(' ');
-    return h('polygon', {points, ...fill});
+    const [x1, x2] = [box.x + width / 2, box.x + box.width - width / 2].map(rounded);
+    const [y1, y2] = [box.y + width / 2, box.y + box.height - width / 2].map(rounded);
+    const d = [`M${x1} ${y1}H${x2}`, `M${x2} ${y1}V${y2}`, `M${x1} ${y2}H${x2}`, `M${x1} ${y1}V${y2}`][at];
+    return width > 0 ? h('path', {d, ...stroke(colour, width, line)}) : [];
   });
 }
 
@@ -147,14 +110,10 @@ export function shapesOfBox(box, style) {
   const rings = [...style.boxShadow.matchAll(RING)].map(([, colour, width]) =>
     rectangle(box, radius, Number(width) / 2, stroke(colour, Number(width), 'solid')),
   );
-  const outline = parseFloat(style.outlineWidth);
-  // A solid outline marks the focus, which is no part of a picture.
-  if (style.outlineStyle === 'dashed')
-    rings.push(rectangle(box, radius, outline / 2, stroke(style.outlineColor, outline, 'dashed')));
   const background = paint('fill', style.backgroundColor);
   return [
     ...(background.fill === 'none' ? [] : [rectangle(box, radius, 0, background)]),
-    ...(style.backgroundSize === 'auto' ? bands(box, radius, style.backgroundImage) : []),
+    ...bar(box, radius, style.backgroundImage),
     ...border(box, radius, style),
     ...rings,
   ];

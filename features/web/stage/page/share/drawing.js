@@ -6,7 +6,6 @@ import {paint, rounded, shapesOfBox} from './boxes.js';
 /**
  * What an element inherits from those around it.
  * @typedef {object} Context
- * @property {DOMMatrix} turn their rotation and scaling, without the shift
  * @property {DOMRect} clip what is outside is not seen
  * @property {number} opacity
  * @property {number} [layer] the outermost z-index
@@ -27,26 +26,12 @@ function intersection(a, b) {
   return new DOMRect(x, y, Math.min(a.right, b.right) - x, Math.min(a.bottom, b.bottom) - y);
 }
 
-/** @param {DOMMatrix} matrix */
-function matrixText({a, b, c, d, e, f}) {
-  return `matrix(${[a, b, c, d].map((part) => Number(part.toFixed(4))).join(' ')} ${rounded(e)} ${rounded(f)})`;
-}
-
-/** @param {CSSStyleDeclaration} style */
-function turnOf({rotate, scale, transform}) {
-  const [scaleX, scaleY = scaleX] = scale === 'none' ? [1] : scale.split(' ').map(Number);
-  const {a, b, c, d} = new DOMMatrix(transform);
-  const turned = new DOMMatrix().rotate(parseFloat(rotate) || 0).scale(scaleX, scaleY);
-  return turned.multiply(new DOMMatrix([a, b, c, d, 0, 0]));
-}
-
 /** @param {CSSStyleDeclaration} style */
 function fontOf(style) {
   return {
     'font-family': style.fontFamily.replaceAll('"', "'"),
     'font-size': rounded(parseFloat(style.fontSize)),
     'font-weight': Number(style.fontWeight) > 500 && 'bold',
-    'font-style': style.fontStyle !== 'normal' && 'italic',
     'text-decoration': style.textDecorationLine === 'line-through' && 'line-through',
   };
 }
@@ -104,16 +89,6 @@ class Drawing {
   }
 
   /**
-   * Moves a shape that is drawn around (0, 0) to the centre of the box.
-   * @param {DOMRect} box
-   * @param {DOMMatrix} turn
-   */
-  centredAt({x, y, width, height}, turn) {
-    const shift = new DOMMatrix().translate(x + width / 2 - this.frame.x, y + height / 2 - this.frame.y);
-    return matrixText(shift.multiply(turn));
-  }
-
-  /**
    * @param {Element} element
    * @param {Context} outer
    */
@@ -122,12 +97,10 @@ class Drawing {
     if (style.display === 'none' || style.visibility !== 'visible' || style.opacity === '0') return;
     const context = {
       ...outer,
-      turn: outer.turn.multiply(turnOf(style)),
       opacity: outer.opacity * Number(style.opacity),
       layer: outer.layer ?? (style.zIndex === 'auto' ? undefined : Number(style.zIndex)),
     };
-    if (element instanceof SVGGeometryElement || element instanceof SVGTextElement)
-      return this.addShape(element, style, context);
+    if (element instanceof SVGGeometryElement) return this.addShape(element, style, context);
     if (element instanceof HTMLElement) this.addBoxes(element, style, context);
     if (style.overflowX !== 'visible' || style.overflowY !== 'visible') {
       const {x, y, width, height} = element.getBoundingClientRect();
@@ -152,15 +125,8 @@ class Drawing {
     for (const box of element.getClientRects()) {
       const {x, y, width, height} = intersection(box, context.clip);
       if (width <= 0 || height <= 0) continue;
-      const isTurned = !context.turn.isIdentity;
-      const {offsetWidth, offsetHeight} = element;
-      const own = isTurned
-        ? {x: -offsetWidth / 2, y: -offsetHeight / 2, width: offsetWidth, height: offsetHeight}
-        : {x: x - this.frame.x, y: y - this.frame.y, width, height};
-      for (const shape of shapesOfBox(own, style)) {
-        if (isTurned) shape.setAttribute('transform', this.centredAt(box, context.turn));
-        this.add(shape, context);
-      }
+      const own = {x: x - this.frame.x, y: y - this.frame.y, width, height};
+      for (const shape of shapesOfBox(own, style)) this.add(shape, context);
     }
   }
 
@@ -192,21 +158,17 @@ class Drawing {
   addText(node, style, context) {
     const isVertical = style.writingMode.startsWith('vertical');
     for (const {text, box} of linesOf(node, context, isVertical)) {
-      const place = isVertical
-        ? {
-            x: rounded(-box.height / 2),
-            y: rounded((BASELINE - 0.5) * box.width),
-            transform: this.centredAt(box, context.turn.rotate(90)),
-          }
-        : {x: rounded(box.x - this.frame.x), y: rounded(box.y - this.frame.y + BASELINE * box.height)};
-      const shown = style.textTransform === 'uppercase' ? text.toUpperCase() : text;
-      this.add(h('text', {...place, ...fontOf(style), ...paint('fill', style.color)}, shown), context);
+      // The vertical name of a lane is read from the bottom up.
+      const x = rounded(box.x - this.frame.x + (isVertical ? BASELINE * box.width : 0));
+      const y = rounded(box.y - this.frame.y + (isVertical ? 1 : BASELINE) * box.height);
+      const place = {x, y, transform: isVertical && `rotate(-90 ${x} ${y})`};
+      this.add(h('text', {...place, ...fontOf(style), ...paint('fill', style.color)}, text), context);
     }
   }
 
   /**
    * A shape of an SVG inside the page, with its style as attributes.
-   * @param {SVGGeometryElement | SVGTextElement} element
+   * @param {SVGGeometryElement} element
    * @param {CSSStyleDeclaration} style
    * @param {Context} context
    */
@@ -217,16 +179,15 @@ class Drawing {
       const length = Reflect.get(element, name);
       return length instanceof SVGAnimatedLength ? rounded(length.baseVal.value) : element.getAttribute(name);
     };
-    const onScreen = DOMMatrix.fromMatrix(element.getScreenCTM() ?? undefined);
+    const {e: left = 0, f: top = 0} = element.getScreenCTM() ?? {};
     const attributes = {
       ...Object.fromEntries(geometry.map((name) => [name, valueOf(name)])),
       ...Object.fromEntries(STROKE_PROPERTIES.map((name) => [name, style.getPropertyValue(name).replaceAll('px', '')])),
       ...paint('fill', style.fill),
       ...paint('stroke', style.stroke),
-      ...(element instanceof SVGTextElement ? {...fontOf(style), 'text-anchor': style.textAnchor} : {}),
-      transform: matrixText(new DOMMatrix().translate(-this.frame.x, -this.frame.y).multiply(onScreen)),
+      transform: `translate(${rounded(left - this.frame.x)} ${rounded(top - this.frame.y)})`,
     };
-    this.add(h(element.localName, attributes, element instanceof SVGTextElement && element.textContent), context);
+    this.add(h(element.localName, attributes), context);
   }
 }
 
@@ -238,7 +199,7 @@ class Drawing {
 export function drawingOf(element, description) {
   const frame = element.getBoundingClientRect();
   const drawing = new Drawing(frame);
-  drawing.addElement(element, {turn: new DOMMatrix(), clip: frame, opacity: 1});
+  drawing.addElement(element, {clip: frame, opacity: 1});
   const [width, height] = [Math.round(frame.width), Math.round(frame.height)];
   const size = {width, height, viewBox: `0 0 ${width} ${height}`};
   const shapes = drawing.shapes.sort((a, b) => a.layer - b.layer).map(({shape}) => shape);

@@ -1,8 +1,7 @@
 // Saves the present step, or another part of the page, as an image file.
 /** @import {Stage} from '../view/stage.js' */
-import {h} from '../view/elements.js';
+import {download} from '../view/elements.js';
 import {drawingOf} from './drawing.js';
-import {setScale, shrinkToFit} from './fitting.js';
 
 const PNG_WIDTH = 1920;
 
@@ -12,16 +11,6 @@ const PNG_WIDTH = 1920;
  */
 export function fileStem(title) {
   return (title.match(/[A-Za-z0-9]+/g) ?? ['report']).join('-').slice(0, 60);
-}
-
-/**
- * @param {string} name
- * @param {Blob} content
- */
-function download(name, content) {
-  const address = URL.createObjectURL(content);
-  h('a', {href: address, download: name}).click();
-  setTimeout(() => URL.revokeObjectURL(address), 60e3);
 }
 
 /**
@@ -51,7 +40,7 @@ function savedForm(element, description, layOut) {
  * @param {() => void} layOut
  */
 export function saveElement(name, element, description, layOut = () => {}) {
-  download(name + '.svg', new Blob([savedForm(element, description, layOut).text], {type: 'image/svg+xml'}));
+  download(name + '.svg', savedForm(element, description, layOut).text, 'image/svg+xml');
 }
 
 /**
@@ -62,11 +51,7 @@ export async function saveStep(stage, format) {
   const {root, source, player} = stage;
   const name = `${fileStem(source.title)}-step-${player.index + 1}`;
   const description = player.step?.text ?? source.opening;
-  const layOut = () => {
-    setScale(1);
-    stage.draw();
-    if (document.documentElement.dataset.form && shrinkToFit(root, 1) < 1) stage.draw();
-  };
+  const layOut = () => stage.draw();
   if (format === 'svg') return saveElement(name, root, description, layOut);
   const {text, width, height} = savedForm(root, description, layOut);
   const image = new Image();
@@ -74,5 +59,5 @@ export async function saveStep(stage, format) {
   await image.decode();
   const canvas = new OffscreenCanvas(PNG_WIDTH, Math.round((PNG_WIDTH * height) / width));
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
-  download(name + '.png', await canvas.convertToBlob());
+  download(name + '.png', await canvas.convertToBlob(), 'image/png');
 }

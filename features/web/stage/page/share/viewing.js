@@ -1,11 +1,11 @@
 // Shows the place of a URL on the stage, and says which place the stage shows. In the embedded form, it also keeps the
-// viewer within the range of steps, and the picture within the frame.
+// viewer within the range of steps.
 /** @import {Stage} from '../view/stage.js' */
 /** @import {Place} from './place.js' */
-import {reserveCaption, setScale, shrinkToFit} from './fitting.js';
 import {placeText} from './place.js';
 
 const PAUSE_BEFORE_LOOP = 6000; // ms
+const LONGEST_RESERVED = 300; // characters; the rare longer caption takes room from the picture
 
 export class Viewing {
   /**
@@ -17,7 +17,6 @@ export class Viewing {
     this.onMoved = onMoved;
     /** @type {Place} */
     this.asked = {};
-    this.scale = 1;
     this.told = placeText(this.place);
     this.wasPlaying = false;
     this.wasAtEnd = false;
@@ -73,14 +72,16 @@ export class Viewing {
     this.stage.update();
   }
 
+  // An embedded caption is as high as its longest sentence needs, so that the picture has the same room at each step.
   fitAnew() {
-    this.scale = 1;
-    setScale(1);
     const {root, player} = this.stage;
     if (this.asked.isEmbedded) {
       const [first, last] = this.range;
       const steps = player.stops.slice(Math.max(0, first), last + 1).map((number) => player.timeline.at(number));
-      reserveCaption(root, steps.map((step) => step?.text ?? ''));
+      const longest = steps.map((step) => step?.text ?? '').reduce((a, b) => (b.length > a.length ? b : a), '');
+      root.style.removeProperty('--caption');
+      root.querySelector('.s-sentence')?.replaceChildren(longest.slice(0, LONGEST_RESERVED));
+      root.style.setProperty('--caption', root.querySelector('.s-caption')?.getBoundingClientRect().height + 'px');
     }
     this.stage.draw();
   }
@@ -101,13 +102,6 @@ export class Viewing {
     if (player.index < last) clearTimeout(this.loopTimer);
     if (hasEnded && this.asked.motion === 'loop')
       this.loopTimer = setTimeout(() => this.playFrom(first), PAUSE_BEFORE_LOOP);
-    // The picture only ever shrinks, so that it does not change its size at every step.
-    if (this.asked.isEmbedded) {
-      const before = this.scale;
-      this.scale = shrinkToFit(root, before);
-      if (this.scale !== before) this.stage.draw();
-      return;
-    }
     const text = placeText(this.place);
     if (text === this.told || root.offsetParent === null || document.documentElement.dataset.form) return;
     this.told = text;

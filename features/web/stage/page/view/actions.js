@@ -3,6 +3,7 @@
 import {partsOf} from '../model/picture.js';
 import {SPEEDS} from '../model/player.js';
 
+const AFTERMATH = 1e6; // microseconds after a wait, in which the components act
 /** @type {Record<string, [string, string?]>} the action and its argument */
 export const KEY_ACTIONS = {
   ' ': ['play'],
@@ -90,6 +91,7 @@ export function actionsOf(stage) {
       stage.selected = '';
       Object.assign(panel, {tab: 'step', searched: '', isChosen: false});
     },
+    'skip-to': (time) => stage.source.skipTo?.(Number(time) + AFTERMATH),
     'ask-again': (id) => stage.answers.expire(id),
     'stop': (name) => act('stop', {name}),
     'start': (name) => act('start', {name}),

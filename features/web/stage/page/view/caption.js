@@ -1,5 +1,6 @@
 // Below the stage: the sentence of the step, and what kubectl would print at that moment.
 /** @import {Moment} from './moment.js' */
+import {sideOf} from '../model/route.js';
 import {spanText} from '../model/words.js';
 import {h} from './elements.js';
 
@@ -58,7 +59,7 @@ export function caption(moment) {
     {'data-kind': step ? step.kind === 'answer' && 'answer' : Boolean(question) && 'question'},
     h(
       'div.s-saying',
-      {'data-side': moment.route.side},
+      {'data-side': sideOf(step?.actor ?? '').side},
       h('p.s-count', null, heading(moment)),
       // A screen reader could not keep up with a running cluster.
       h(

@@ -2,6 +2,7 @@
 /** @import {Chapter} from '../model/chapters.js' */
 /** @import {Moment} from './moment.js' */
 import {shortName} from '../model/picture.js';
+import {runningTimers, timersAt} from '../model/timers.js';
 import {shortened} from '../model/words.js';
 import {button, h} from './elements.js';
 
@@ -49,13 +50,15 @@ function track(stops, chapters, isShort) {
  * @param {Moment} moment
  * @param {Chapter[]} chapters
  */
-export function controls({player, source}, chapters) {
+export function controls({player, source, picture, now}, chapters) {
   const {
     mode,
     speed,
     choice: {followed, showsQuiet, isShort = false},
   } = player;
   const pressed = (/** @type {boolean} */ is) => ({'aria-pressed': String(is)});
+  const timers = source.skipTo && mode !== 'paused' ? runningTimers(player.timeline.past(), picture, now) : [];
+  const [wait] = timersAt(timers, source.now?.() ?? now, now).sort((a, b) => a.until - b.until);
   return h(
     'div.s-controls',
     {'role': 'group', 'aria-label': 'Time', 'data-mode': mode},
@@ -70,6 +73,7 @@ export function controls({player, source}, chapters) {
           ...pressed(mode === 'live'),
         })
       : control('last', '⇥', 'To the end', 'End'),
+    wait && button('skip-to', wait.until, 'Skip the wait', {title: `To the end of the next wait (${wait.name})`}),
     track(player.stops.length, chapters, isShort),
     followed &&
       button('follow', followed, `Following ${shortened(shortName(followed), 20)} ✕`, {

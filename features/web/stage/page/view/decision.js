@@ -1,25 +1,18 @@
 // The scheduler's decision about a pod in full: which filter has refused which node, and the points of each plugin.
 /** @import {Decision, Scored} from '../model/types.js' */
 import {counted, shortened} from '../model/words.js';
-import {h, section} from './elements.js';
+import {h, list, section} from './elements.js';
 
 const SHOWN_SCORES = 2; // side by side; the bars have all
 
 /** @param {Decision} decision */
 function refusals(decision) {
-  return h(
-    'ul.s-list',
-    null,
-    (decision.filtered ?? []).map(({node, count, plugin, reason}) =>
-      h(
-        'li',
-        null,
-        h('b', null, '✕ ' + (node ?? counted(count ?? 0, 'node'))),
-        ' ' + reason,
-        plugin && h('span.s-faint', null, ` (${plugin})`),
-      ),
-    ),
-  );
+  const items = (decision.filtered ?? []).map(({node, count, plugin, reason}) => [
+    h('b', null, '✕ ' + (node ?? counted(count ?? 0, 'node'))),
+    ' ' + reason,
+    plugin && h('span.s-faint', null, ` (${plugin})`),
+  ]);
+  return list('ul.s-list', items);
 }
 
 /** @param {Scored[]} scores */

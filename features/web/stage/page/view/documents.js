@@ -5,6 +5,7 @@
 /** @import {Moment} from './moment.js' */
 import {byKey} from '../model/layout.js';
 import {partsOf, shortName} from '../model/picture.js';
+import {endpointsOf} from '../model/traffic.js';
 import {counted} from '../model/words.js';
 import {h, section} from './elements.js';
 import {logs} from './pod_details.js';
@@ -48,19 +49,10 @@ function revisionAt({player: {timeline, stops, index, isAtEnd}}, isForEvents) {
 
 /**
  * @param {Moment} moment
- * @param {string} route yaml or events
- * @param {string} key
- */
-function askedDocument({answers}, route, key) {
-  return [section(route === 'yaml' ? 'YAML, now' : 'Events, now', answers.show(route, {key}))];
-}
-
-/**
- * @param {Moment} moment
  * @param {string} key
  */
 function yaml(moment, key) {
-  if (moment.source.ask) return askedDocument(moment, 'yaml', key);
+  if (moment.source.ask) return [section('YAML, now', moment.answers.show('yaml', {key}))];
   const states = moment.player.timeline.steps.at(-1)?.documents?.yaml[key] ?? [];
   const present = revisionAt(moment, false);
   const [revision, text] = states.findLast(([number]) => number <= present) ?? states[0] ?? [];
@@ -75,7 +67,7 @@ function yaml(moment, key) {
  * @param {Card} card
  */
 function events(moment, key, card) {
-  if (moment.source.ask) return askedDocument(moment, 'events', key);
+  if (moment.source.ask) return [section('Events, now', moment.answers.show('events', {key}))];
   const all = moment.player.timeline.steps.at(-1)?.documents?.events ?? {};
   // The Events of a node may have its name in place of its UID.
   const ids = [card.uid, card.kind === 'Node' ? partsOf(key).name : card.uid];
@@ -99,16 +91,14 @@ function podLogs(moment, key, card) {
     card.uid,
     ...all.filter((entry) => entry.card.owner === card.uid).map((entry) => entry.card.uid),
   ]);
-  const served = all
-    .flatMap((entry) => (entry.card.service === key ? (entry.card.endpoints ?? []) : []))
-    .map(({pod}) => `pods/${partsOf(key).namespace}/${pod}`);
+  const served = endpointsOf(moment.picture, key);
   const pods = all
     .filter((entry) => entry.card.phase)
     .filter(
       (pod) =>
         pod.key === key ||
         owners.has(pod.card.owner ?? '') ||
-        served.includes(pod.key) ||
+        served.has(pod.key) ||
         key === 'nodes/' + pod.card.node,
     )
     .sort(byKey);

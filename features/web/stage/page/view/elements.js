@@ -2,7 +2,7 @@
 // only, never from markup, so nothing from the cluster can inject anything.
 import {printable} from '../model/words.js';
 
-const SVG_NAMES = ['svg', 'g', 'line', 'path', 'rect', 'circle', 'polygon', 'text'];
+const SVG_NAMES = ['svg', 'g', 'line', 'path', 'rect', 'circle', 'text'];
 
 /** @typedef {Node | string | number | false | null | undefined} Piece */
 /** @typedef {Piece | Piece[]} Content */
@@ -62,6 +62,25 @@ export function section(title, ...content) {
   return h('section.s-section', null, h('h3', null, title), ...content);
 }
 
+/**
+ * @param {string} selector
+ * @param {Content[]} items those that are false or undefined are left out
+ */
+export function list(selector, items) {
+  const item = (/** @type {Content} */ content) => h('li', null, content);
+  return h(selector, null, items.filter(Boolean).map(item));
+}
+
+/**
+ * @param {string} name
+ * @param {BlobPart} content
+ */
+export function download(name, content, type = 'application/octet-stream') {
+  const address = URL.createObjectURL(new Blob([content], {type}));
+  h('a', {href: address, download: name}).click();
+  setTimeout(() => URL.revokeObjectURL(address), 60e3);
+}
+
 /** @param {Node} node */
 function isElement(node) {
   return node instanceof HTMLElement || node instanceof SVGElement;
@@ -90,7 +109,7 @@ function copyAttributes(old, fresh) {
 
 /**
  * Gives `old` the content of `fresh`. Elements that stay keep their focus, their scrolling and their animation; they
- * are known by data-key, or else by their class.
+ * are known by data-key, or else by their class. One with data-own keeps its content.
  * @param {HTMLElement | SVGElement} old
  * @param {HTMLElement | SVGElement} fresh
  */
@@ -105,7 +124,7 @@ export function morph(old, fresh) {
   for (const [kept, node] of pairs) {
     if (kept === next) next = kept.nextSibling;
     else old.insertBefore(kept, next);
-    if (kept.isEqualNode(node)) continue;
+    if ((isElement(kept) && 'own' in kept.dataset) || kept.isEqualNode(node)) continue;
     if (isElement(kept) && isElement(node)) {
       copyAttributes(kept, node);
       morph(kept, node);

@@ -1,11 +1,11 @@
 // The panel for what the viewer has clicked on or searched for: an object, a node or a component, with its buttons.
 /** @import {Card, Step} from '../model/types.js' */
 /** @import {Moment} from './moment.js' */
-import {byKey} from '../model/layout.js';
+import {nodesOf} from '../model/layout.js';
 import {OFF, partsOf, shortName} from '../model/picture.js';
 import {cpuText, memoryText} from '../model/words.js';
 import {DOCUMENTS, pastWrites} from './documents.js';
-import {button, h, section, selects} from './elements.js';
+import {button, h, list, section, selects} from './elements.js';
 import {podDetails} from './pod_details.js';
 import {phaseSign} from './signs.js';
 import {ownFinding} from './problems.js';
@@ -54,25 +54,14 @@ function switchButton({source, picture, player}, name, words) {
  * @param {string[]} keys
  */
 function links({picture}, keys) {
-  return h(
-    'ul.s-links',
-    null,
-    keys.slice(0, SHOWN_LINKS).map((key) => {
-      const card = picture.get(key);
-      const kind = card?.kind ?? `${partsOf(key).resource}, deleted:`;
-      return h(
-        'li',
-        null,
-        h(
-          'button',
-          selects(key),
-          card?.phase ? phaseSign(card.phase) : h('span.s-faint', null, kind),
-          ' ' + shortName(key),
-        ),
-      );
-    }),
-    keys.length > SHOWN_LINKS && h('li.s-faint', null, `and ${(keys.length - SHOWN_LINKS).toLocaleString('en')} more`),
-  );
+  const items = keys.toSorted().slice(0, SHOWN_LINKS).map((key) => {
+    const card = picture.get(key);
+    const kind = card?.kind ?? `${partsOf(key).resource}, deleted:`;
+    const sign = card?.phase ? phaseSign(card.phase) : h('span.s-faint', null, kind);
+    return h('button', selects(key), sign, ' ' + shortName(key));
+  });
+  const more = keys.length - SHOWN_LINKS;
+  return list('ul.s-links', [...items, more > 0 && h('span.s-faint', null, `and ${more.toLocaleString('en')} more`)]);
 }
 
 /**
@@ -81,7 +70,7 @@ function links({picture}, keys) {
  * @param {Card} card
  */
 function nodeDetails(moment, key, card) {
-  const node = moment.layout.nodes.find((one) => one.key === key);
+  const node = nodesOf(moment.picture).find((one) => one.key === key);
   if (!node) return [];
   return [
     section(
@@ -93,23 +82,8 @@ function nodeDetails(moment, key, card) {
           `${memoryText(node.memory)} of ${memoryText(card.memory ?? 0)}, ${node.pods.length} of ${card.pods} pods`,
       ),
     ),
-    card.taints &&
-      section(
-        'Taints',
-        h(
-          'ul.s-list',
-          null,
-          card.taints.map((taint) => h('li', null, taint)),
-        ),
-      ),
-    node.pods.length > 0 &&
-      section(
-        'Pods',
-        links(
-          moment,
-          node.pods.toSorted(byKey).map((pod) => pod.key),
-        ),
-      ),
+    card.taints && section('Taints', list('ul.s-list', card.taints)),
+    node.pods.length > 0 && section('Pods', links(moment, node.pods)),
   ];
 }
 
@@ -123,28 +97,12 @@ function serviceDetails({picture, source, answers}, key, service) {
   const endpoints = [...picture.values()]
     .filter((card) => card.service === key)
     .flatMap((card) => card.endpoints ?? []);
+  const items = endpoints.slice(0, SHOWN_LINKS).map(({address, pod, ready}) => {
+    const words = `${ready ? '✓' : '✕'} ${address} ${pod}${ready ? '' : ', not ready'}`;
+    return h('button', pod ? selects(`pods/${namespace}/${pod}`) : {disabled: true}, words);
+  });
   return [
-    section(
-      'Endpoints',
-      endpoints.length === 0 && h('p', null, 'None.'),
-      h(
-        'ul.s-links',
-        null,
-        endpoints
-          .slice(0, SHOWN_LINKS)
-          .map(({address, pod, ready}) =>
-            h(
-              'li',
-              null,
-              h(
-                'button',
-                pod ? selects(`pods/${namespace}/${pod}`) : {disabled: true},
-                `${ready ? '✓' : '✕'} ${address} ${pod}${ready ? '' : ', not ready'}`,
-              ),
-            ),
-          ),
-      ),
-    ),
+    section('Endpoints', endpoints.length === 0 && h('p', null, 'None.'), list('ul.s-links', items)),
     ...(source.ask ? (service.ports ?? []) : [])
       .slice(0, SHOWN_PORTS)
       .map((port) =>
@@ -168,12 +126,10 @@ function presentDecisions({source, answers}, key) {
   answers.refresh('decisions', {key});
   const entries = all.map(({text, since, current, fields}) => [
     h('p', null, !current && h('b', null, 'Outdated, as its author seems to have stopped: '), text),
-    h(
-      'ul.s-list.s-faint',
-      null,
-      h('li', null, `since ${since.slice(11, 19)} UTC`),
-      fields.map(({object, path, value}) => h('li', null, `${path} of ${shortName(object)} is ${value ?? 'not set'}`)),
-    ),
+    list('ul.s-list.s-faint', [
+      `since ${since.slice(11, 19)} UTC`,
+      ...fields.map(({object, path, value}) => `${path} of ${shortName(object)} is ${value ?? 'not set'}`),
+    ]),
   ]);
   return all.length > 0 && section('Decisions, now', entries.flat(), answers.age('decisions', {key}));
 }
@@ -241,8 +197,8 @@ function overview(moment, key, card) {
   const columns = card.columns
     .map((column, place) => [column, card.cells[place]])
     .filter(([column]) => !['NAME', 'AGE'].includes(column));
-  const relatives = moment.layout.objects.filter(
-    (other) => other.card.owner === card.uid || other.card.uid === card.owner,
+  const relatives = [...moment.picture].flatMap(([other, {owner, uid, system, kind}]) =>
+    kind && kind !== 'Node' && !system && (owner === card.uid || uid === card.owner) ? other : [],
   );
   return [
     h(
@@ -262,14 +218,7 @@ function overview(moment, key, card) {
     ...(resource === 'pods' ? podDetails(moment, key, card) : []),
     ...(resource === 'nodes' ? nodeDetails(moment, key, card) : []),
     ...(resource === 'services' ? serviceDetails(moment, key, card) : []),
-    relatives.length > 0 &&
-      section(
-        'Its owner, and what it owns',
-        links(
-          moment,
-          relatives.sort(byKey).map((other) => other.key),
-        ),
-      ),
+    relatives.length > 0 && section('Its owner, and what it owns', links(moment, relatives)),
   ];
 }
 
@@ -291,5 +240,5 @@ export function objectDetails(moment, searched, view) {
   const found = [...new Set([...moment.picture.keys(), ...written])].filter(
     (key) => key.toLowerCase().includes(searched.toLowerCase()) && !key.startsWith(OFF),
   );
-  return [field, found.length ? links(moment, found.sort()) : h('p.s-faint', null, 'No object has such a name.')];
+  return [field, found.length ? links(moment, found) : h('p.s-faint', null, 'No object has such a name.')];
 }

@@ -5,12 +5,20 @@
 import {PHASES} from '../model/pod_life.js';
 import {entriesOf, severityOf} from '../model/problems.js';
 import {sideOf} from '../model/route.js';
-import {button, h, section} from './elements.js';
+import {button, h, list, section} from './elements.js';
 import {objectDetails} from './object_details.js';
 import {problemList, problemsOf} from './problems.js';
+import {phaseSign} from './signs.js';
 import {stepDetails} from './step_details.js';
 
 const LISTED_AROUND = 40; // steps before and after the present one
+const LEGEND = [
+  'A solid arrow leads from who acts to the object in the API server.',
+  'A dashed arrow is an event of a watch, or a wait.',
+  'The bar of a node fills up with what its pods request.',
+  'Where there are many, like nodes and like pods share a box, which counts them.',
+  'A line with dots leads from a Service to a pod that gets its requests.',
+];
 const KEYS = [
   ['Space', 'play or pause'],
   ['← →', 'one step'],
@@ -62,29 +70,10 @@ function stepList({player}) {
 }
 
 function legend() {
+  const phases = Object.entries(PHASES).map(([phase, [, words]]) => [phaseSign(phase), ' ' + words]);
   return [
-    section(
-      'Between the components',
-      h(
-        'ul.s-list',
-        null,
-        h('li', null, 'A solid arrow leads from who acts to the object in the API server.'),
-        h('li', null, 'A dashed arrow is an event of a watch, or a wait.'),
-        h('li', null, 'The bar of a node fills up with what its pods request.'),
-        h('li', null, 'Where there are many, like nodes and like pods share a box, which counts them.'),
-        h('li', null, 'A line with dots leads from a Service to a pod that gets its requests.'),
-      ),
-    ),
-    section(
-      'Pods',
-      h(
-        'ul.s-legend',
-        null,
-        Object.entries(PHASES).map(([phase, [sign, words]]) =>
-          h('li', null, h('span.s-sign', {'data-phase': phase}, sign), ' ' + words),
-        ),
-      ),
-    ),
+    section('Between the components', list('ul.s-list', LEGEND)),
+    section('Pods', list('ul.s-legend', phases)),
     section(
       'Keys',
       h(
@@ -141,7 +130,7 @@ export function panel(moment, chosen, isSeen) {
   const key = state.tab + (state.tab === 'step' ? moment.number : state.tab === 'object' ? moment.selected : '');
   return h(
     'aside.s-panel',
-    {'aria-label': 'Details', 'data-unasked': state.tab === 'step' && !state.isChosen},
+    {'aria-label': 'Details', 'data-unasked': chosen.tab === 'step' && !chosen.isChosen},
     h(
       'div.s-tabs',
       null,

@@ -3,10 +3,10 @@
 /** @import {PodLife} from '../model/pod_life.js' */
 /** @import {Moment} from './moment.js' */
 import {partsOf} from '../model/picture.js';
-import {PHASES, backOffLeft, lifeOf, workOf} from '../model/pod_life.js';
+import {PHASES, lifeOf, workOf} from '../model/pod_life.js';
 import {counted, spanText} from '../model/words.js';
 import {decisionDetails} from './decision.js';
-import {h, section} from './elements.js';
+import {h, list, section} from './elements.js';
 import {tick} from './signs.js';
 
 const SHOWN_STRETCHES = 12;
@@ -66,33 +66,28 @@ function workList(moment, pod, life) {
 }
 
 /**
- * @param {Card} pod
  * @param {Container} container
  * @param {number} now
  */
-function containerLine(pod, container, now) {
-  const {name, state, reason, restarts, ready, backOff} = container;
-  const left = backOffLeft({...pod, containers: [container]}, now);
+function containerLine({name, init, state, reason, restarts, ready, backOff: [from, until] = [0, 0]}, now) {
+  const left = Math.ceil((until - Math.max(now, from)) / 1e6);
   const words = [
     reason ?? state,
     state === 'running' && (ready ? 'ready' : 'not ready'),
     restarts && counted(restarts, 'restart'),
   ];
-  return h(
-    'li',
-    null,
+  return [
     h('b', null, name),
-    container.init && ' (init)',
+    init && ' (init)',
     ': ' + words.filter(Boolean).join(', '),
-    backOff &&
-      left !== undefined &&
+    left > 0 &&
       h(
         'div.s-countdown',
         null,
-        `The back-off of ${Math.round((backOff[1] - backOff[0]) / 1e6)} s ends in ${left} s.`,
-        h('span.s-score', {'--share': (left * 1e6) / (backOff[1] - backOff[0])}),
+        `The back-off of ${Math.round((until - from) / 1e6)} s ends in ${left} s.`,
+        h('span.s-score', {'--share': (left * 1e6) / (until - from)}),
       ),
-  );
+  ];
 }
 
 /**
@@ -102,18 +97,11 @@ function containerLine(pod, container, now) {
  */
 export function insidePod(moment, key, pod) {
   const life = lifeOf(moment.player.timeline.past(), key, pod.uid);
+  const containers = (pod.containers ?? []).map((one) => containerLine(one, moment.now));
   return [
     pod.node && section('The work of the kubelet of ' + pod.node, workList(moment, pod, life)),
     phaseBar(life, moment.now),
-    pod.node &&
-      section(
-        'Containers, as last reported',
-        h(
-          'ul.s-list',
-          null,
-          pod.containers?.map((one) => containerLine(pod, one, moment.now)),
-        ),
-      ),
+    pod.node && section('Containers, as last reported', list('ul.s-list', containers)),
   ];
 }
 

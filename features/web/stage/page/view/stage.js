@@ -5,7 +5,6 @@
 /** @import {Player} from '../model/player.js' */
 /** @import {PanelState} from './panel.js' */
 import {chaptersOf} from '../model/chapters.js';
-import {singleStep} from '../model/single_step.js';
 import {storyOf} from '../model/story.js';
 import {KEY_ACTIONS, actionsOf} from './actions.js';
 import {Answers} from './answers.js';
@@ -35,8 +34,7 @@ export class Stage {
     this.knownChapters = new WeakMap();
     this.answers = new Answers(source, () => this.update(), player.timeline);
     this.actions = actionsOf(this);
-    this.story = player.hasStory ? storyOf(player.timeline.steps) : undefined;
-    this.picture = new FittedPicture(source);
+    this.picture = new FittedPicture(player.hasStory ? storyOf(player.timeline.steps) : undefined);
     this.timer = 0;
     this.frame = 0;
     this.revealed = '';
@@ -79,21 +77,16 @@ export class Stage {
     cancelAnimationFrame(this.frame);
     this.frame = 0;
     const moment = momentOf(this.source, this.player, this.answers, this.selected);
-    const {choice, mode} = this.player;
-    const {story} = this;
-    const frame = choice.isShort ? story?.frames.get(moment.number) : undefined;
-    const shown = story && frame ? {story, frame} : singleStep(this.player, moment.now, this.selected, story);
-    const scene = this.picture.scene(shown, mode === 'playing' ? this.player.dwell(0) : 0);
     const isSeen = !this.source.isLive || this.root.offsetParent !== null;
     const chapters = this.chapters();
     const parts = [
-      h('div.s-view', null, scene),
+      h('div.s-view', {'data-own': true}),
       panel(moment, this.panel, isSeen),
       caption(moment),
       controls(moment, chapters),
     ];
-    morph(this.root, h('div', null, h('div.s-frame', {'data-short': choice.isShort}, parts)));
-    this.picture.finish(this.root);
+    morph(this.root, h('div', null, h('div.s-frame', {'data-short': this.player.choice.isShort}, parts)));
+    this.picture.draw(/** @type {HTMLElement} */ (this.root.querySelector('.s-view')), moment);
     const list = this.root.querySelector('select');
     const chapter = String(chapters.findLast(({index}) => index <= this.player.index)?.index ?? -1);
     if (list && list.value !== chapter) list.value = chapter;

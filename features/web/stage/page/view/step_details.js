@@ -4,7 +4,7 @@
 import {lifeOf} from '../model/pod_life.js';
 import {isTooLong} from './caption.js';
 import {decisionDetails} from './decision.js';
-import {button, h, section} from './elements.js';
+import {button, h, list, section} from './elements.js';
 import {insidePod} from './pod_details.js';
 
 /** @type {Record<string, [string, string]>} by the gate, or else by the kind of the step */
@@ -56,15 +56,12 @@ export function diffLines(diff) {
   );
 }
 
-/**
- * @param {Moment} moment
- * @param {Step} step
- */
-function change(moment, step) {
+/** @param {Step} step */
+function change(step) {
   if (step.kind !== 'write')
     return step.kind !== 'remark' && h('p.s-faint', null, 'This step changes nothing in the store.');
   if (step.diff) return section(`What is stored, as revision ${step.rev}`, diffLines(step.diff));
-  const isGone = step.sets?.[moment.about] === null;
+  const isGone = step.sets?.[step.about ?? ''] === null;
   return section(
     `Revision ${step.rev}`,
     h(
@@ -81,8 +78,9 @@ function change(moment, step) {
 
 /** @param {Moment} moment */
 export function stepDetails(moment) {
-  const {step, about, player} = moment;
+  const {step, player} = moment;
   if (!step) return [];
+  const {about = ''} = step;
   const card = moment.picture.get(about);
   const background = BACKGROUND[step.gate ?? step.kind];
   const decides = step.kind === 'filter' || step.kind === 'score';
@@ -93,17 +91,10 @@ export function stepDetails(moment) {
     background && !step.why && section(background[0], h('p', null, background[1])),
     ...(decision ? decisionDetails(decision, step.kind === 'score') : []),
     ...(step.kind === 'deed' && card ? insidePod(moment, about, card) : []),
-    step.kind === 'write' && change(moment, step),
+    step.kind === 'write' && change(step),
     Boolean(step.facts?.length) &&
-      section(
-        step.code ? `Rejected with code ${step.code}` : 'Request checks',
-        h(
-          'ul.s-list',
-          null,
-          step.facts?.map((fact) => h('li', null, fact)),
-        ),
-      ),
-    step.kind !== 'write' && change(moment, step),
+      section(step.code ? `Rejected with code ${step.code}` : 'Request checks', list('ul.s-list', step.facts ?? [])),
+    step.kind !== 'write' && change(step),
     step.timer && h('p.s-faint', null, 'A timer has caused this, not a write.'),
     step.inferred && h('p.s-faint', null, 'The cause is inferred from the watch events that this client received.'),
     h(

@@ -1,7 +1,10 @@
 // Fits the picture into the room that it has, and draws it. One size serves all frames of a story as far as it can, so
 // that little jumps from step to step.
-/** @import {Frame, Story} from '../../model/story.js' */
+/** @import {Story} from '../../model/story.js' */
 /** @import {Source} from '../../model/types.js' */
+/** @import {Moment} from '../moment.js' */
+/** @import {Shot} from './pieces.js' */
+import {singleStep} from '../../model/single_step.js';
 import {h, morph} from '../elements.js';
 import {arrowsOf} from './arrows.js';
 import {shotOf} from './pieces.js';
@@ -11,12 +14,13 @@ const SAMPLED_FRAMES = 16;
 const MEASURED_FRAMES = 3; // the fullest of the samples
 const LEAST_COLUMNS = 28; // the picture is at least so many em wide
 const LARGEST_BY_ITSELF = 16;
-const SMALLEST_SINGLE = 12;
+const [SMALLEST_SINGLE, SMALLEST_ON_PAGE] = [12, 8]; // an embedded or a saved picture cannot scroll, and may be smaller
+const PHONE = 560; // px, as in the style
 const EMPTIER = 0.7; // a single step with this share of the text may be larger again
 // In sixteenths of a rem, each with whether details are left out. If the last is too large, the picture scrolls.
 const SIZES = [
   ...[22, 20, 18, 17, 16, 15, 14, 13, 12].map((size) => ({size, isCompact: false})),
-  ...[13, 12, 11, 10, 9, 8].map((size) => ({size, isCompact: true})),
+  ...[13, 12, 11, 10, 9, 8, 7, 6, 5].map((size) => ({size, isCompact: true})),
 ];
 
 /**
@@ -86,10 +90,30 @@ function fitOfAll(view, scenes, sizes) {
   return tried.get(size) ?? size;
 }
 
+/**
+ * @param {Story} story
+ * @param {Source} source
+ */
+function fullestOf(story, source) {
+  const frames = [...story.frames.values()];
+  const samples = frames.filter((_, place) => place % Math.ceil(frames.length / SAMPLED_FRAMES) === 0);
+  const scenes = samples.map((frame) => sceneOf(shotOf(story, frame, source)));
+  return scenes.sort((a, b) => textLength(b) - textLength(a)).slice(0, MEASURED_FRAMES);
+}
+
+/**
+ * Scrolls to the nodes if a panel has left no room for them.
+ * @param {HTMLElement} view
+ */
+function revealNodes(view) {
+  const top = /** @type {HTMLElement | null} */ (view.querySelector('.s-nodes'))?.offsetTop ?? 0;
+  view.scrollTop = top > view.offsetHeight * 0.75 ? top : 0;
+}
+
 export class FittedPicture {
-  /** @param {Source} source */
-  constructor(source) {
-    this.source = source;
+  /** @param {Story | undefined} story */
+  constructor(story) {
+    this.story = story;
     /** @type {Map<string, Fit>} by the room */
     this.known = new Map();
     /** @type {Fit} */
@@ -97,48 +121,63 @@ export class FittedPicture {
     this.shrunkAt = 0; // the length of the text for which single steps have last become smaller
     /** @type {HTMLElement[] | undefined} */
     this.fullest = undefined;
+    this.drawn = ''; // all that the present picture depends on
+    this.room = '';
+    this.hasTimers = false;
   }
 
   /**
-   * @param {{story: Story, frame: Frame}} shown
-   * @param {number} dwell for how many milliseconds it is played; 0 while paused
+   * Does nothing if the picture would be the same.
+   * @param {HTMLElement} view
+   * @param {Moment} moment
    */
-  scene({story, frame}, dwell) {
-    this.shot = shotOf(story, frame, this.source);
-    const scene = sceneOf(this.shot);
-    scene.append(h('svg.s-arrows', {'aria-hidden': 'true'}));
-    scene.toggleAttribute('data-playing', dwell > 0 && !frame.single);
-    scene.style.setProperty('--dwell', dwell + 'ms');
-    applyFit(scene, this.fit);
-    return scene;
-  }
-
-  /** @param {Story} story */
-  fullestOf(story) {
-    const frames = [...story.frames.values()];
-    const samples = frames.filter((_, place) => place % Math.ceil(frames.length / SAMPLED_FRAMES) === 0);
-    const scenes = samples.map((frame) => sceneOf(shotOf(story, frame, this.source)));
-    return scenes.sort((a, b) => textLength(b) - textLength(a)).slice(0, MEASURED_FRAMES);
+  draw(view, {source, player, picture, number, now, isPresent, selected}) {
+    const [{isShort, followed}, {timeline}] = [player.choice, player];
+    // The objects with which every cluster begins have only their panel.
+    const named = isShort || (picture.get(selected)?.system && !picture.get(selected)?.phase) ? '' : selected;
+    const dwell = isShort && player.mode === 'playing' ? player.dwell(0) : 0;
+    const {form} = document.documentElement.dataset;
+    const room = [isShort, form, view.offsetWidth, view.offsetHeight, getComputedStyle(view).font].join();
+    const second = this.hasTimers && Math.floor(now / 1e6);
+    const drawn = [room, number, timeline.first, timeline.place, named, followed, dwell, isPresent, second].join();
+    if (this.drawn === drawn) return;
+    this.drawn = drawn;
+    const told = isShort && this.story?.frames.get(number);
+    const {story, frame} =
+      this.story && told ? {story: this.story, frame: told} : singleStep(player, now, named, this.story);
+    this.hasTimers = frame.timers.length > 0;
+    const shot = shotOf(story, frame, source);
+    const fresh = sceneOf(shot);
+    fresh.append(h('svg.s-arrows', {'aria-hidden': 'true'}));
+    fresh.toggleAttribute('data-playing', dwell > 0);
+    fresh.style.setProperty('--dwell', dwell + 'ms');
+    applyFit(fresh, this.fit);
+    morph(view, h('div', null, fresh));
+    if (!view.clientWidth) return;
+    const scene = /** @type {HTMLElement} */ (view.firstElementChild);
+    this.fitInto(view, scene, shot, room);
+    if (room !== this.room && view.offsetWidth <= PHONE) revealNodes(view);
+    this.room = room;
+    morph(/** @type {SVGElement} */ (scene.lastElementChild), h('svg', null, arrowsOf(scene, shot)));
   }
 
   /**
-   * Call it when scene() is on the page.
-   * @param {HTMLElement} root of the stage
+   * @param {HTMLElement} view
+   * @param {HTMLElement} scene
+   * @param {Shot} shot
+   * @param {string} room
    */
-  finish(root) {
-    const [scene, arrows, shot] = [root.querySelector('.s-scene'), root.querySelector('.s-arrows'), this.shot];
-    const view = scene?.parentElement;
-    if (!(scene instanceof HTMLElement) || !(arrows instanceof SVGElement) || !view?.clientWidth || !shot) return;
+  fitInto(view, scene, shot, room) {
     const isSingle = Boolean(shot.frame.single);
     // The groups of one frame may be many times those of the others, so each frame finds its own size.
     const isByItself = isSingle || shot.groupsNodes;
+    const least = document.documentElement.dataset.form ? 0 : isSingle ? SMALLEST_SINGLE : SMALLEST_ON_PAGE;
     const sizes = SIZES.filter(({size, isCompact}) => isCompact || size * LEAST_COLUMNS <= view.offsetWidth).filter(
-      ({size}) => (!isByItself || size <= LARGEST_BY_ITSELF) && (!isSingle || size >= SMALLEST_SINGLE),
+      ({size}) => (!isByItself || size <= LARGEST_BY_ITSELF) && size >= least,
     );
-    const room = [isSingle, view.offsetWidth, view.offsetHeight, getComputedStyle(view).font].join();
     if (isSingle && textLength(scene) < this.shrunkAt * EMPTIER) this.known.delete(room);
     let fit = this.known.get(room);
-    fit ??= isByItself ? sizes[0] : fitOfAll(view, (this.fullest ??= this.fullestOf(shot.story)), sizes);
+    fit ??= isByItself ? sizes[0] : fitOfAll(view, (this.fullest ??= fullestOf(shot.story, shot.source)), sizes);
     const fits = (/** @type {Fit} */ size) => {
       applyFit(scene, size);
       return heightOf(scene) <= view.offsetHeight + 1 && scene.scrollWidth <= view.offsetWidth;
@@ -147,6 +186,5 @@ export class FittedPicture {
     this.fit = fits(fit) ? fit : (sizes.slice(place).find(fits) ?? sizes[sizes.length - 1]);
     if (isSingle && (this.fit !== fit || !this.known.has(room))) this.shrunkAt = textLength(scene);
     this.known.set(room, isSingle ? this.fit : fit);
-    morph(arrows, h('svg', null, arrowsOf(scene, shot)));
   }
 }

@@ -2,7 +2,8 @@
 /** @import {NodeBox} from '../../model/layout.js' */
 /** @import {Shot} from './pieces.js' */
 import {zonesOf} from '../../model/groups.js';
-import {layOut} from '../../model/layout.js';
+import {nodesOf} from '../../model/layout.js';
+import {hasEnded} from '../../model/picture.js';
 import {sideOf} from '../../model/route.js';
 import {counted, cpuText, memoryText} from '../../model/words.js';
 import {h, selects} from '../elements.js';
@@ -30,8 +31,9 @@ function verdict({frame}, nodes) {
 /**
  * What their pods request, of what they have.
  * @param {NodeBox[]} nodes
+ * @param {boolean} hasEndedPods
  */
-function meter(nodes) {
+function meter(nodes, hasEndedPods) {
   const sum = (/** @type {(node: NodeBox) => number | undefined} */ of) =>
     nodes.reduce((all, node) => all + (of(node) ?? 0), 0);
   const [cpu, allCpu] = [sum((node) => node.cpu), sum((node) => node.card?.cpu)];
@@ -40,6 +42,7 @@ function meter(nodes) {
     'span.s-meter.s-minor',
     null,
     `${cpuText(cpu)} of ${cpuText(allCpu)} CPU, ${memoryText(memory)} of ${memoryText(allMemory)}`,
+    hasEndedPods && ', without ended pods',
     h('i.s-score', {'--share': Math.min(1, Math.max(cpu / allCpu || 0, memory / allMemory || 0))}),
   );
 }
@@ -70,6 +73,7 @@ function nodeBox(shot, nodes, hasRequests) {
   const isMeant = names.includes(actor.name) || pods.some((pod) => shot.targets.has(pod.key));
   const isActing = actor.side === 'kubelet' && isMeant;
   const isUsed = shot.groupsNodes || story.usedNodes.has(key) || pods.length > 0;
+  const hasEndedPods = pods.some((pod) => pod.card.cpu && hasEnded(pod.card) && !frame.gone.has(pod.key));
   const taints = (card?.taints ?? []).map((taint) => 'taint ' + taint.replace('node.kubernetes.io/', ''));
   const kubelet = (isGroup ? 'kubelets' : 'kubelet') + (!isSilent ? '' : isGroup ? ' are silent' : ' is silent');
   const states = status.replace('SchedulingDisabled', 'cordoned').split(',');
@@ -106,7 +110,7 @@ function nodeBox(shot, nodes, hasRequests) {
           isActing && deed(frame),
         ),
     ),
-    isUsed && hasRequests && meter(nodes),
+    isUsed && hasRequests && meter(nodes, hasEndedPods),
   );
 }
 
@@ -130,5 +134,5 @@ export function nodes(shot) {
       ),
       title && h('h3', null, title, h('span.s-minor', null, ' ' + counted(count, 'node'))),
     );
-  return h('div.s-nodes', null, zonesOf(layOut(frame.picture).nodes, apart).map(zone));
+  return h('div.s-nodes', null, zonesOf(nodesOf(frame.picture), apart).map(zone));
 }

@@ -6,7 +6,7 @@
 /** @import {Request} from '../../model/traffic.js' */
 /** @import {Source} from '../../model/types.js' */
 /** @import {Attributes} from '../elements.js' */
-import {MOST_NAMED_NODES, MOST_NAMED_PODS, groupedBy} from '../../model/groups.js';
+import {MOST_NAMED_NODES, MOST_NAMED_PODS} from '../../model/groups.js';
 import {revisionsIn, tallyOf} from '../../model/revisions.js';
 import {sideOf} from '../../model/route.js';
 import {bearerOfRemark} from '../../model/story.js';
@@ -54,8 +54,8 @@ export function shotOf(story, frame, source) {
     revisions: new Map([...revisionsIn(story.cast), ...revisionsIn(picture)]),
     owners: [...new Set([...story.cast.values()].flatMap((card) => (card.phase && !card.mirror && card.owner) || []))],
     byUid: new Map([...story.cast, ...picture].map(([key, card]) => [card.uid, {key, card}])),
-    podsByNode: groupedBy(pods, ({card}) => card.node),
-    timers: groupedBy(frame.timers, ({about}) => about),
+    podsByNode: Map.groupBy(pods, ({card}) => card.node),
+    timers: Map.groupBy(frame.timers, ({about}) => about),
     tally: tallyOf(picture),
     /** @type {Map<string, string>} for the key of each object that is drawn, that of the box which stands for it */
     homes: new Map(),
@@ -149,7 +149,7 @@ export function waitsAndNote(shot, ...keys) {
   const timers = keys.flatMap((key) => (gone.has(key) ? [] : (shot.timers.get(key) ?? [])));
   const hasRemark = keys.includes(bearerOfRemark(shot.story, shot.frame) ?? '') && mark.label !== note;
   return [
-    ...[...groupedBy(timers, ({name}) => name).values()].map((like) => timerBar(shot.frame, like)),
+    ...[...Map.groupBy(timers, ({name}) => name).values()].map((like) => timerBar(shot.frame, like)),
     keys.length === 1 && backOffs(shot, keys[0]),
     note && h('span.s-note', null, note),
     hasRemark && h('span.s-remark', null, mark.label),

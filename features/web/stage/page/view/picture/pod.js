@@ -33,7 +33,7 @@ export function colourOfOwner({owners}, uid) {
  * @param {boolean} isGroup
  */
 function statusWords(pod, isGroup) {
-  const status = isGroup ? sharedState(pod).status : cellOf(pod, 'STATUS');
+  const status = isGroup || cellOf(pod, 'STATUS') === 'Terminating' ? sharedState(pod).status : cellOf(pod, 'STATUS');
   const restarts = parseInt(cellOf(pod, 'RESTARTS'));
   const readiness = pod.phase === 'ready' ? 'Ready' : status === 'Running' && 'not Ready';
   const isOtherPhase = pod.statusPhase !== status && !pod.owner;
@@ -207,7 +207,7 @@ function podBox(shot, pods) {
 export function podsOn(shot, pods) {
   const {gone, notes, picture, actor} = shot.frame;
   // Whatever has happened to a pod before, it is gone like the others.
-  const ended = {phase: 'terminating', deleting: true};
+  const ended = {phase: 'terminating', deleting: true, statusPhase: 'Succeeded'};
   const seen = pods.map(({key, card}) => ({key, card: gone.has(key) ? {...card, ...ended} : card}));
   const apart = (/** @type {string} */ key) => [
     actor && shot.targets.has(key),
