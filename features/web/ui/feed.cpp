@@ -24,13 +24,14 @@ void Feed::note_switch(WallTime time, const std::string& name, bool is_on,
   const bool is_news = is_on ? off_.erase(name) > 0 : off_.insert(name).second;
   if (!is_news) return;
   StageStep step = switch_step(time, name, is_on);
-  // No component knows that a node has stopped, so none records this wait. It ends with a check of all nodes.
+  // No component knows that a node has stopped, so none records this wait. It ends with a check of all nodes, and
+  // for a new node it also begins with one.
   if (!is_on && step.about.starts_with("nodes/")) {
     const controller_manager::Options defaults;
     const auto grace =
         duration_flag(controller_argv, "--node-monitor-grace-period", defaults.node_monitor_grace_period);
     const auto period = duration_flag(controller_argv, "--node-monitor-period", defaults.node_monitor_period);
-    add_wait(step, "no-heartbeat", grace, grace + period);
+    add_wait(step, "no-heartbeat", grace, grace + 2 * period);
   }
   add(step);
 }
