@@ -12,6 +12,7 @@ spec:
     remaining old pods serving, until somebody undoes it.
   applyMode: kubectl
   times: [virtual]
+  restless: true
   cluster: {nodes: 1}
   setup:
   - apply:
@@ -31,7 +32,7 @@ spec:
   - wait:
       object: deployment/default/web
       matches: {status: {conditions: [{type: Progressing, status: "False", reason: ProgressDeadlineExceeded, message: {$regex: '^ReplicaSet "web-.*" has timed out progressing.$'}}]}}
-      notBefore: 600s
+      notBefore: 599s  # the deadline counts from a time in whole seconds
       within: 610s
   - sleep: 5m
   - assert: {object: deployment/default/web, shows: {READY: 3/4, UP-TO-DATE: 2, AVAILABLE: 3}}
