@@ -246,7 +246,7 @@ endforeach()
 
 # These start clusters on the default port, which another one could take while their API server restarts.
 set_tests_properties(e2e/cluster_life e2e/commands e2e/kubeconfig e2e/ports e2e/restart etcd/cluster
-                     e2e/guides e2e/tutorials PROPERTIES RESOURCE_LOCK port-6443)
+                     e2e/guides e2e/recipes e2e/tutorials PROPERTIES RESOURCE_LOCK port-6443)
 
 # A suite that could not run all of its tests ends with this code (support/skip.hpp).
 get_directory_property(suites TESTS)

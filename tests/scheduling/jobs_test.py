@@ -191,6 +191,15 @@ class Programs(JobCase):
         self.diff(golden, day, "--scheduler", gangs("volcano"))
         self.assertIn("in part", kubeloop("sched", "diff", golden, day, "--scheduler", gangs("volcano", "any"), codes=(4,)))
 
+    def test_a_recording_that_does_not_name_the_replaced_times_is_marked_until_it_is_made_again(self):
+        day, golden, program = self.day(THREE, "volcano"), self.folder / "golden.json", ("--scheduler", gangs("volcano"))
+        kubeloop("sched", "record", day, *program, "--out", golden)
+        older = json.loads(golden.read_text())
+        older["runs"][0]["notTested"] = [line for line in older["runs"][0]["notTested"] if "lastTransitionTime" not in line]
+        mark = "in B, the programs' own lastTransitionTime"
+        self.assertIn(mark, kubeloop("sched", "diff", self.write("older.json", older), day, *program))
+        self.assertNotIn(mark, kubeloop("sched", "diff", golden, day, *program))
+
     def test_two_configurations_of_a_queueing_controller(self):
         jobs = HEADER + "low,0,100,2,8,a,\nhigh,40,10,1,8,b,5\n"
         a, b = self.day(jobs, queue=["16", "preempt", "restless"], name="a.yaml"), self.day(jobs, queue=["16"], name="b.yaml")
