@@ -103,6 +103,10 @@ class Story(unittest.TestCase):
         self.assertIn("allows from pods with role=member", self.tab.text(".s-hub"))
         self.assertIn("request stopped", self.step_with(self.play("lost-requests"), "request lost")["arrows"])
 
+    def test_a_refusal_shows_its_cause_and_not_the_diff_below_it(self):
+        refused = self.step_with(self.play("resize-keeps-the-pod"), "422")
+        self.assertEqual(refused["deed"], 'patch pod ✕ 422 Invalid: Pod "web" is invalid: spec: Forbidden')
+
     def test_a_failed_run_has_no_answer_and_text_stays_text(self):
         markup = "<img src=x onerror=alert(1)>"
         steps = [{"apply": {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}, "data": {"k": markup}}},

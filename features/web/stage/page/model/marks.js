@@ -85,11 +85,12 @@ function changeLabel(facts) {
 }
 
 /**
- * The end of a message, where Kubernetes puts the cause.
+ * The end of a message's first line, where Kubernetes puts the cause; if that is too long, what stands before it.
  * @param {string} message
  */
 function causeIn(message = '') {
-  const parts = message.split(/\s*: /);
+  const parts = message.split('\n')[0].split(/\s*: /);
+  if (parts.length > 1 && parts[parts.length - 1].length > 200) parts.pop();
   let cause = parts.pop() ?? '';
   while (parts.length > 0 && cause.length < 20) cause = parts.pop() + ': ' + cause;
   cause = cause.split('. ')[0];
