@@ -35,11 +35,10 @@ TEST_CASE("sudo allows only the commands of a user's rules") {
   for (const char* listed : {" !env_reset, setenv\n\nRunas and Command-specific defaults for kim:\n    Defaults!",
                              ") SETENV: NOPASSWD: /bin/ls\n", ") SETENV: PASSWD: /bin/df\n"})
     CHECK(node.run("sudo -l -U kim") == Contains(listed));
-  node.run("echo 'kim ALL = NOPASSWD: /usr/bin/echo ^go (a|b)$' > /etc/sudoers.d/regex");
+  node.run("cd /etc/sudoers.d; rm tags; echo 'kim ALL = NOPASSWD: /usr/bin/echo ^go (a|b)$' > regex");
   CHECK(node.run("su kim -c 'sudo echo go b; sudo echo go b c'") == Contains("go b\nSorry, user kim is not allowed"));
   node.run("echo 'kim ALL = NOPASSWD: /usr/bin/echo ^a{1,2}$, /usr/bin/echo c' > /etc/sudoers.d/regex");
-  CHECK(node.run("su kim -c 'sudo echo aa; sudo echo c; sudo echo aaa' 2>&1 | grep -v Defaults") ==
-        Contains("aa\nc\nSorry, user kim"));
+  CHECK(node.run("su kim -c 'sudo echo aa; sudo echo c; sudo echo aaa'") == Contains("aa\nc\nSorry, user kim"));
   CHECK(node.run("echo 'kim ALL = NOPASWD: ALL' > /etc/sudoers.d/typo; su kim -c 'sudo hostname'") ==
         Contains("syntax error at NOPASWD\nSorry, user kim"));
   CHECK(node.run("usermod -rG ops kim; id -Gn kim; gpasswd -a kim ops; id -Gn kim") ==
@@ -64,7 +63,7 @@ TEST_CASE("a program sees only the variables that are exported") {
   CHECK(NodeShell().run("TMPDIR=/var/log; dirname $(mktemp); export TMPDIR; dirname $(mktemp)") == "/tmp\n/var/log\n");
 }
 
-TEST_CASE("systemd joins the lines of an EnvironmentFile, and names what it does not simulate") {
+TEST_CASE("systemd joins the lines of an EnvironmentFile, and refuses what it does not simulate") {
   NodeShell node;
   node.run(R"(cat > /etc/words <<'END'
 # Don't add more.
@@ -76,6 +75,7 @@ END
 printf '%s\n' '[Service]' Type=oneshot EnvironmentFile=/etc/words ExecStartPre=/bin/false 'ExecStart=/bin/echo $A $B' \
   > /etc/systemd/system/words.service; systemctl daemon-reload)");
   CHECK(node.run("systemctl start words") == Contains("ExecStartPre is not simulated"));
+  node.run("sed -i /ExecStartPre/d /etc/systemd/system/words.service; systemctl daemon-reload; systemctl start words");
   CHECK(node.run("journalctl -u words") == Contains(": one two three four\n"));
   CHECK(node.run("systemctl status apparmor") == Contains("apparmor.service is not simulated"));
   CHECK(node.run("systemctl mask swap.target") == Contains("the unit swap.target is unknown or not simulated"));

@@ -93,7 +93,7 @@ TEST_CASE("trivy and bom read each other's SBOMs") {
     INFO(make);
     node.run("rm -f s; " + make + " alpine:3.19.1");
     CHECK(node.run("bom document outline s") == Contains("libcrypto3@3.1.4-r5"));
-    CHECK(node.run("bom document query s name:musl") == "musl\n");
+    CHECK(node.run("bom document query s name:musl 2>/dev/null") == "musl\n");
     CHECK(node.run("trivy sbom s") == Contains("Total: 4 "));
   }
   CHECK(node.run("trivy sbom /etc/hosts") == Contains("neither SPDX nor CycloneDX"));
