@@ -263,7 +263,7 @@ def recovers(client):
 
 CREATE = ("POST", "configmaps", named("a"))
 # `finding` is None for a correct client. The check begins after `lead` seconds.
-Kind = collections.namedtuple("Kind", "work finding lead", defaults=[None, 8])
+Kind = collections.namedtuple("Kind", "work finding lead options", defaults=[None, 8, {}])
 KINDS = {
     "fast": Kind(fast, r"wakes itself in a loop: it has changed data\.at of configmaps/fast/a .*held back.*\[self-trigger\]"),
     "paced": Kind(paced, r"wakes itself"),
@@ -284,6 +284,8 @@ KINDS = {
     "job-again": Kind(lambda client: expiring_job(client, 11, again=True), r"FAIL .* slow loop: it has created jobs/", lead=1),
     "job-once": Kind(lambda client: expiring_job(client, 11), lead=1),
     "far-off": Kind(lambda client: expiring_job(client, 3600), r"CANNOT TELL .*time to live of jobs/far-off/a ends in 59m", lead=1),
+    "impatient": Kind(lambda client: expiring_job(client, 30), r'CANNOT TELL .*raise "patience"', 1, {"patience": "5s"}),
+    "patient": Kind(lambda client: expiring_job(client, 30), None, 1, {"patience": "5m"}),
     "finite": Kind(lambda client: creator(client, 50)),
     "timer": Kind(lambda client: tick(client, itertools.repeat(0.2))),
     "batches": Kind(lambda client: tick(client, itertools.cycle([0] * 20 + [2.5]))),
@@ -303,7 +305,7 @@ KINDS = {
     "gives-up": Kind(lambda client: retry(client, CREATE, pauses=[0.1] * 20)),
 }
 QUICK_KINDS = ["two-clients", "creator", "timer", "follower", "cached-timer", "stale", "exists", "create-or-update", "rare-retry",
-               "slow-rollouts", "undoes-autoscaler", "far-off"]
+               "slow-rollouts", "undoes-autoscaler", "far-off", "impatient", "patient"]
 
 
 class Trial(Case):
@@ -329,7 +331,7 @@ class Trial(Case):
             self.send("", "POST", f"/api/v1/namespaces/{name}/configmaps", named(made))
         self.start(kind.work, Client(self, name))
         time.sleep(kind.lead)
-        checks = self.write("Checks", {"checks": [{"controlLoops": {"actor": name}}]}, name)
+        checks = self.write("Checks", {"checks": [{"controlLoops": {"actor": name, **kind.options}}]}, name)
         printed = self.kubeloop("check", checks, "--name", name, code=4 if kind.finding else 0)
         self.assertRegex(" ".join(printed.split()), kind.finding or "1 of 1 checks passed")
         self.assertEqual(self.send("", "GET", "/kubeloop/v1/faults")["items"], [])
