@@ -143,6 +143,14 @@ class Stories(unittest.TestCase):
         ending = story_of_steps([*steps, {"kubectl": "delete pod web"}, {"sleep": "5s"}]).split("In the end")[1]
         self.assertIn("the Service web has no ready endpoint; the PVC data remains Bound", ending)
 
+    def test_the_endpoints_of_all_slices_of_a_service_count(self):
+        rolled_out = {"wait": {"object": "deployment/web", "rolledOut": True, "within": "5m"}}
+        told = story_of_steps([{"kubectl": "create deployment web --image=nginx:1.27 --replicas=150"}, rolled_out,
+                               {"kubectl": "expose deployment web --port=80"}, {"sleep": "1m"},
+                               {"kubectl": "scale deployment web --replicas=120"}, {"sleep": "1m"}])
+        counts = re.findall(r"(\d+) ready endpoints", told)
+        self.assertEqual((counts[0], counts[-1]), ("150", "120"), told)
+
     def test_what_admission_adds_is_not_told_as_the_users(self):
         limits = {"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "a"},
                   "spec": {"limits": [{"type": "Container", "default": {"cpu": "1"}}]}}

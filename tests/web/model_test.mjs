@@ -6,7 +6,7 @@ import {podGroups, zonesOf} from '../../features/web/stage/page/model/groups.js'
 import {nodesOf} from '../../features/web/stage/page/model/layout.js';
 import {applyStep} from '../../features/web/stage/page/model/picture.js';
 import {Player} from '../../features/web/stage/page/model/player.js';
-import {beginningOf} from '../../features/web/stage/page/model/problems.js';
+import {beginningOf, recordedProblems} from '../../features/web/stage/page/model/problems.js';
 import {lifeOf, verdictsOf} from '../../features/web/stage/page/model/pod_life.js';
 import {policyWords} from '../../features/web/stage/page/model/policy_words.js';
 import {labelsOfRevision} from '../../features/web/stage/page/model/revisions.js';
@@ -294,4 +294,13 @@ test('the words of a step without an actor go to an object that is drawn', () =>
   assert.equal(bearerOfRemark({cast}, frame), 'pods/a/b');
   assert.equal(bearerOfRemark({cast}, {...frame, actor: 'scheduler'}), undefined);
   assert.equal(bearerOfRemark({cast}, {...frame, picture: new Map()}), undefined);
+});
+
+test('a recorded problem that only needs time ends with the next change of its object', () => {
+  const finding = (key, rule) => ({key, causes: [{rule, fields: []}]});
+  const objects = [finding('pods/a/slow', 'unfinished'), finding('pods/a/bad', 'image')];
+  const steps = [{problems: {objects}}, {sets: {'pods/a/slow': card('1'), 'pods/a/bad': card('2')}}];
+  const keysAt = (index) =>
+    recordedProblems({timeline: {steps, end: 2}, stops: [0, 1], index}, []).objects.map(({key}) => key);
+  assert.deepEqual([keysAt(0), keysAt(1)], [['pods/a/slow', 'pods/a/bad'], ['pods/a/bad']]);
 });

@@ -20,7 +20,9 @@ struct ObjectWrite {
 // The facts of its moments: at least one, unless the write only shortens a grace period. The last is the write itself.
 std::vector<fact::Any> classify_write(const ObjectWrite& write);
 std::vector<fact::Any> classify_status(const ObjectWrite& write);
+// `ready` counts only this slice.
 fact::Any classify_slice(const ObjectWrite& write);
+std::int64_t ready_endpoints_of_slice(const nlohmann::json& slice);
 
 fact::FieldChanges differing_fields(const nlohmann::json& before, const nlohmann::json& after, const std::string& path);
 

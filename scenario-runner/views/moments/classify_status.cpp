@@ -173,6 +173,10 @@ std::vector<fact::Any> classify_status(const ObjectWrite& write) {
   return {fact::Status{std::move(changes)}};
 }
 
+std::int64_t ready_endpoints_of_slice(const json& slice) {
+  return std::ssize(endpoints_that_are(slice, true));
+}
+
 fact::Any classify_slice(const ObjectWrite& write) {
   const auto was_ready = endpoints_that_are(write.before, true);
   const auto ready = endpoints_that_are(write.after, true);

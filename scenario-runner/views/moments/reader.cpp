@@ -108,6 +108,7 @@ MomentReader::Known* MomentReader::keep(std::uint64_t revision, const RecordedCh
     return &known;
   }
   known.state = change.object;
+  known.ready_endpoints.reset();
   // An object stays in the family of its first owner. A node owns only the mirrors of its static pods.
   const json& owners = nested(object, {"metadata", "ownerReferences"});
   if (known.family.empty() && !owners.empty() && member_of(owners[0], "kind") != "Node")
@@ -187,6 +188,23 @@ void MomentReader::add_admission(const Happening& happening, const std::string& 
   }
 }
 
+// A Service has further slices beyond 100 endpoints, and for other ports. Those of another address type repeat its pods.
+std::int64_t MomentReader::ready_in_other_slices(const Moment& moment) {
+  const std::string prefix = moment.key.substr(0, moment.key.rfind('/') + 1);
+  const std::string& address_type = api::text_at(write_.after.is_null() ? write_.before : write_.after, "addressType");
+  std::int64_t ready = 0;
+  for (auto other = known_.lower_bound(prefix); other != known_.end() && other->first.starts_with(prefix); ++other) {
+    Known& known = other->second;
+    if (other->first == moment.key || known.is_gone || known.family != moment.family) continue;
+    if (!known.ready_endpoints) {
+      const json slice = known.state.parsed();
+      known.ready_endpoints.emplace(api::text_at(slice, "addressType"), ready_endpoints_of_slice(slice));
+    }
+    if (known.ready_endpoints->first == address_type) ready += known.ready_endpoints->second;
+  }
+  return ready;
+}
+
 void MomentReader::add_write(const Happening& commit, const std::string& key, std::vector<fact::Any> drafts) {
   const FlowEvent& event = commit.event;
   const auto found = known_.find(key);
@@ -210,6 +228,7 @@ void MomentReader::add_write(const Happening& commit, const std::string& key, st
     if (auto* terminating = moment.as<fact::Terminating>()) terminating->is_eviction = is_eviction;
     if (auto* removed = moment.as<fact::Removed>()) removed->is_eviction = is_eviction;
     if (auto* endpoints = moment.as<fact::Endpoints>()) {
+      endpoints->ready += ready_in_other_slices(moment);
       const json service = state_of(moment.family);
       endpoints->selector = nested(service, {"spec", "selector"});
       endpoints->cluster_ip = text_at(service, {"spec", "clusterIP"});

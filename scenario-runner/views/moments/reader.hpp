@@ -63,6 +63,8 @@ class MomentReader {
     bool is_gone = false;  // a note about it may still come
     std::optional<Rollout> rollout;
     std::vector<Holding> decisions;
+    // Of an EndpointSlice, once it has been asked for: its address type, and its ready endpoints.
+    std::optional<std::pair<std::string, std::int64_t>> ready_endpoints;
     // Of a pod:
     PastMoment last_step;  // of its kubelet, or the write that has given it work
     std::size_t decision = 0;
@@ -81,6 +83,7 @@ class MomentReader {
   void take_commit(const Happening& commit, Reading& reading);
   void take_unrecorded(const Happening& commit);
   void add_write(const Happening& commit, const std::string& key, std::vector<fact::Any> drafts);
+  std::int64_t ready_in_other_slices(const Moment& moment);
   void add_admission(const Happening& happening, const std::string& key);
   void follow_rollout(const FlowEvent& event, const ObjectWrite& write, const std::string& key);
   void take_lease(const FlowEvent& commit);

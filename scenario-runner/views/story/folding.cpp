@@ -66,7 +66,7 @@ Traits traits_of_write(const Moment& moment) {
   if (const auto* f = moment.as<fact::Condition>())
     return {fmt::format("{} {} {}", f->type, f->status, f->why), f->message};
   if (const auto* f = moment.as<fact::Endpoints>())
-    return {fmt::format("{}{}", f->added.empty(), f->removed.empty()), moment.key};
+    return {fmt::format("{}{}", f->added.empty(), f->removed.empty()), moment.family};
   return {};
 }
 
@@ -125,7 +125,7 @@ std::string folding_family(const Moment& moment) {
 // What a reader would go on believing if no later moment about the object were told. "" if the moment is no state.
 std::pair<std::string, std::string> state_after(const Moment& moment) {
   if (const auto* pod = moment.as<fact::PodState>()) return {moment.key, pod->phase + (pod->is_ready ? "+" : "")};
-  if (const auto* endpoints = moment.as<fact::Endpoints>()) return {moment.key, std::to_string(endpoints->ready)};
+  if (const auto* endpoints = moment.as<fact::Endpoints>()) return {moment.family, std::to_string(endpoints->ready)};
   const auto* condition = moment.as<fact::Condition>();
   if (condition == nullptr) return {};
   return {moment.key + " " + condition->type, condition->status};
@@ -237,8 +237,12 @@ bool Folding::join(Piece& piece, const Moment& moment, const std::string& shape,
     return false;
   if (const auto* later = moment.as<fact::Endpoints>()) {
     auto& all = std::get<fact::Endpoints>(group.facts);
-    std::ranges::copy(later->added, std::back_inserter(all.added));
-    std::ranges::copy(later->removed, std::back_inserter(all.removed));
+    // With two address types, two slices list each pod.
+    for (const auto& [names, more] : {std::pair(&all.added, &later->added), std::pair(&all.removed, &later->removed)}) {
+      for (const std::string& name : *more) {
+        if (std::ranges::count(*names, name) == 0) names->push_back(name);
+      }
+    }
     all.ready = later->ready;
   } else if (moment.key == group.key || (moment.family == group.family && !is_in_one_batch(moment, group))) {
     return false;

@@ -47,8 +47,12 @@ export function entriesOf(findings) {
  */
 export function recordedProblems({timeline, stops, index}, scenario) {
   const end = stops[index + 1] ?? timeline.end;
-  const step = timeline.steps.findLast((other, number) => number < end && other.problems);
-  const recorded = step?.problems?.objects ?? [];
+  const place = timeline.steps.findLastIndex((other, number) => number < end && other.problems);
+  const step = timeline.steps[place];
+  // What only needed time may have had it since.
+  const changed = new Set(timeline.steps.slice(place + 1, end).flatMap(({sets}) => Object.keys(sets ?? {})));
+  const holds = (/** @type {Finding} */ one) => severityOf(one) !== 'waiting' || !changed.has(one.key);
+  const recorded = (step?.problems?.objects ?? []).filter(holds);
   const diagnosed = scenario.filter((other) => other.findings);
   const told = (diagnosed.find((other) => other.to >= (step?.t ?? 0)) ?? diagnosed.at(-1))?.findings ?? [];
   const isTheEnd = end === timeline.end && diagnosed.at(-1) === scenario.at(-1);
