@@ -107,6 +107,18 @@ class Story(unittest.TestCase):
         refused = self.step_with(self.play("resize-keeps-the-pod"), "422")
         self.assertEqual(refused["deed"], 'patch pod ✕ 422 Invalid: Pod "web" is invalid: spec: Forbidden')
 
+    def test_the_final_state_is_drawn_as_it_is_told(self):
+        container = {"name": "app", "image": "busybox:1.36", "command": ["sleep", "3600"]}
+        steps = [{"apply": {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a"}, "spec": {"containers": [container]}}},
+                 {"wait": {"object": "pod/a", "condition": "Ready", "within": "1m"}},
+                 {"kubectl": "delete pod a --wait=false"}, {"sleep": "5s"}]
+        (self.home.folder / "s.json").write_text(json.dumps({
+            "apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": "s"},
+            "spec": {"question": "Is it gone?", "steps": steps}}))
+        last = self.play("s.json")[-1]
+        self.assertRegex(self.tab.sentence, "In the end.*Terminating")
+        self.assertIn("Terminating", last["pods"][0])
+
     def test_a_failed_run_has_no_answer_and_text_stays_text(self):
         markup = "<img src=x onerror=alert(1)>"
         steps = [{"apply": {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}, "data": {"k": markup}}},

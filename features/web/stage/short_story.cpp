@@ -157,7 +157,9 @@ std::vector<PlacedStep> story_steps(const StoryToPlay& told, const StoryFrame& f
     ending.kind = "story";
     ending.text = bounded_caption(story.ending);
   }
-  steps.push_back({{WallTime::max(), 0}, std::move(ending)});
+  // The final state in words is that at the end of the scenario, after which the cluster may go on.
+  const StepPlace end = std::max(steps.back().place, StepPlace{frame.end, UINT64_MAX});
+  steps.push_back({told.answer.empty() ? end : StepPlace{WallTime::max(), 0}, std::move(ending)});
   return steps;
 }
 
