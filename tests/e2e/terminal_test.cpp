@@ -43,7 +43,7 @@ TEST_CASE("ssh on a terminal opens the user's editor, passes the exit code on, a
   auto environment = cluster.home.environment();
   environment["SHELL"] = "/bin/sh";
   environment["KUBELOOP"] = program("kubeloop");
-  write_text(cluster.home.file("vi"), "#!/bin/sh\nsed -i s/old/new/ \"$1\"\n");
+  write_text(cluster.home.file("vi"), "#!/bin/sh\nfor last; do :; done\nsed -i s/old/new/ \"$last\"\n");
   const std::string commands = R"sh(chmod +x "$HOME/vi"; PATH=$HOME:$PATH; before=$(stty -g)
     "$KUBELOOP" ssh node-1 -- 'echo old > /tmp/note; vi /tmp/note; exit 3'; echo "code $?"
     [ "$(stty -g)" = "$before" ] && echo restored)sh";
