@@ -112,7 +112,9 @@ int play_date(Shell& shell, const Words& line) {
   if (!time && shell.has_busybox() && text.find_first_of("@-:") != text.npos) time = parse_date(text, now);
   if (!time) {
     shell.fail(fmt::format("date: invalid date '{}'", text));
-    if (is_at_prompt(shell)) shell.fail("kubeloop: or its notation is not simulated; '2030-01-31 12:00' always works");
+    const bool is_free_text = !has_time_operand && !text.starts_with('@');
+    if (is_free_text && is_at_prompt(shell))
+      shell.fail("kubeloop: or its notation is not simulated; '2030-01-31 12:00' always works");
     return 1;
   }
   if (has_time_operand || options.has('s')) {
