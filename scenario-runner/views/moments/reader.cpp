@@ -188,7 +188,7 @@ void MomentReader::add_admission(const Happening& happening, const std::string& 
   }
 }
 
-// A Service has further slices beyond 100 endpoints, and for other ports. Those of another address type repeat its pods.
+// A Service has more slices beyond 100 endpoints, and for other ports. Those of another address type repeat its pods.
 std::int64_t MomentReader::ready_in_other_slices(const Moment& moment) {
   const std::string prefix = moment.key.substr(0, moment.key.rfind('/') + 1);
   const std::string& address_type = api::text_at(write_.after.is_null() ? write_.before : write_.after, "addressType");
