@@ -51,7 +51,7 @@ export function recordedProblems({timeline, stops, index}, scenario) {
   const step = timeline.steps[place];
   // What only needed time may have had it since.
   const changed = new Set(timeline.steps.slice(place + 1, end).flatMap(({sets}) => Object.keys(sets ?? {})));
-  const holds = (/** @type {Finding} */ one) => severityOf(one) !== 'waiting' || !changed.has(one.key);
+  const holds = (/** @type {Finding} */ one) => severityOf(one) !== 'waiting' || !changed.has(one.key ?? '');
   const recorded = (step?.problems?.objects ?? []).filter(holds);
   const diagnosed = scenario.filter((other) => other.findings);
   const told = (diagnosed.find((other) => other.to >= (step?.t ?? 0)) ?? diagnosed.at(-1))?.findings ?? [];
