@@ -1,4 +1,5 @@
 // The tools of a node: logins, accounts, the network, the kernel, and units.
+#include "libs/api/codec/yaml.hpp"
 #include "tests/toolbox/node_shell.hpp"
 
 namespace kubeloop::kubelet_sim {
