@@ -13,6 +13,7 @@
 #include "features/toolbox/node_support.hpp"
 #include "features/toolbox/programs/programs.hpp"
 #include "features/toolbox/register.hpp"
+#include "features/toolbox/stand_in_downloads.hpp"
 #include "kubelet-sim/programs/program_table.hpp"
 #include "libs/base/text.hpp"
 
@@ -65,7 +66,6 @@ constexpr const char* own_syntax = nullptr;
 #define IMAGE_PROGRAM(names_, command) {{.names = (names_), .image_program = (command)}},
 constexpr ToolboxRow kToolboxRows[] = {
 #include "features/toolbox/programs/programs.inc"
-#include "features/toolbox/stand_in_downloads.hpp"
 };
 #undef PROGRAM
 #undef ON_NODES
