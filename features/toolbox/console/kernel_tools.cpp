@@ -105,7 +105,7 @@ struct Sysctl {
   }
 
   void show(const std::string& top) {
-    walk_files(shell, top, [&](const std::string& path, File& file, int) {
+    std::ignore = walk_files(shell, "sysctl", top, [&](const std::string& path, File& file, int) {
       if (file.is_folder()) return true;
       const std::string name = replace_all(path.substr(std::string_view("/proc/sys/").size()), "/", ".");
       shell.print((options.has('n') ? "" : name + " = ") + shell.text_of_file(path));

@@ -73,14 +73,15 @@ int run_update_ca_certificates(Machine&, Shell& shell, const Words& line) {
   shell.print("Updating certificates in /etc/ssl/certs...\n");
   std::string bundle;
   int added = 0;
-  walk_files(shell, "/usr/local/share/ca-certificates", [&](const std::string& path, File& file, int) {
+  const auto add = [&](const std::string& path, File& file, int) {
     if (file.is_folder() || !path.ends_with(".crt")) return true;
     const std::string text = std::string(trim(shell.text_of_file(path))) + "\n";
     if (!before.contains(text)) ++added;
     bundle += text;
     shell.use_memory(text.size());
     return true;
-  });
+  };
+  if (!walk_files(shell, line[0], "/usr/local/share/ca-certificates", add)) return 1;
   if (!shell.write_file(kSystemCaBundle, bundle, Process::Open::kTruncate)) return 1;
   shell.print(
       fmt::format("{} added, 0 removed; done.\nRunning hooks in /etc/ca-certificates/update.d...\ndone.\n", added));

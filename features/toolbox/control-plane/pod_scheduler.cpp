@@ -21,12 +21,13 @@ void add_projected_files(Shell& shell, DaemonRequest& request) {
   for (const auto& [path, mount] : shell.process().files->mounts()) {
     if (path == kSchedulerTokenFolder) continue;
     const std::string data = path + "/..data/";
-    walk_files(shell, data, [&, folder = path](const std::string& below, File& file, int /*depth*/) {
+    const auto add = [&, folder = path](const std::string& below, File& file, int /*depth*/) {
       bytes += file.text().size();
       if (file.kind == File::Kind::kRegular && bytes <= kMaxSchedulerFileBytes)
         request.files[path_below(folder, below.substr(data.size()))] = file.text();
       return true;
-    });
+    };
+    std::ignore = walk_files(shell, "kube-scheduler", data, add);  // the daemon names the file that it misses
   }
 }
 

@@ -146,7 +146,7 @@ ChartFiles read_chart_files(Shell& shell, const std::string& path) {
     if (!files.contains(name) && !file.is_folder()) give_up("cannot load irregular file " + found);
     return file.is_folder();
   };
-  walk_files(shell, root, add, nullptr, true);
+  if (!walk_files(shell, "helm", root, add, nullptr, true)) give_up("cannot read all files of the chart");
   return files;
 }
 

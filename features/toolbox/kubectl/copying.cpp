@@ -25,7 +25,7 @@ CopiedFiles read_copied_files(Shell& shell, std::string path) {
   if (!shell.find_file(path, false)) give_up(fmt::format("{}: no such file or directory", path));
   CopiedFiles files;
   std::size_t bytes = 0;
-  walk_files(shell, path, [&](const std::string& own, File& file, int /*depth*/) {
+  const auto add = [&](const std::string& own, File& file, int /*depth*/) {
     CopiedFile copied{own == path ? "" : "/" + own.substr(path.size()), file.kind, file.mode};
     if (file.kind == File::Kind::kProgram) give_up(fmt::format("kubeloop: the content of {} is not simulated", own));
     if (file.kind == File::Kind::kLink) copied.text = file.text();
@@ -34,7 +34,8 @@ CopiedFiles read_copied_files(Shell& shell, std::string path) {
     if (bytes > kMaxCopiedBytes) give_up(fmt::format("kubeloop: cp copies at most {} MiB", kMaxCopiedBytes >> 20));
     files.push_back(std::move(copied));
     return true;
-  });
+  };
+  if (!walk_files(shell, "kubectl", path, add)) give_up(fmt::format("{}: not all files can be read", path));
   return files;
 }
 

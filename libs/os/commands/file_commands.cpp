@@ -196,8 +196,8 @@ int play_rm(Shell& shell, const Words& line) {
         status = report_problem(shell, line, "remove", path, kNoSuchFile);
     } else if (file->is_folder() && !options.has('r') && !(options.has('d') && file->entries().empty())) {
       status = report_problem(shell, line, "remove", path, kIsFolder);
-    } else {
-      walk_files(shell, path, nullptr, remove);
+    } else if (!walk_files(shell, line[0], path, nullptr, remove)) {
+      status = 1;
     }
   }
   return status;

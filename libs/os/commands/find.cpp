@@ -43,8 +43,8 @@ class FileSearch {
 
   void search(const std::string& start) {
     start_ = start;
-    walk_files(
-        shell_, start,
+    const bool is_whole = walk_files(
+        shell_, "find", start,
         [&](const std::string& path, File& file, int depth) {
           is_pruned_ = false;
           if (!is_folder_last_) visit(path, file, depth);
@@ -57,6 +57,7 @@ class FileSearch {
           return true;
         },
         follows_links_);
+    if (!is_whole) status = 1;
     for (const auto& [position, command] : std::exchange(collected_, {})) status |= shell_.run(command) != 0 ? 1 : 0;
   }
 

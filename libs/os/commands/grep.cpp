@@ -171,8 +171,10 @@ int play_grep(Shell& shell, const Words& line) {
     return depth == 0 || !is_named("exclude-dir", path);
   };
   for (const auto& path : files.empty() ? Words{is_deep ? "." : "-"} : files) {
-    is_deep&& shell.has_folder(path) ? walk_files(shell, path_below(path, ""), visit, nullptr, options.has('R'))
-                                     : read(path, files.size() > 1 || options.has('H'));
+    if (!is_deep || !shell.has_folder(path))
+      read(path, files.size() > 1 || options.has('H'));
+    else if (!walk_files(shell, line[0], path_below(path, ""), visit, nullptr, options.has('R')))
+      has_error = true;
   }
   return has_error ? 2 : is_found ? 0 : 1;
 }

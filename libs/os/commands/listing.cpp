@@ -297,7 +297,7 @@ int play_du(Shell& shell, const Words& line) {
   int status = 0;
   for (const auto& path : options.operands.empty() ? Words{"."} : options.operands) {
     if (!shell.has_file(path)) status = report_missing(shell, line, path);
-    walk_files(shell, path, enter, leave);
+    if (!walk_files(shell, line[0], path, enter, leave)) status = 1;
   }
   if (options.has('c')) shell.print(disk_size(shell, options, sums[0]) + "\ttotal\n");
   return status;

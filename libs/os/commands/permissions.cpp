@@ -79,7 +79,8 @@ int change_files(Shell& shell, const Words& line, const CommandLine& options, co
       status = report_missing(shell, line, *path);
     const auto top = shell.find_file(*path, false);
     const bool is_entered = is_deep && follows_links && top && !top->is_folder() && shell.has_folder(*path);
-    walk_files(shell, is_entered ? path_below(*path, "") : *path, visit, nullptr, options.has('L'));
+    const std::string start = is_entered ? path_below(*path, "") : *path;
+    if (!walk_files(shell, line[0], start, visit, nullptr, options.has('L'))) status = 1;
   }
   return status;
 }

@@ -49,9 +49,8 @@ struct Archive {
     if (options.operands.empty()) give_up("empty archive");
     for (const auto& path : options.operands) {
       if (!shell.find_file(path, false)) report(path, kNoSuchFile);
-      walk_files(
-          shell, path, [&](const std::string& one, File& file, int /*depth*/) { return pack(one, file); }, nullptr,
-          options.has('h'));
+      const auto visit = [&](const std::string& one, File& file, int /*depth*/) { return pack(one, file); };
+      if (!walk_files(shell, "tar", path, visit, nullptr, options.has('h'))) status = shell.has_busybox() ? 1 : 2;
     }
     shell.write(*stream, std::string(2 * kTarBlock, '\0'));
   }

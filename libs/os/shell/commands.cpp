@@ -53,24 +53,27 @@ bool may_list(const Shell& shell, const File& folder) {
   return folder.allows(who, File::kRead) && folder.allows(who, File::kExecute);
 }
 
-void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after,
-                bool follows_links, int depth) {
+bool walk_files(Shell& shell, std::string_view program, const std::string& path, const FileVisit& before,
+                const FileVisit& after, bool follows_links, int depth) {
   auto file =
       path.size() > kMaxPathBytes ? nullptr : shell.find_file(path, path.ends_with('/') || path.ends_with("/."));
-  if (!file) return;
+  if (!file) return true;
   if (follows_links && file->kind == File::Kind::kLink) {
     const auto link = shell.process().files->look_up(shell.absolute(path), false);
     const auto target = shell.process().files->look_up(shell.absolute(path));
-    if (link && target && is_within(link->path, target->path)) return;  // a loop
+    if (link && target && is_within(link->path, target->path)) return true;  // a loop
     if (target && target->file) file = target->file;
   }
   shell.take_step();
+  bool is_whole = true;
   if ((!before || before(path, *file, depth)) && file->is_folder()) {
-    if (!may_list(shell, *file)) shell.fail(fmt::format("{}: {}", path, kDenied));
+    is_whole = may_list(shell, *file);
+    if (!is_whole) shell.fail(fmt::format("{}: {}: {}", program, path, kDenied));
     for (const auto& name : shell.names_in(path))
-      walk_files(shell, path_below(path, name), before, after, follows_links, depth + 1);
+      is_whole &= walk_files(shell, program, path_below(path, name), before, after, follows_links, depth + 1);
   }
   if (after) after(path, *file, depth);
+  return is_whole;
 }
 
 std::size_t byte_count(std::string_view text) {

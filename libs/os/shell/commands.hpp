@@ -67,10 +67,11 @@ int report_problem(Shell& shell, const Words& line, std::string_view what, const
 std::string path_below(const std::string& folder, std::string_view name);
 bool may_list(const Shell& shell, const File& folder);
 // Visits a file and, if `before` returns true, all that is below it. A `path` that ends with a slash is followed even
-// without `follows_links`.
+// without `follows_links`. A directory that may not be read is reported in the name of `program`; then the result is
+// false.
 using FileVisit = std::function<bool(const std::string& path, File& file, int depth)>;
-void walk_files(Shell& shell, const std::string& path, const FileVisit& before, const FileVisit& after = nullptr,
-                bool follows_links = false, int depth = 0);
+[[nodiscard]] bool walk_files(Shell& shell, std::string_view program, const std::string& path, const FileVisit& before,
+                              const FileVisit& after = nullptr, bool follows_links = false, int depth = 0);
 // listing.cpp: the sockets of a node are empty files whose names end with ".sock".
 bool is_socket_file(std::string_view path, const File& file);
 // What "%letter" means to stat. Ends the process for a letter that is not simulated.

@@ -30,6 +30,10 @@ spec:
   - exec-in: {pod: app, container: user, command: [bash, -c, "cd /data/a"], exitCode: 1, stderr: {contains: Permission denied}}
   - exec-in: {pod: app, container: user, command: [sh, -c, "/data/a/b/true"], exitCode: 126, stderr: {contains: Permission denied}}
   - exec-in: {pod: app, container: user, command: [sh, -c, "test -e /data/a/b/f || echo /data/a/*"], stdout: {equals: "/data/a/*"}}
+  - exec-in: {pod: app, container: user, command: [find, /data], exitCode: 1, stderr: {contains: "find: /data/a: Permission denied"}}
+  - exec-in: {pod: app, container: user, command: [du, /data], exitCode: 1, stderr: {contains: "du: /data/a: Permission denied"}}
+  - exec-in: {pod: app, container: user, command: [grep, -r, text, /data], exitCode: 2, stderr: {contains: "grep: /data/a: Permission denied"}}
+  - exec-in: {pod: app, container: user, command: [tar, -cf, /dev/null, /data], exitCode: 2, stderr: {contains: "tar: /data/a: Permission denied"}}
   - exec-in: {pod: app, container: root, command: [chmod, "711", /data/a]}
   - exec-in: {pod: app, container: user, command: [cat, /data/a/b/f], stdout: {equals: text}}
   - exec-in: {pod: app, container: user, command: [ls, /data/a], exitCode: 2, stderr: {contains: Permission denied}}
