@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 namespace kubeloop {
 
@@ -18,6 +20,11 @@ class Rng {
   std::uint64_t next();
   // Uniformly distributed in [0, n); n must be greater than 0.
   std::uint64_t below(std::uint64_t n);
+  // Unlike std::shuffle, this gives the same order with every standard library.
+  template <class T>
+  void shuffle(std::vector<T>& items) {
+    for (std::size_t left = items.size(); left > 1; --left) std::swap(items[left - 1], items[below(left)]);
+  }
   // `n` random characters from `alphabet`.
   std::string word(std::size_t n, std::string_view alphabet);
   // A random version-4 UUID in lower case.

@@ -163,7 +163,7 @@ Result<int> quiz_practice(LabCall& call) {
   int wrong = 0;
   while (!round.empty()) {
     quiz::Question question = round.front();
-    quiz::shuffle_portably(question.choices, rng);
+    rng.shuffle(question.choices);
     print_text(fmt::format("\n# {}: {} ({} to go)\n{}", question.domain, question.objective, round.size(),
                            quiz::question_text(question)));
     round.erase(round.begin());

@@ -62,10 +62,10 @@ std::vector<ObjectivePool> objectives_of_domain(const Catalogue& catalogue, cons
 void put_in_drawing_order(std::vector<ObjectivePool>& objectives, std::uint64_t seed, Rng& rng) {
   ObjectivePool first = objectives[seed % objectives.size()];
   objectives.erase(objectives.begin() + static_cast<std::ptrdiff_t>(seed % objectives.size()));
-  quiz::shuffle_portably(objectives, rng);
+  rng.shuffle(objectives);
   objectives.insert(objectives.begin(), std::move(first));
   for (ObjectivePool& objective : objectives) {
-    quiz::shuffle_portably(objective.labs, rng);
+    rng.shuffle(objective.labs);
     std::ranges::stable_sort(objective.labs, {},
                              [](const ExamCandidate& lab) { return std::pair(lab.last_used, lab.is_borrowed); });
   }
@@ -81,7 +81,7 @@ std::vector<DomainPool> pools_of(const Catalogue& catalogue, const std::string& 
     put_in_drawing_order(pool.objectives, seed, rng);
     pools.push_back(std::move(pool));
   }
-  quiz::shuffle_portably(pools, rng);  // chance decides between equal claims
+  rng.shuffle(pools);  // chance decides between equal claims
   return pools;
 }
 

@@ -183,7 +183,7 @@ Question parse_question(Source& source, Fields& fields, Rng& rng) {
                 fmt::format("\"wrong\" lists fewer than {} choices, without the right one", kMaxChoices));
   }
   choices.push_back(question.right);
-  for (std::size_t i = choices.size(); i > 1; --i) std::swap(choices[i - 1], choices[rng.below(i)]);
+  rng.shuffle(choices);
   return question;
 }
 

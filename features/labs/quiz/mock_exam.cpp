@@ -64,17 +64,17 @@ MockExam draw_mock_exam(const Bank& bank, const std::string& track, int count, s
   std::vector<QuestionPool> pools;
   for (const auto& [name, domain] : about.domains) {
     pools.push_back({&domain, questions_on(bank, {track, name})});
-    shuffle_portably(pools.back().left, rng);
+    rng.shuffle(pools.back().left);
   }
   while (std::ssize(exam.questions) < count) {
     const auto pool = std::ranges::max_element(pools, {}, &QuestionPool::priority);
     if (pool == pools.end() || pool->left.empty()) break;
-    shuffle_portably(pool->left.back().choices, rng);
+    rng.shuffle(pool->left.back().choices);
     exam.questions.push_back({pool->left.back(), pool->domain->title});
     pool->left.pop_back();
     ++pool->drawn;
   }
-  shuffle_portably(exam.questions, rng);
+  rng.shuffle(exam.questions);
   return exam;
 }
 

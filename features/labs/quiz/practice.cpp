@@ -81,7 +81,7 @@ std::vector<Question> questions_on(const Bank& bank, const Topic& topic) {
 std::vector<Question> in_practice_order(std::vector<Question> questions, const AnswerLog& log, Rng& rng) {
   std::map<std::string, std::pair<int, int>> ranks;  // a new question gets {0, 0}
   for (int turn = 0; const auto& answer : log) ranks[answer.key] = {answer.is_right ? 1 : -1, ++turn};
-  shuffle_portably(questions, rng);
+  rng.shuffle(questions);
   std::ranges::stable_sort(questions, {}, [&ranks](const Question& question) { return ranks[question.key]; });
   return questions;
 }

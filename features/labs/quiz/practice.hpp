@@ -36,12 +36,6 @@ struct Topic {
 };
 std::vector<Question> questions_on(const Bank& bank, const Topic& topic);
 
-// Unlike std::shuffle, this gives the same order with every standard library.
-template <class T>
-void shuffle_portably(std::vector<T>& items, Rng& rng) {
-  for (std::size_t left = items.size(); left > 1; --left) std::swap(items[left - 1], items[rng.below(left)]);
-}
-
 // First the questions with a wrong answer, then the new ones in random order, then the rest. Older answers come first.
 std::vector<Question> in_practice_order(std::vector<Question> questions, const AnswerLog& log, Rng& rng);
 

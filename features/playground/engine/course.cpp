@@ -122,7 +122,7 @@ Result<json> draw_practice_round(const json& given) {
   Rng rng(given.at("seed").get<std::uint64_t>());
   json round = json::array();
   for (auto& question : quiz::in_practice_order(quiz::questions_on(*bank, topic), record->quiz.answers, rng)) {
-    quiz::shuffle_portably(question.choices, rng);
+    rng.shuffle(question.choices);
     json entry = {
         {"key", question.key}, {"ask", question.ask}, {"source", question.source}, {"scenario", question.scenario}};
     for (const auto& [text, why, is_right] : question.choices)

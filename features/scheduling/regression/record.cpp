@@ -60,11 +60,14 @@ void shuffle_workloads(ApplyStep& step, Rng& rng) {
   for (std::size_t i = 0; i < step.objects.size(); ++i) {
     if (std::ranges::count(kWorkloads, api::text_at(step.objects[i], "kind")) > 0) places.push_back(i);
   }
-  for (std::size_t rest = places.size(); rest > 1; --rest) {
-    const std::size_t last = places[rest - 1], drawn = places[rng.below(rest)];
-    std::swap(step.objects[last], step.objects[drawn]);
-    if (!step.origins.empty()) std::swap(step.origins[last], step.origins[drawn]);
-  }
+  auto drawn = places;
+  rng.shuffle(drawn);
+  const auto reorder = [&](auto& items) {
+    auto before = items;
+    for (std::size_t i = 0; i < places.size(); ++i) items[places[i]] = std::move(before[drawn[i]]);
+  };
+  reorder(step.objects);
+  if (!step.origins.empty()) reorder(step.origins);
 }
 
 class ScenarioRecording {

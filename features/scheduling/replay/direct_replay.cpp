@@ -31,7 +31,7 @@ void shuffle_arrivals(std::vector<ArrivingPod>& pods, Rng& rng) {
   std::vector<nlohmann::json> times;
   times.reserve(pods.size());
   for (auto& pod : pods) times.push_back(pod.object["metadata"]["creationTimestamp"]);
-  for (std::size_t rest = pods.size(); rest > 1; --rest) std::swap(pods[rest - 1], pods[rng.below(rest)]);
+  rng.shuffle(pods);
   for (std::size_t i = 0; i < pods.size(); ++i) pods[i].object["metadata"]["creationTimestamp"] = std::move(times[i]);
 }
 
