@@ -94,15 +94,6 @@ int run_elected_component(Shell& shell, const Words& line) {
   return follow_daemon(shell, daemon_request(shell, component_named(base_name(line[0])), line));
 }
 
-std::string component_flag(const Words& line, std::string_view name, std::string otherwise) {
-  const std::string flag = "--" + std::string(name);
-  for (std::size_t i = 1; i < line.size(); ++i) {
-    if (line[i].starts_with(flag + "=")) otherwise = line[i].substr(flag.size() + 1);
-    if (line[i] == flag) otherwise = i + 1 < line.size() && !line[i + 1].starts_with('-') ? line[i + 1] : "true";
-  }
-  return otherwise;
-}
-
 std::expected<std::string, std::string> read_component_file(Shell& shell, const std::string& path) {
   const auto file = shell.find_file(path);
   if (!file || path.empty()) return std::unexpected("open " + path + ": no such file or directory");

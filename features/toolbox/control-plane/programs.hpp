@@ -5,6 +5,7 @@
 #include <string>
 
 #include "kubelet-sim/runtime/control_plane.hpp"
+#include "libs/base/component_flag.hpp"
 #include "libs/os/shell/shell.hpp"
 
 namespace kubeloop::kubelet_sim {
@@ -17,8 +18,6 @@ int run_etcd_member(Shell& shell, const Words& line);        // etcd_member.cpp
 int run_kube_apiserver(Shell& shell, const Words& line);     // api_server.cpp
 int run_elected_component(Shell& shell, const Words& line);  // the scheduler and the controller manager
 
-// The last value of "--NAME=VALUE" or "--NAME VALUE".
-std::string component_flag(const Words& line, std::string_view name, std::string otherwise = "");
 // The error is in the words of Go.
 std::expected<std::string, std::string> read_component_file(Shell& shell, const std::string& path);
 // Prints a line in the format of klog. `level` is 'I', 'W', 'E' or 'F'.

@@ -4,20 +4,10 @@
 #include <fmt/format.h>
 
 #include "controller-manager/framework/options.hpp"
+#include "libs/base/component_flag.hpp"
 #include "scenario-runner/views/story/ascii_json.hpp"
 
 namespace kubeloop::simulator {
-namespace {
-
-Duration duration_flag(const std::vector<std::string>& argv, const std::string& name, Duration value) {
-  for (std::size_t i = 0; i < argv.size(); ++i) {
-    if (argv[i].starts_with(name + "=")) value = parse_go_duration(argv[i].substr(name.size() + 1)).value_or(value);
-    if (i > 0 && argv[i - 1] == name) value = parse_go_duration(argv[i]).value_or(value);
-  }
-  return value;
-}
-
-}  // namespace
 
 void Feed::note_switch(WallTime time, const std::string& name, bool is_on,
                        const std::vector<std::string>& controller_argv) {
@@ -28,9 +18,11 @@ void Feed::note_switch(WallTime time, const std::string& name, bool is_on,
   // for a new node it also begins with one.
   if (!is_on && step.about.starts_with("nodes/")) {
     const controller_manager::Options defaults;
-    const auto grace =
-        duration_flag(controller_argv, "--node-monitor-grace-period", defaults.node_monitor_grace_period);
-    const auto period = duration_flag(controller_argv, "--node-monitor-period", defaults.node_monitor_period);
+    const auto flag = [&](std::string_view flag_name, Duration otherwise) {
+      return parse_go_duration(component_flag(controller_argv, flag_name)).value_or(otherwise);
+    };
+    const auto grace = flag("node-monitor-grace-period", defaults.node_monitor_grace_period);
+    const auto period = flag("node-monitor-period", defaults.node_monitor_period);
     add_wait(step, "no-heartbeat", grace, grace + 2 * period);
   }
   add(step);
