@@ -100,6 +100,7 @@ class Story(unittest.TestCase):
         fates = [fate for step in seen for fate in step["fates"] if fate.startswith("request to")]
         self.assertEqual([fate.split("web:80 ")[1] for fate in fates[:4]], ["✓ arrives", "✕ is dropped", "✕ is dropped", "✓ arrives"])
         self.assertIn("request stopped", seen[2]["arrows"])
+        self.assertEqual({"guarded ok", "traffic ok"} & set(seen[1]["arrows"]), {"guarded ok"})
         self.assertIn("allows from pods with role=member", self.tab.text(".s-hub"))
         self.assertIn("request stopped", self.step_with(self.play("lost-requests"), "request lost")["arrows"])
 

@@ -32,6 +32,16 @@ export function hasLabels(selector, pod) {
 }
 
 /**
+ * The NetworkPolicies that may select the pod. One without a selector in its card has expressions, which are not read.
+ * @param {Picture} picture
+ * @param {string} key of the pod
+ */
+export function policiesOf(picture, key) {
+  const [prefix, pod] = [`networkpolicies/${partsOf(key).namespace}/`, picture.get(key)];
+  return [...picture].filter(([other, {selector = []}]) => other.startsWith(prefix) && pod && hasLabels(selector, pod));
+}
+
+/**
  * The pod that a check has asked: by its name, or the first running one with the labels.
  * @param {Picture} picture
  * @param {Facts} facts of the check

@@ -17,7 +17,7 @@ const LEGEND = [
   'A dashed arrow is an event of a watch, or a wait.',
   'The bar of a node fills up with what its pods request.',
   'Where there are many, like nodes and like pods share a box, which counts them.',
-  'A line with dots leads from a Service to a pod that gets its requests.',
+  'A line with dots leads from a Service to a pod that gets its requests; without dots, a NetworkPolicy decides.',
 ];
 const KEYS = [
   ['Space', 'play or pause'],

@@ -1,7 +1,7 @@
 // The arrows of the picture: from who acts to what it acts on, from a Service to its pods, and the way of a
 // request. They are drawn over a scene that the browser has laid out, and run in the gaps between its rows.
 /** @import {Shot} from './pieces.js' */
-import {endpointsOf} from '../../model/traffic.js';
+import {endpointsOf, policiesOf} from '../../model/traffic.js';
 import {h} from '../elements.js';
 
 /** @typedef {[number, number]} Point */
@@ -30,7 +30,7 @@ function roundedPath(points, radius) {
 
 /**
  * It leaves and arrives vertically, and runs across at the height `level`.
- * @param {string} kind deed, watch, traffic, unready or request
+ * @param {string} kind deed, watch, traffic, guarded, unready or request
  * @param {string} tone "stopped" ends in a cross
  * @param {Point} from
  * @param {number} level
@@ -207,7 +207,8 @@ function serviceArrows(measure, {picture, request}, service, place) {
       const to = measure.thing(pod);
       if (!to) return [];
       const isStopped = !isReady || own?.fate === 'refused' || own?.pod === pod;
-      const kind = !isReady ? 'unready' : own && (!own.pod || own.pod === pod) ? 'request' : 'traffic';
+      const untested = policiesOf(picture, pod).length > 0 ? 'guarded' : 'traffic';
+      const kind = !isReady ? 'unready' : own && (!own.pod || own.pod === pod) ? 'request' : untested;
       const start = Math.round(middleOf(from) - 2 * em);
       const end = Math.round(to.left + 2 * em);
       return arrow(kind, isStopped ? 'stopped' : 'ok', [start, from.bottom], level, [end, to.top - 2], em * 0.6);

@@ -6,7 +6,7 @@
 import {podGroups, sharedState, stemOf} from '../../model/groups.js';
 import {cellOf, partsOf, shortName} from '../../model/picture.js';
 import {COLOURS, labelsOfRevision, revisionOf} from '../../model/revisions.js';
-import {hasLabels} from '../../model/traffic.js';
+import {policiesOf} from '../../model/traffic.js';
 import {counted} from '../../model/words.js';
 import {h} from '../elements.js';
 import {phaseSign, tick} from '../signs.js';
@@ -77,15 +77,13 @@ function toldLabels({story}, {labels = [], owner}) {
 }
 
 /**
- * The NetworkPolicies that select the pod.
+ * Of the NetworkPolicies that are known to select the pod.
  * @param {Shot} shot
  * @param {string} key
- * @param {Card} pod
  */
-function policiesOf({frame}, key, pod) {
-  const prefix = `networkpolicies/${partsOf(key).namespace}/`;
-  return [...frame.picture]
-    .filter(([other, {selector}]) => other.startsWith(prefix) && selector && hasLabels(selector, pod))
+function policyTags({frame}, key) {
+  return policiesOf(frame.picture, key)
+    .filter(([, card]) => card.selector)
     .map(([other]) => 'policy ' + partsOf(other).name);
 }
 
@@ -119,7 +117,7 @@ function insides(shot, key, pod) {
     containers.length > 1 && h('span.s-containers', null, containers.slice(0, SHOWN_CONTAINERS).map(containerBox)),
     tags([ownerTag(shot, key, pod), ...traits].filter(Boolean), 'trait'),
     tags(toldLabels(shot, pod), 'label'),
-    tags(policiesOf(shot, key, pod), 'policy'),
+    tags(policyTags(shot, key), 'policy'),
   ];
 }
 
@@ -179,7 +177,7 @@ function podBox(shot, pods) {
       'data-with': (isGroup && kin?.opens) || key,
       'data-phase': phase,
       'data-colour': kin && (revision?.colour ?? colourOfOwner(shot, pod.owner)),
-      'data-guarded': !isGroup && policiesOf(shot, key, pod).length > 0,
+      'data-guarded': !isGroup && policyTags(shot, key).length > 0,
       'data-replica': Boolean(revision) && !isGroup,
       'data-small': !isDetailed && !shot.groupsPods,
       'data-victim': pod.victim === 'PreemptionByScheduler',
