@@ -64,6 +64,10 @@ class DecisionsTest(unittest.TestCase):
             finally:
                 ui.terminate()
 
+    def test_a_decision_about_some_taints_of_a_node_says_which(self):
+        wait_until("it is decided", lambda: "changes no NoSchedule taint of node-1" in self.told("explain", "node/node-1"))
+        self.assertNotIn("nothing to do", self.told("explain", "node/node-1"))
+
     def test_an_api_server_that_has_restarted_gets_them_again(self):
         before = self.decisions()[0]["since"]
         self.kill("apiserver")
