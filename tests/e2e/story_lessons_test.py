@@ -151,6 +151,16 @@ class Stories(unittest.TestCase):
         counts = re.findall(r"(\d+) ready endpoints", told)
         self.assertEqual((counts[0], counts[-1]), ("150", "120"), told)
 
+    def test_an_unready_pod_in_a_slice_of_its_own_is_named_beside_the_ready_ones(self):
+        def serving(name, port, **container):
+            one = pod({"ports": [{"name": "http", "containerPort": port}]} | container)
+            return {"apply": one | {"metadata": {"name": name, "labels": {"app": "web"}}}}
+
+        told = story_of_steps([serving("web", 80), READY, {"kubectl": "expose pod web --port=80 --target-port=http"},
+                               {"sleep": "10s"}, serving("late", 81, readinessProbe={"exec": {"command": ["false"]}}),
+                               {"sleep": "20s"}])
+        self.assertIn("lists late as not ready for the Service web, which has 1 ready endpoint", told)
+
     def test_what_admission_adds_is_not_told_as_the_users(self):
         limits = {"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "a"},
                   "spec": {"limits": [{"type": "Container", "default": {"cpu": "1"}}]}}

@@ -198,6 +198,8 @@ std::string endpoints_in_words(const Moment& moment, const fact::Endpoints& fact
   if (!facts.removed.empty())
     return fmt::format("takes {} out of {}, which leaves {}", named(facts.removed), service, count);
   if (!facts.added.empty()) return fmt::format("adds {} to {}, which now has {}", named(facts.added), service, count);
+  if (facts.ready > 0 && !facts.unready.empty())
+    return fmt::format("lists {} as not ready for {}, which has {}", named(facts.unready), service, count);
   if (facts.ready > 0) return fmt::format("adds an EndpointSlice to {}, which has {}", service, count);
   if (!facts.unready.empty())
     return fmt::format("lists {} as not ready, so {} has no endpoint for traffic", named(facts.unready), service);

@@ -100,6 +100,7 @@ MomentReader::Known* MomentReader::keep(std::uint64_t revision, const RecordedCh
   if (change.type == "DELETED") {
     known.is_gone = true;
     unreported_.erase(change.key);
+    slices_.erase({known.family, change.key});
     gone_.push_back(change.key);
     if (gone_.size() <= kMaxGoneObjects) return &known;
     const auto oldest = known_.find(gone_.front());
@@ -113,6 +114,7 @@ MomentReader::Known* MomentReader::keep(std::uint64_t revision, const RecordedCh
   const json& owners = nested(object, {"metadata", "ownerReferences"});
   if (known.family.empty() && !owners.empty() && member_of(owners[0], "kind") != "Node")
     known.family = family_of(key_of_reference(owners[0], namespace_of(object)));
+  if (!known.family.empty() && change.key.starts_with("endpointslices")) slices_.emplace(known.family, change.key);
   return &known;
 }
 
@@ -190,12 +192,12 @@ void MomentReader::add_admission(const Happening& happening, const std::string& 
 
 // A Service has more slices beyond 100 endpoints, and for other ports. Those of another address type repeat its pods.
 std::int64_t MomentReader::ready_in_other_slices(const Moment& moment) {
-  const std::string prefix = moment.key.substr(0, moment.key.rfind('/') + 1);
   const std::string& address_type = api::text_at(write_.after.is_null() ? write_.before : write_.after, "addressType");
   std::int64_t ready = 0;
-  for (auto other = known_.lower_bound(prefix); other != known_.end() && other->first.starts_with(prefix); ++other) {
-    Known& known = other->second;
-    if (other->first == moment.key || known.is_gone || known.family != moment.family) continue;
+  for (auto other = slices_.lower_bound({moment.family, ""}); other != slices_.end() && other->first == moment.family;
+       ++other) {
+    if (other->second == moment.key) continue;
+    Known& known = known_.at(other->second);
     if (!known.ready_endpoints) {
       const json slice = known.state.parsed();
       known.ready_endpoints.emplace(api::text_at(slice, "addressType"), ready_endpoints_of_slice(slice));

@@ -5,6 +5,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -100,6 +101,8 @@ class MomentReader {
 
   const ObjectRecord& objects_;
   std::map<std::string, Known> known_;
+  // The family and the key of each EndpointSlice that has an owner.
+  std::set<std::pair<std::string, std::string>> slices_;
   ObjectWrite write_;            // the latest
   RecordedState written_state_;  // its `after`
   ParsedStates parsed_;
