@@ -92,6 +92,20 @@ class Picture(unittest.TestCase):
         tab.cells_of([pod])
         self.assertIn("tolerat", tab.text("[data-route=decided]"))
 
+    def test_a_caption_counts_the_endpoints_of_its_picture(self) -> None:
+        rolled_out = {"wait": {"object": "deployment/web", "rolledOut": True, "within": "10m"}}
+        for nodes, pods in (3, 9), (12, 150):
+            steps = [{"kubectl": f"create deployment web --image=nginx:1.27 --replicas={pods}"}, rolled_out,
+                     {"kubectl": "expose deployment web --port=80"}, {"sleep": "30s"},
+                     {"kubectl": "set image deployment/web nginx=nginx:1.28"}, rolled_out,
+                     {"node": {"stop": "node-2"}}, {"sleep": "8m"}]
+            tab = self.play(self.file_of({"apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": "a"},
+                                          "spec": {"cluster": {"nodes": nodes}, "steps": steps}}))
+            counts = [(told[1], re.findall(r"requests to (\d+) pod", tab.text(".s-service")))
+                      for sentence in tab.steps() if (told := re.search(r"(\d+) ready endpoint", sentence))]
+            self.assertGreater(len(counts), 3)
+            self.assertEqual(counts, [(told, [told]) for told, _ in counts])
+
     def test_a_new_pod_goes_through_the_api_server_and_the_scheduler(self) -> None:
         tab = self.play(self.file_of(scenario("drain", 12, 60, 3)))
         tab.go_to("creates the pod")

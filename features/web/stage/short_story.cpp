@@ -110,6 +110,8 @@ void add_sentences(const std::vector<const Sentence*>& played, std::vector<Place
       continue;
     }
     const StepPlace own = place_after(sentence);
+    // The step before tells several moments together, and has already shown a later count.
+    if (sentence.moment->is<fact::Endpoints>() && own < steps.back().place) continue;
     StepPlace settled{own.first + settling_of(sentence), 0};
     if (next) settled = std::min(settled, place_before(*next));
     StageStep step{.time = place_before(sentence).first, .kind = "story", .actor = sentence.actor};

@@ -122,6 +122,11 @@ std::string folding_family(const Moment& moment) {
   return moment.family.substr(0, moment.family.find_last_not_of("0123456789") + 1);
 }
 
+// The object whose moments keep their order. All slices of a Service add to one count.
+const std::string& ordered_by(const Moment& moment) {
+  return moment.is<fact::Endpoints>() ? moment.family : moment.key;
+}
+
 // What a reader would go on believing if no later moment about the object were told. "" if the moment is no state.
 std::pair<std::string, std::string> state_after(const Moment& moment) {
   if (const auto* pod = moment.as<fact::PodState>()) return {moment.key, pod->phase + (pod->is_ready ? "+" : "")};
@@ -218,6 +223,7 @@ struct Folding::Piece {
   // The first place at which something may stand that follows this moment, or this object's latest moment.
   std::map<std::size_t, std::size_t> after_moment;
   std::map<std::string, std::size_t> after_object;
+  std::map<std::size_t, std::optional<std::size_t>> causes;  // for each place, that of its cause
 };
 
 void Folding::begin_act(bool goes_on) {
@@ -229,12 +235,16 @@ void Folding::begin_act(bool goes_on) {
 }
 
 // Tells the moment with a like one, unless that would put it before its cause.
-bool Folding::join(Piece& piece, const Moment& moment, const std::string& shape, std::size_t earliest_place) {
+bool Folding::join(Piece& piece, const Moment& moment, const std::string& shape,
+                   std::optional<std::size_t> cause_place) {
+  const std::size_t earliest_place = std::max(piece.after_object[ordered_by(moment)], cause_place.value_or(0));
   const auto like = piece.by_likeness.find(likeness_of(moment, shape));
   if (like == piece.by_likeness.end() || like->second < earliest_place) return false;
   Moment& group = piece.out[like->second].told.moment;
-  if (moment.begin > group.begin + (moment.actor.starts_with("kubelet-sim") ? kTogetherOnNodes : kTogether))
-    return false;
+  // Endpoints follow the kubelets' reports, and are told together as long as those are.
+  const bool has_same_cause = moment.is<fact::Endpoints>() && cause_place && piece.causes[like->second] == cause_place;
+  const bool follows_nodes = moment.actor.starts_with("kubelet-sim") || has_same_cause;
+  if (moment.begin > group.begin + (follows_nodes ? kTogetherOnNodes : kTogether)) return false;
   if (const auto* later = moment.as<fact::Endpoints>()) {
     auto& all = std::get<fact::Endpoints>(group.facts);
     // With two address types, two slices list each pod.
@@ -247,7 +257,6 @@ bool Folding::join(Piece& piece, const Moment& moment, const std::string& shape,
   } else if (moment.key == group.key || (moment.family == group.family && !is_in_one_batch(moment, group))) {
     return false;
   } else {
-    group.others.push_back({moment.object, moment.actor, moment.key, moment.begin, moment.rank});
     if (member_of(moment.reason, "choice") != member_of(group.reason, "choice") && group.reason.is_object())
       group.reason.erase("choice");
     const bool is_other_family = folding_family(moment) != folding_family(group);
@@ -256,8 +265,9 @@ bool Folding::join(Piece& piece, const Moment& moment, const std::string& shape,
         member_of(moment.reason, "node") != member_of(group.reason, "node"))
       group.reason = nullptr;
   }
+  group.others.push_back({moment.object, moment.actor, moment.key, moment.begin, moment.rank});
   piece.after_moment[moment.id] = like->second;
-  piece.after_object[moment.key] = like->second;
+  piece.after_object[ordered_by(moment)] = like->second;
   return true;
 }
 
@@ -301,20 +311,19 @@ std::vector<FoldedMoment> Folding::fold_except(const std::vector<WeighedMoment>&
   for (const WeighedMoment& one : moments) {
     const Moment& moment = one.moment;
     const auto [object, state] = state_after(moment);
-    std::size_t earliest_place = piece.after_object[moment.key];
     std::size_t cause = moment.cause;
     for (int i = 0; i < kFarthestCause && cause != 0 && cause < causes.size() && !piece.after_moment.contains(cause);
          ++i)
       cause = causes[cause];
-    if (const auto told = piece.after_moment.find(cause); told != piece.after_moment.end())
-      earliest_place = std::max(earliest_place, told->second);
+    std::optional<std::size_t> cause_place;
+    if (const auto told = piece.after_moment.find(cause); told != piece.after_moment.end()) cause_place = told->second;
     const std::string shape = shape_of(moment);
     const auto believed = object.empty() ? told_states_.end() : told_states_.find(object);
     const bool corrects =
         believed != told_states_.end() && believed->second != state && last_states[object] == moment.id;
     const bool is_known = moment.is<fact::Condition>() && believed != told_states_.end() && believed->second == state;
     if (is_known) continue;
-    if (join(piece, moment, shape, earliest_place)) {
+    if (join(piece, moment, shape, cause_place)) {
       if (!object.empty()) told_states_[object] = state;
       continue;
     }
@@ -322,7 +331,7 @@ std::vector<FoldedMoment> Folding::fold_except(const std::vector<WeighedMoment>&
     const std::string family = families_[shape] > kToldFamilies ? "" : folding_family(moment);
     const bool is_repeated = is_repetition(one, shape, family) && !corrects && !unfolded.contains(moment.id);
     piece.after_moment[moment.id] = piece.out.size();
-    piece.after_object[moment.key] = piece.out.size();
+    piece.after_object[ordered_by(moment)] = piece.out.size();
     if (is_repeated && is_turning_point(moment)) {
       const auto [summary, is_new] = piece.summaries.try_emplace(family, piece.out.size());
       if (is_new) piece.out.push_back({one, {}});
@@ -334,6 +343,7 @@ std::vector<FoldedMoment> Folding::fold_except(const std::vector<WeighedMoment>&
       const bool is_wait = moment.is<fact::BackOff>() || moment.is_decided(api::Decision::Outcome::kWaits);
       if (!is_wait && !unfolded.contains(moment.id)) piece.summaries.erase(family);
       if (auto likeness = likeness_of(moment, shape); !likeness.empty()) piece.by_likeness[likeness] = piece.out.size();
+      piece.causes[piece.out.size()] = cause_place;
       piece.out.push_back({one, {}});
     }
   }

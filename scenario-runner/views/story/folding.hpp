@@ -2,6 +2,7 @@
 // earlier one, only the turning points are summed up, in one line for each family of objects. Pure.
 #pragma once
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -41,7 +42,7 @@ class Folding {
   struct Piece;
   std::vector<FoldedMoment> fold_except(const std::vector<WeighedMoment>& moments,
                                         const std::vector<std::size_t>& causes, const std::set<std::size_t>& unfolded);
-  bool join(Piece& piece, const Moment& moment, const std::string& shape, std::size_t earliest_place);
+  bool join(Piece& piece, const Moment& moment, const std::string& shape, std::optional<std::size_t> cause_place);
   bool is_repetition(const WeighedMoment& one, const std::string& shape, const std::string& family);
 
   std::vector<WeighedMoment> held_;
