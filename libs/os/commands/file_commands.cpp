@@ -181,6 +181,10 @@ int play_touch(Shell& shell, const Words& line) {
 int play_rm(Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
   int status = 0;
+  // An empty directory is removed even if it may not be read.
+  const auto has_entries = [](const std::string& /*path*/, File& file, int /*depth*/) {
+    return !file.entries().empty();
+  };
   auto remove = [&](const std::string& path, File& file, int /*depth*/) {
     if (status != 0 && !file.entries().empty()) return false;
     if (auto removed = shell.remove_file(path); !removed)
@@ -196,7 +200,7 @@ int play_rm(Shell& shell, const Words& line) {
         status = report_problem(shell, line, "remove", path, kNoSuchFile);
     } else if (file->is_folder() && !options.has('r') && !(options.has('d') && file->entries().empty())) {
       status = report_problem(shell, line, "remove", path, kIsFolder);
-    } else if (!walk_files(shell, line[0], path, nullptr, remove)) {
+    } else if (!walk_files(shell, line[0], path, has_entries, remove)) {
       status = 1;
     }
   }

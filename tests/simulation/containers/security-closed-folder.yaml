@@ -37,3 +37,5 @@ spec:
   - exec-in: {pod: app, container: root, command: [chmod, "711", /data/a]}
   - exec-in: {pod: app, container: user, command: [cat, /data/a/b/f], stdout: {equals: text}}
   - exec-in: {pod: app, container: user, command: [ls, /data/a], exitCode: 2, stderr: {contains: Permission denied}}
+  - exec-in: {pod: app, container: user, command: [sh, -c, "mkdir -p /tmp/d/e && chmod 0 /tmp/d/e && rm -r /tmp/d 2>&1 && test ! -e /tmp/d && echo gone"], stdout: {equals: gone}}
+  - exec-in: {pod: app, container: user, command: [sh, -c, "mkdir -p /tmp/d/e/f && chmod 0 /tmp/d/e && rm -r /tmp/d"], exitCode: 1, stderr: {contains: Permission denied}}
