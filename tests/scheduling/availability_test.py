@@ -38,11 +38,11 @@ class Downtime(Asking):
                          r"^PASS.*\n.*\n\n    allowed  Deployment default/dns is down for 5m\d+s without the node a\n")
 
     def test_only_the_limits_decide(self):
-        for limit, code in (("downtime>0", 4), ("downtime>7m", 0), ("downtime[db]>0", 0), ("downtime[service/default/d*]>1m", 4),
-                            ("below-pdb>0", 0), ("ready[db]<2", 0), ("ready[db]<3", 4), ("missing>0", 4), ("missing[dns]>0", 0),
-                            ("pending>+0", 0)):
-            with self.subTest(limit):
-                self.assertEqual(len(self.ask(*OUTAGE, "--fail-if", limit, code=code)[0]["accepted"]), 1)
+        kept = ["downtime>7m", "downtime[db]>0", "below-pdb>0", "ready[db]<2", "missing[dns]>0", "pending>+0"]
+        broken = ["downtime>0", "downtime[service/default/d*]>1m", "ready[db]<3", "missing>0"]
+        for limits, code in ((kept, 0), *(([limit], 4) for limit in broken)):
+            with self.subTest(limits):
+                self.assertEqual(len(self.ask(*OUTAGE, *(f"--fail-if={limit}" for limit in limits), code=code)[0]["accepted"]), 1)
 
     def test_what_never_recovers_exceeds_any_time(self):
         answer, _ = self.ask("--remove-zone=east", "--runs=1", "--fail-if=below-pdb[db]>24h", code=4)
@@ -276,10 +276,10 @@ class NoFalsePass(Asking):
         db["spec"]["volumeClaimTemplates"][0]["metadata"]["labels"]["chart"] = "2"
         claim["spec"] = {**spec, "accessModes": ["ReadWriteMany"]}
         for manifest in (db, claim):
-            self.assertIn("Forbidden", kubeloop("whatif", self.dump(self.objects), "--apply", self.write("new.json", manifest), codes=(1,)))
+            self.assertIn("Forbidden", self.rejection_of(manifest))
 
     def rejection_of(self, manifest):
-        return kubeloop("whatif", self.dump(self.objects), "--apply", self.write("new.json", manifest), codes=(1,))
+        return kubeloop("whatif", self.dump(self.objects), "--apply", self.write("new.json", manifest), *self.runs, codes=(1,))
 
     def test_immutable_fields_of_a_service_and_a_storage_class(self):
         def with_spec(**fields):

@@ -138,16 +138,17 @@ def scenario(seed, version="1.36"):
         steps += [{"sleep": "3s"}, {"apply": {"inline": pod_with_claims(rng, number)}}]
     components = {"kubelet-sim": "off", "controller-manager": "off", "scheduler": {"config": CONFIG},
                   "apiserver": {"flags": {"disable-admission-plugins": "ServiceAccount,TaintNodesByCondition"}}}
-    return thing("kubeloop.dev/v1", "Scenario", "devices", spec={
+    return thing("kubeloop.dev/v1", "Scenario", f"devices-{seed}", spec={
         "cluster": {"kubernetesVersion": version, "nodes": 0, "components": components}, "restless": True,
         "steps": steps + [{"sleep": "3s"}]})
 
 
 def write_case(folder, seed, command=None, version="1.36"):
     """The arguments for `kubeloop sched`."""
-    (folder / "case.yaml").write_text(json.dumps(scenario(seed, version)))
+    path = folder / f"case-{seed}.yaml"
+    path.write_text(json.dumps(scenario(seed, version)))
     (folder / "config.yaml").write_text(json.dumps(CONFIG))
-    return [folder / "case.yaml", *(["--scheduler", f"{command} --config {folder}/config.yaml"] if command else [])]
+    return [path, *(["--scheduler", f"{command} --config {folder}/config.yaml"] if command else [])]
 
 
 def main():

@@ -8,31 +8,37 @@ import sys
 
 import clusters
 from clusters import DRIVER, kubeloop, thing
-from small_cases import Case, main, pod
+from small_cases import Case, main, pod, sample_of
 
 GOLDEN = clusters.CHECKOUT / "tests/golden/scheduler/devices.json.gz"
 VERSION = "resource.k8s.io/v1"
 
 
 class Recorded(Case):
-    def decisions(self, seed, *options):
-        found = self.recorded(self.replay(clusters.device_cluster(seed)), *options)
-        return {name: [entry.get("node"), entry.get("devices")] for name, entry in found.items()}
+    def decisions(self, seeds, *options):
+        for seed in seeds:
+            kubeloop("import", self.dump(clusters.device_cluster(seed)), "--out", self.folder / str(seed))
+        return [{name: [entry.get("node"), entry.get("devices")] for name, entry in found.items()}
+                for found in self.recordings(*(self.folder / f"{seed}/replay.yaml" for seed in seeds), *options)]
 
     def test_the_same_nodes_and_devices_as_kube_scheduler(self):
         cases = json.loads(gzip.decompress(GOLDEN.read_bytes()))
         self.assertEqual(len(cases), 200)
-        for seed, expected in enumerate(cases):
-            self.assertEqual(self.decisions(seed), expected, f"seed {seed}")
+        seeds = sample_of(range(len(cases)), 5)
+        for seed, found in zip(seeds, self.decisions(seeds), strict=True):
+            self.assertEqual(found, cases[seed], f"seed {seed}")
 
     def test_a_redaction_keeps_what_selectors_match(self):
-        for seed in range(20):
+        allocated = 0
+        for seed in sample_of(range(20), 5):
             one_node = [one for one in clusters.device_cluster(seed)
                         if not one["metadata"]["name"].startswith("node-") or one["metadata"]["name"] == "node-0000"]
             counts = [[len(entry.get("devices", [])) for entry in self.recorded(self.replay(one_node, *options)).values()]
                       for options in ([], ["--redact"])]
             self.assertEqual(sorted(counts[0]), sorted(counts[1]), f"seed {seed}")
             self.assertNotIn(DRIVER, (self.folder / "state.json").read_text())
+            allocated += sum(counts[0])
+        self.assertGreater(allocated, 0)
 
 
 def claimant(name, **request):
@@ -69,7 +75,7 @@ class InACluster(Case):
 def record(command):
     case = Recorded()
     case.setUp()
-    cases = [case.decisions(seed, "--scheduler", command) for seed in range(200)]
+    cases = [case.decisions([seed], "--scheduler", command)[0] for seed in range(200)]
     case.doCleanups()
     GOLDEN.write_bytes(gzip.compress(json.dumps(cases).encode(), mtime=0))
 

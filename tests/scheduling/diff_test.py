@@ -5,7 +5,7 @@ import subprocess
 
 import clusters
 from clusters import CHECKOUT, GPU, KUBELOOP, kubeloop
-from small_cases import Case, main, node, owned, passing, pod
+from small_cases import Case, main, node, owned, passing, pod, sample_of
 
 PACKING = {"pluginConfig": [{"name": "NodeResourcesFit", "args": {"scoringStrategy": {"type": "MostAllocated"}}}],
            "plugins": {"score": {"disabled": [{"name": "*"}], "enabled": [{"name": "NodeResourcesFit"}]}}}
@@ -78,7 +78,7 @@ class Lockstep(Case):
                     self.assertIn("record again", kubeloop("sched", "diff", *sides, codes=(1,)))
 
     def test_crowded_clusters_agree_with_their_own_recordings(self):
-        for seed in range(40):
+        for seed in sample_of(range(40), 8):
             folder = self.folder / str(seed)
             kubeloop("sched", "generate", "--nodes=4", "--pods=60", "--seed", seed, "--out", folder)
             golden = self.write("golden.json", kubeloop("sched", "record", folder / "replay.yaml", "--runs=1"))
@@ -94,7 +94,7 @@ class Lockstep(Case):
                 self.diff(replay, *mode, "--scheduler-config", config, code=4)
 
     def test_a_difference_shrinks(self):
-        kubeloop("sched", "generate", "--out", self.folder)
+        kubeloop("sched", "generate", "--nodes=8", "--out", self.folder)
         baseline = self.config({"plugins": {"score": {"enabled": [{"name": "NodeResourcesFit", "weight": 2}]}}})
         recording = kubeloop("sched", "record", self.folder / "replay.yaml", "--runs=1", "--scheduler-config", baseline)
         options, small = ["--scheduler-config", self.config(HEAVIER)], self.folder / "small"
@@ -138,7 +138,7 @@ class Illegal(Case):
         for name in ("NodeUnschedulable", "TaintToleration", "NodeAffinity", "NodePorts", "NodeResourcesFit",
                      "NodeVolumeLimits", "VolumeZone", "PodTopologySpread", "InterPodAffinity"):
             config = self.config({"plugins": {"filter": {"disabled": [{"name": name}]}}})
-            run = self.diff(self.folder / "replay.yaml", "--scheduler-config", config, "--fail-if=pending>999", code=4)
+            run = self.diff(self.folder / "replay.yaml", "--scheduler-config", config, "--fail-if=pending>999", "--runs=1", code=4)
             self.assertIn("illegal", run, name)
 
 

@@ -4,7 +4,7 @@ import json
 
 from availability_test import cron_job, service
 from clusters import CHECKOUT, ZONE, kubeloop, thing
-from small_cases import main, node, owned, pod
+from small_cases import main, node, owned, pod, sample_of
 from whatif_test import Asking, budget, deployment, pod_spec, running
 
 EKS, GKE, AKS = "eks.amazonaws.com/nodegroup", "cloud.google.com/gke-nodepool", "kubernetes.azure.com/agentpool"
@@ -363,10 +363,11 @@ class StartUp(Managed):
 
 class OtherSchedulers(Managed):
     def test_their_pods_are_tried_with_our_filters(self):
-        for name, if_it_fits in (("volcano", "cannot tell"), ("gke.io/optimize-utilization-scheduler", "pass")):
-            for cpu, verdict in (("4", if_it_fits), ("2", "fail")):
-                for pods in (running(with_spec(deployment("web", 1, "3"), schedulerName=name), "a"),
-                             [owned(pod("work", "3", schedulerName=name, nodeName="a"))]):
+        for turn, (name, if_it_fits) in enumerate((("volcano", "cannot tell"), ("gke.io/optimize-utilization-scheduler", "pass"))):
+            owners = [running(with_spec(deployment("web", 1, "3"), schedulerName=name), "a"),
+                      [owned(pod("work", "3", schedulerName=name, nodeName="a"))]]
+            for first, cpu, verdict in ((turn, "4", if_it_fits), (1 - turn, "2", "fail")):
+                for pods in sample_of(owners, 2, first):
                     self.objects = [node("a"), node("b", cpu), *pods]
                     self.assertEqual(self.verdict("--remove-node=a"), verdict, name)
                     self.assertEqual(self.verdict("--remove-node=b"), "pass", name)

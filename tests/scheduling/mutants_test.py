@@ -7,7 +7,7 @@ import os
 import unittest
 
 from clusters import CHECKOUT, GPU, HOST, ZONE, kubeloop
-from small_cases import Case, main
+from small_cases import Case, main, sample_of
 
 WEIGHTS = {"TaintToleration": 3, "NodeAffinity": 2, "NodeResourcesFit": 1, "PodTopologySpread": 2, "ImageLocality": 1,
            "InterPodAffinity": 2, "DynamicResources": 2, "NodeResourcesBalancedAllocation": 1}
@@ -66,7 +66,8 @@ class Mutants(Case):
 
 class Configurations(Mutants):
     def test_generated_clusters_catch_each_change_of_the_configuration(self):
-        clusters = [self.golden("sched", "generate"), self.golden("sched", "generate", "--nodes=200")]
+        # The cheap ones come first: a mutant goes on to the next only if it has survived.
+        clusters = [self.golden("sched", "generate", *words) for words in ([], ["--seed=3"], ["--nodes=200", "--pods=600"])]
         for cluster in clusters:
             self.assertEqual(self.diff(*cluster)["ties"], 0)
         self.assertGreaterEqual(len(list(mutants())), 60)
@@ -77,8 +78,8 @@ class Configurations(Mutants):
 
     def test_the_small_example_catches_or_names_each(self):
         cluster = self.golden("import", CHECKOUT / "docs/examples/regression/dump.yaml")
-        for name, profile in mutants():
-            for sides in (cluster, cluster[1:], cluster[:2]):
+        for turn, (name, profile) in enumerate(mutants()):
+            for sides in sample_of([cluster, cluster[1:], cluster[:2]], 3, turn % 3):
                 self.assert_caught_or_named(name, self.report(*sides, "--scheduler-config", self.config(profile)))
 
 

@@ -9,9 +9,9 @@ import clusters
 from clusters import kubeloop, thing
 
 sys.path.insert(0, str(clusters.CHECKOUT / "tests/tools"))
-from suite import main  # noqa: E402
+from suite import IS_THOROUGH, main, sample_of  # noqa: E402
 
-__all__ = ["Case", "main", "node", "owned", "passing", "pod"]
+__all__ = ["IS_THOROUGH", "Case", "main", "node", "owned", "passing", "pod", "sample_of"]
 
 
 def node(name, cpu="4", zone="east", **more):
@@ -65,10 +65,13 @@ class Case(unittest.TestCase):
         spec = {"cluster": cluster, "steps": steps}
         return self.write("scenario.yaml", thing("kubeloop.dev/v1", "Scenario", "case", spec=spec))
 
+    def recordings(self, *words):
+        """For each scenario among the words, the entries of its recording by the pods' names."""
+        runs = json.loads(kubeloop("sched", "record", *words, "--runs=1"))["runs"]
+        return [{entry["pod"].split("/")[1]: entry for entry in run["pods"]} for run in runs]
+
     def recorded(self, *words):
-        """The entries of a recording, by the pods' names."""
-        run = json.loads(kubeloop("sched", "record", *words, "--runs=1"))["runs"][0]
-        return {entry["pod"].split("/")[1]: entry for entry in run["pods"]}
+        return self.recordings(*words)[0]
 
     def nodes(self, *words):
         return {name: entry.get("node") for name, entry in self.recorded(*words).items()}

@@ -6,11 +6,11 @@ import json
 import lzma
 
 from clusters import CHECKOUT, kubeloop, write_list
-from small_cases import Case, main
-from suite import sample_of
+from small_cases import IS_THOROUGH, Case, main, sample_of
 
 QUESTIONS = json.loads(lzma.decompress((CHECKOUT / "tests/golden/whatif_verdicts.json.xz").read_bytes()))["questions"]
-SAMPLE = sample_of(QUESTIONS, 11)
+SAMPLE = sample_of(QUESTIONS, 22)
+RUNS = [] if IS_THOROUGH else ["--runs=2"]  # the fewest that can show chance
 
 KNOWN_DIFFERENCES = {
     # Two PDBs select the same pods, and the status of the stricter one never showed the loss. Its rule was violated.
@@ -24,7 +24,7 @@ KNOWN_DIFFERENCES = {
 
 class Verdicts(Case):
     def test_the_last_applied_manifests_change_nothing_also_if_the_dump_has_forgotten_them(self):
-        for one in sample_of(QUESTIONS[:40], 5):
+        for one in sample_of(QUESTIONS[:40], 10):
             objects = copy.deepcopy(one["dump"])
             applied = [json.loads(workload["metadata"]["annotations"].pop("kubectl.kubernetes.io/last-applied-configuration"))
                        for workload in objects if workload["kind"] in ("Deployment", "StatefulSet", "DaemonSet")]
@@ -36,7 +36,7 @@ class Verdicts(Case):
         for one in SAMPLE:
             release = ["--apply", write_list(self.folder / "release.json", one["release"])] if one["release"] else []
             with self.subTest(one["name"]):
-                answer = json.loads(kubeloop("whatif", self.dump(one["dump"]), *one["options"], *release, "-o", "json",
+                answer = json.loads(kubeloop("whatif", self.dump(one["dump"]), *one["options"], *release, *RUNS, "-o", "json",
                                              codes=(0, 4)))
                 real = "fails" if one["failed"] else "works"
                 ours = "chance" if answer["dependsOnChance"] else "works" if answer["works"] else "fails"
@@ -49,8 +49,8 @@ class Verdicts(Case):
     def test_the_fewest_ready_pods_and_the_violated_budgets_are_the_real_ones(self):
         recorded = json.loads(lzma.decompress((CHECKOUT / "tests/golden/whatif_availability.json.xz").read_bytes()))["questions"]
         self.assertGreaterEqual(len(recorded), 30)
-        different = set()
-        for one in recorded:
+        sample, different = sample_of(recorded, 3), set()
+        for one in sample:
             answer = json.loads(kubeloop("whatif", self.dump(one["dump"]), *one["options"], "--runs=1", "-o", "json", codes=(0, 4)))
             ours = {entry["workload"].split("/")[1]: entry for entry in answer["workloads"]}
             untouched = collections.Counter(pod["metadata"]["labels"]["app"] for pod in one["dump"] if pod["kind"] == "Pod")
@@ -59,7 +59,8 @@ class Verdicts(Case):
                 different.add((one["name"], "fewest"))
             if {app for app, entry in ours.items() if "pdb" in entry} != {name.split("-")[0] for name in one["violated"]}:
                 different.add((one["name"], "violated"))
-        self.assertEqual(different, KNOWN_DIFFERENCES)
+        names = {one["name"] for one in sample}
+        self.assertEqual(different, {(name, aspect) for name, aspect in KNOWN_DIFFERENCES if name in names})
 
 
 if __name__ == "__main__":

@@ -3,8 +3,7 @@ import copy
 import json
 
 from clusters import kubeloop, thing
-from small_cases import Case, main, node, owned, pod
-from suite import IS_THOROUGH
+from small_cases import IS_THOROUGH, Case, main, node, owned, pod
 
 
 def deployment(name, replicas, cpu):
@@ -40,9 +39,13 @@ def pod_spec(manifest):
 class Asking(Case):
     has_all_runs = IS_THOROUGH  # of the command's 16
 
+    @property
+    def runs(self):
+        return () if self.has_all_runs else ("--runs=1",)
+
     def ask(self, *words, code=0):
-        if not self.has_all_runs and "--runs=1" not in words:
-            words += ("--runs=3",)
+        if "--runs=1" not in words:
+            words += self.runs
         answer = json.loads(kubeloop("whatif", self.dump(self.objects), *words, "-o", "json", codes=(code,)))
         self.assertEqual(answer["works"], code == 0)
         return answer, {one["pod"].split("/")[1]: one for one in answer["pods"]}
@@ -74,7 +77,7 @@ class Releases(Asking):
             manifest = {**deployment("web", 2, "3"), "kind": kind}
             self.objects[2:] = running(manifest, "a", "b")
             self.replay(self.objects)
-            words = ["whatif", self.folder, "--apply", self.write("web.json", manifest)]
+            words = ["whatif", self.folder, "--apply", self.write("web.json", manifest), *self.runs]
             self.assertIn("no pod has to move", kubeloop(*words))
             pod_spec(manifest)["containers"][0]["args"] = ["--fast"]
             self.write("web.json", manifest)
@@ -332,7 +335,7 @@ class Nodes(Asking):
                              (["--apply", self.write("big.yaml", deployment("big", 10**7, "1"))], "10000000 pods"),
                              (["--apply", self.write("kind.yaml", {**pod("p"), "kind": "pod"})], 'no kind "pod"'),
                              (["--apply", self.write("field.yaml", pod("p", afinity={}))], 'unknown field "spec.afinity"')):
-            self.assertIn(cause, kubeloop("whatif", self.dump(self.objects), *words, codes=(1, 2)))
+            self.assertIn(cause, kubeloop("whatif", self.dump(self.objects), *words, *self.runs, codes=(1, 2)))
 
 
 if __name__ == "__main__":
