@@ -58,7 +58,7 @@ class Deployments(Case):
 class Helm(Deployments):
     @needs_helm
     def test_the_verdicts_are_those_of_helm(self):
-        for number, (name, (versions, *verdicts)) in suite.sample_of(list(enumerate(CASES.items())), 9):
+        for number, (name, (versions, *verdicts)) in suite.sample_of(list(enumerate(CASES.items())), 18):
             charts = [write_chart(self.root / f"{number}-{n}", version, n + 1) for n, version in enumerate(versions)]
             words = [word for chart in charts for word in ("--then", chart.name)][1:]
             for tool, succeeds in zip(("helm3", "helm4"), verdicts, strict=True):
@@ -173,9 +173,9 @@ class ArgoCd(Deployments):
         self.passes(None, [user, annotated(SETTINGS, {ARGO + "sync-wave": "-1"})])
 
     def test_hooks_that_no_sync_runs(self):
-        broken = job("broken", container={"command": ["false"]})
-        for annotations in ({ARGO + "hook": "Skip"}, {ARGO + "hook": "SyncFail"}, {ARGO + "hook": "PostDelete"}, {HOOK: "test"}):
-            self.passes("argocd", [SETTINGS, annotated(broken, annotations)])
+        hooks = [{ARGO + "hook": "Skip"}, {ARGO + "hook": "SyncFail"}, {ARGO + "hook": "PostDelete"}, {HOOK: "test"}]
+        broken = [annotated(job(f"broken-{number}", container={"command": ["false"]}), hook) for number, hook in enumerate(hooks)]
+        self.passes("argocd", [SETTINGS, *broken])
 
     def test_delete_policies(self):
         def hooks(policy):

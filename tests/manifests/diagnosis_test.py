@@ -45,21 +45,32 @@ class Case(unittest.TestCase):
         return self.causes({"only": one}, code=code)[0]["cause"]
 
 
+def side_by_side(applications):
+    """The objects of all applications, each in a namespace of its name, by "NAME:KIND"."""
+    objects = {}
+    for name, own in applications.items():
+        objects[name] = manifest("v1", "Namespace", name)
+        for kind, one in own.items():
+            one["metadata"]["namespace"] = name
+            objects[f"{name}:{kind}"] = one
+    return objects
+
+
 class BrokenFields(Case):
     def test_a_healthy_application_gets_no_complaint(self):
-        for name in APPLICATIONS:
-            with self.subTest(name):
-                self.assertEqual(self.causes(application(name), code=0), [])
+        self.assertEqual(self.causes(side_by_side({name: application(name) for name in APPLICATIONS}), code=0), [])
 
     def test_the_first_field_of_each_cause_is_the_broken_one(self):
-        for turn, name in enumerate(APPLICATIONS):
-            for path, value in suite.sample_of(BREAKS, len(APPLICATIONS), turn):
-                with self.subTest(name=name, path=path, value=value):
-                    objects = application(name)
-                    broken = break_field(name, objects, path, value)
-                    lines = as_yaml(objects)[1]
-                    blamed = {lines[one["fields"][0]["line"] - 1] for one in self.causes(objects) if one["fields"]}
-                    self.assertEqual(blamed, {broken})
+        """The sample has each break once. A thorough run has it in each application."""
+        for first in suite.sample_of(range(len(BREAKS)), len(APPLICATIONS)):
+            with self.subTest(first=first):
+                applications = {name: application(name) for name in APPLICATIONS}
+                broken = {f"{name}:{break_field(name, own, *BREAKS[turn % len(BREAKS)])}"
+                          for turn, (name, own) in enumerate(applications.items(), first)}
+                objects = side_by_side(applications)
+                lines = as_yaml(objects)[1]
+                blamed = {lines[one["fields"][0]["line"] - 1] for one in self.causes(objects) if one["fields"]}
+                self.assertEqual(blamed, broken)
 
 
 class Manifests(Case):
@@ -86,11 +97,12 @@ class Manifests(Case):
         (self.root / "saved").mkdir()
         words = ["run", "v1", "--then", "v2.yaml", "-n", "shop", "--nodes", "2"]
         story = self.told(*words, "--save", "saved/mine.yaml", "--report=text", "--report=junit=out.xml", code=4)
+        saved = self.told("run", "saved/mine.yaml", code=4)
         for part in ["Given: the namespace shop", "waits on the Deployment shop/site, because the new ReplicaSet",
                      "2 pods are available and maxUnavailable 0 requires 2", "In the end, the Deployment shop/site",
                      ": everything is ready", "did you mean nginx?", "field: v2.yaml:"]:
             self.assertIn(part, story)
-            self.assertIn(part.removeprefix("field: "), self.told("run", "saved/mine.yaml", code=4))
+            self.assertIn(part.removeprefix("field: "), saved)
         self.assertIn("did you mean nginx?", (self.root / "out.xml").read_text())
         self.told(*words, "--save", "v2.yaml", code=1)
         self.assertIn("guessed:", self.told(*words, "--image", "ngnix:1.27"))
@@ -103,13 +115,14 @@ class Manifests(Case):
         self.assertRegex(self.told("run", "pod.yaml", code=4), r"Pod crash keeps crashing \(\d+ restarts")
 
     def test_an_ignored_annotation_gets_a_warning(self):
-        pod = manifest("v1", "Pod", "web", spec=pod_spec("sleep", "9999"))
+        pods, expected = {}, []
         for name, value, problem in [("run", "crash", "its value is invalid"), ("crash", "yes", "its name is unknown"),
                                      ("stop.mian", "2s", "the pod has no such container"),
                                      ("sandboxError.main", "ok", "it applies to the whole pod")]:
-            pod["metadata"]["annotations"] = {f"kubeloop.dev/{name}": value, "kubeloop.dev/pull.main": "1s"}
-            self.assertEqual([one["cause"] for one in self.causes({"Pod": pod}, code=0)],
-                             [f"the annotation kubeloop.dev/{name} is ignored: {problem}"])
+            pods[name] = manifest("v1", "Pod", f"web-{len(pods)}", spec=pod_spec("sleep", "9999"))
+            pods[name]["metadata"]["annotations"] = {f"kubeloop.dev/{name}": value, "kubeloop.dev/pull.main": "1s"}
+            expected.append(f"the annotation kubeloop.dev/{name} is ignored: {problem}")
+        self.assertEqual([one["cause"] for one in self.causes(pods, code=0)], expected)
         objects = application("site")
         objects["Deployment"]["metadata"]["annotations"] = {"kubeloop.dev/run": "5s exit 1"}
         self.assertIn("applies only to pods", self.causes(objects, code=0)[0]["cause"])

@@ -160,7 +160,7 @@ class Places(Case):
         self.assertEqual({(one["artifactLocation"]["uri"], one["region"]["startLine"]) for one in found}, {place}, self.printed)
 
     def check_examples(self, command, shared, examples):
-        for name, files in examples.items():
+        for name, files in examples:
             with self.subTest(name):
                 place = self.lay_out(shared | files)
                 self.assert_placed(command, place)
@@ -168,11 +168,11 @@ class Places(Case):
                 self.assertNotRegex(self.printed, r"\(rendered\):\d")
 
     def test_in_a_kustomization(self):
-        self.check_examples("kubeloop run prod", BASE, KUSTOMIZATIONS)
+        self.check_examples("kubeloop run prod", BASE, suite.sample_of(list(KUSTOMIZATIONS.items()), 3, 1))
 
     @needs_helm
     def test_in_a_chart(self):
-        self.check_examples("kubeloop run ./shop -f prod.yaml", CHART, CHARTS)
+        self.check_examples("kubeloop run ./shop -f prod.yaml", CHART, suite.sample_of(list(CHARTS.items()), 3, 1))
 
     @needs_helm
     def test_a_packed_dependency_gets_its_value_or_its_declaration(self):
@@ -212,16 +212,16 @@ class Places(Case):
         flux = ("apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: web, namespace: flux-system}\n"
                 "spec:\n  interval: 1h\n  prune: false\n  path: ./prod\n  sourceRef: {kind: GitRepository, name: flux-system}\n"
                 "  targetNamespace: default\n")
-        self.check_examples("kubeloop run . --exclude bin", BASE | {"flux/web.yaml": flux}, {
-            "base": KUSTOMIZATIONS["base"],
-            "patch": {"flux/web.yaml": flux + "  patches:\n  - target: {name: web}\n    patch: |\n" + indented(ACCOUNT, 6)}})
+        self.check_examples("kubeloop run . --exclude bin", BASE | {"flux/web.yaml": flux}, [
+            ("base", KUSTOMIZATIONS["base"]),
+            ("patch", {"flux/web.yaml": flux + "  patches:\n  - target: {name: web}\n    patch: |\n" + indented(ACCOUNT, 6)})])
 
     @needs_helm
     def test_in_the_values_of_argo_cd(self):
         argo = ("apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: shop}\nspec:\n"
                 "  destination: {namespace: default}\n  source:\n    repoURL: https://git.invalid/all\n    path: shop\n    helm:\n")
-        self.check_examples("kubeloop run . --exclude bin", CHART, {
-            key: {"argo/shop.yaml": f"{argo}      {key}\n        account: nobody  # here\n"} for key in ("values: |", "valuesObject:")})
+        self.check_examples("kubeloop run . --exclude bin", CHART, [
+            (key, {"argo/shop.yaml": f"{argo}      {key}\n        account: nobody  # here\n"}) for key in ("values: |", "valuesObject:")])
 
     def test_a_fingerprint_outlasts_edits_and_tells_findings_apart(self):
         def fingerprints(name, *references):

@@ -4,6 +4,7 @@ KUBELOOP names the program.
 """
 import json
 import re
+import subprocess
 
 from applications import manifest
 from diagnosis_test import TESTS, Case, suite
@@ -134,10 +135,11 @@ class Declare(ProjectCase):
 
     def test_an_existing_file_loses_nothing(self):
         workload = deployment(container={"env": [variable("P", "secret", "vault", "on")]})
-        for text in ["# only a comment", "secrets:\n- {name: a}  # mine\n# about images\nimages: [x]\n# the end\n",
-                     "secrets:\r\n    - name: vault\r\n      keys: [user]\r\ncluster:\r\n    nodes: 2",
-                     "\ufeffsecrets: [{name: a}]  # mine\ncluster: {nodes: 2}\n", "---\nsecrets: []\ncluster: {}\n...\n",
-                     '{"secrets": [], "format": 1}', "cluster:\n  nodePools:\n    - {name: ssd, count: 1}\n"]:
+        texts = ["secrets:\n- {name: a}  # mine\n# about images\nimages: [x]\n# the end\n", "# only a comment",
+                 "secrets:\r\n    - name: vault\r\n      keys: [user]\r\ncluster:\r\n    nodes: 2", "---\nsecrets: []\ncluster: {}\n...\n",
+                 "\ufeffsecrets: [{name: a}]  # mine\ncluster: {nodes: 2}\n", '{"secrets": [], "format": 1}',
+                 "cluster:\n  nodePools:\n    - {name: ssd, count: 1}\n"]
+        for text in suite.sample_of(texts, 2):
             with self.subTest(text):
                 self.file.write_bytes(text.encode())
                 self.declare(workload)
@@ -179,16 +181,16 @@ class StandIns(ProjectCase):
                 self.check(deployment(initContainers=waiting(f"until nc -z {DB} 3306; do sleep 2; done")), code=4)
 
     def test_the_usual_waits_end_after_one_round(self):
-        for script, image in [(f"until pg_isready -h {DB}; do sleep 2; done", "postgres:16"),
-                              ("until redis-cli -h cache ping | grep PONG; do sleep 2; done", "redis:7"),
-                              ("until mysqladmin ping --host=stock; do sleep 2; done", "mysql:8.4"),
-                              ("until wget -qO- http://api:8080/health | grep UP; do sleep 2; done", "busybox:1.36"),
-                              ("until nslookup db-0.db.data.svc.cluster.local; do sleep 2; done", "busybox:1.36")]:
-            with self.subTest(script):
-                workload = deployment(initContainers=waiting(script, image))
-                self.assertIn("Service ", self.declare(workload))
-                self.check(workload)
-                self.file.unlink()
+        waits = {"ledger": ("until pg_isready -h ledger.data.svc.cluster.local; do sleep 2; done", "postgres:16"),
+                 "cache": ("until redis-cli -h cache ping | grep PONG; do sleep 2; done", "redis:7"),
+                 "stock": ("until mysqladmin ping --host=stock; do sleep 2; done", "mysql:8.4"),
+                 "api": ("until wget -qO- http://api:8080/health | grep UP; do sleep 2; done", "busybox:1.36"),
+                 "db": (f"until nslookup db-0.{DB}; do sleep 2; done", "busybox:1.36")}
+        workloads = [deployment(f"client-{number}", initContainers=waiting(*wait)) for number, wait in enumerate(waits.values())]
+        told = self.declare(*workloads)
+        for service in waits:
+            self.assertRegex(told, rf"Service (\w+/)?{service}\b")
+        self.check(*workloads)
 
     def test_what_is_made_up_causes_no_error(self):
         self.file.write_text("configMaps: [site]\nsecrets: [{name: s, keys: [k]}]\npersistentVolumeClaims: [media]\n")
@@ -246,12 +248,10 @@ class Disks(ProjectCase):
         self.file.write_text(project)
         self.write("v1.yaml", numbered(*objects))
         self.write("v2.yaml", numbered(*(later or objects)))
-        words = ["run", "v1.yaml", *(["--then", "v2.yaml"] if later else []), "-o", "json"]
-        try:
-            report = self.home.kubeloop(*words)
-        except AssertionError:
-            report = self.home.kubeloop(*words, code=4)
-        causes = [cause for found in json.loads(report)["scenarios"][0]["steps"][-1]["diagnosis"] for cause in found["causes"]]
+        words = ["kubeloop", "run", "v1.yaml", *(["--then", "v2.yaml"] if later else []), "-o", "json"]
+        ended = subprocess.run(words, cwd=self.root, env=self.home.environment, capture_output=True, text=True, check=False)
+        self.assertIn(ended.returncode, (0, 4), ended.stderr)
+        causes = [cause for found in json.loads(ended.stdout)["scenarios"][0]["steps"][-1]["diagnosis"] for cause in found["causes"]]
         return ("" if not causes else "warning" if all(cause["warning"] for cause in causes) else "error"), json.dumps(causes)
 
     def test_read_write_once_means_one_node(self):
@@ -259,12 +259,12 @@ class Disks(ProjectCase):
             return [manifest("storage.k8s.io/v1", "StorageClass", "gp3", provisioner=provisioner)]
 
         # The levels for two replicas, for a rolling update, and for that strategy alone.
-        for project, classes, name, expected in [
+        for project, classes, name, expected in suite.sample_of([
                 ("storageClasses: [gp3]", [], "gp3", ["warning", "warning", ""]), ("", [], None, ["warning", "warning", ""]),
                 ("storageClasses: [{name: gp3, provisioner: ebs.csi.aws.com, default: true}]", [], None,
                  ["warning", "error", "warning"]),  # both replicas go to the node that was chosen for the volume
                 ("", own("ebs.csi.aws.com"), "gp3", ["error", "error", "warning"]), ("", own("nfs.csi.k8s.io"), "gp3", ["", "", ""]),
-                ("storageClasses: [{name: gp3, provisioner: topolvm.io}]", [], "gp3", ["", "", ""])]:
+                ("storageClasses: [{name: gp3, provisioner: topolvm.io}]", [], "gp3", ["", "", ""])], 2):
             with self.subTest(project=project, classes=classes):
                 def version(classes=classes, name=name, **settings):
                     data = claim("data", **({"storageClassName": name} if name else {}))
