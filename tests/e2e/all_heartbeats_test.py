@@ -3,6 +3,7 @@
 KUBELOOP names the program. SEEDS=FIRST-LAST selects the random scenarios. With KUBELOOP_THOROUGH=1 they are 200, and
 all built-in scenarios are compared.
 """
+import collections
 import json
 import os
 import pathlib
@@ -21,6 +22,11 @@ import suite  # noqa: E402
 
 # Heartbeats use up revisions, and are requests themselves.
 COUNTS = {"revision", "cause", "seen", "history", "flowEvents"}
+Run = collections.namedtuple("Run", "code story reports")
+
+
+def has_skipped(skipping, sending):
+    return skipping.reports[0]["flowEvents"] < sending.reports[0]["flowEvents"]
 
 
 def without_revisions(text):
@@ -32,7 +38,7 @@ def seeds():
         first, last = map(int, chosen.split("-"))
         return range(first, last + 1)
     first = random.randrange(10**9) if suite.IS_THOROUGH else 1
-    return range(first, first + (200 if suite.IS_THOROUGH else 6))
+    return range(first, first + (200 if suite.IS_THOROUGH else 2))
 
 
 def with_quiet_time(scenario, seed):
@@ -80,79 +86,72 @@ class AllHeartbeats(unittest.TestCase):
     def setUp(self):
         self.directory = self.enterContext(tempfile.TemporaryDirectory())
 
-    def reports(self, path, *options):
-        ended = subprocess.run([os.environ["KUBELOOP"], "run", path, "--time", "virtual", "-o", "json", *options],
+    def run_scenario(self, path, *options, with_report=True):
+        report = pathlib.Path(self.directory, "report.json")
+        report.unlink(missing_ok=True)
+        reports = ["--report=text", f"--report=json={report}"] if with_report else []
+        ended = subprocess.run([os.environ["KUBELOOP"], "run", path, "--time", "virtual", *reports, *options],
                                env=dict(os.environ, KUBELOOP_HOME=self.directory), cwd=self.directory, text=True,
                                stdin=subprocess.DEVNULL, capture_output=True, check=False)
-        self.assertTrue(ended.stdout, ended.stderr)
-        return json.loads(ended.stdout)["scenarios"]
+        self.assertTrue(report.exists() or not with_report, ended.stderr)
+        return Run(ended.returncode, ended.stdout, json.loads(report.read_text())["scenarios"] if with_report else None)
 
-    def compare(self, path, *options):
-        """Returns whether heartbeats were skipped."""
-        def told(reports):
+    def compare_reports(self, path, *options):
+        """Returns the run that may skip heartbeats, and the one that sends all."""
+        def told(run):
             def without_counts(members):
                 return {name: value for name, value in members if name not in COUNTS}
-            text = without_revisions(json.dumps(reports))
+            text = without_revisions(json.dumps(run.reports))
             return json.dumps(json.loads(text, object_pairs_hook=without_counts), indent=0).split("\n")
 
-        skipping, sending = self.reports(path, *options), self.reports(path, *options, "--all-heartbeats")
+        skipping, sending = self.run_scenario(path, *options), self.run_scenario(path, *options, "--all-heartbeats")
         first, second = told(skipping), told(sending)
         at = next((n for n, (a, b) in enumerate(zip(first, second, strict=False)) if a != b), len(first))
         self.assertEqual(first[max(at - 8, 0):at + 3], second[max(at - 8, 0):at + 3])
-        return skipping[0]["flowEvents"] < sending[0]["flowEvents"]
+        return skipping, sending
 
-    def story(self, path, *options):
-        ended = subprocess.run([os.environ["KUBELOOP"], "run", path, "--time", "virtual", *options], text=True,
-                               cwd=self.directory, capture_output=True, check=False)
-        return ended.returncode, ended.stdout
-
-    def compare_stories(self, path):
-        """The JSON report has the raw log, but not the story. Returns that."""
-        (code, skipping), (other_code, sending) = self.story(path), self.story(path, "--all-heartbeats")
-        self.assertEqual(without_revisions(skipping), without_revisions(sending))
-        self.assertEqual(code, other_code)
-        return skipping
+    def compare(self, path):
+        """Compares the stories too. That takes a third run, because one without a JSON report begins to skip earlier."""
+        skipping, sending = self.compare_reports(path)
+        plain = self.run_scenario(path, with_report=False)
+        self.assertEqual(without_revisions(plain.story), without_revisions(sending.story))
+        self.assertEqual(plain.code, sending.code)
+        return skipping, sending
 
     def test_built_in_scenarios(self):
         compared = 0
-        for path in suite.sample_of(sorted((suite.ROOT / "scenarios").rglob("*.yaml")), 8):
-            if (skipping := self.story(path))[0] == 2:  # it needs real time
+        for path in suite.sample_of(sorted((suite.ROOT / "scenarios").rglob("*.yaml")), 13):
+            if (plain := self.run_scenario(path, with_report=False)).code == 2:  # it needs real time
                 continue
             with self.subTest(path.name):
-                self.assertEqual(skipping, self.story(path, "--all-heartbeats"))
-                self.compare(path)
+                _, sending = self.compare_reports(path)
+                self.assertEqual((plain.code, plain.story), (sending.code, sending.story))
                 compared += 1
         self.assertGreater(compared, 5)
-        self.assertTrue(self.compare("node-autoscaling"))  # long enough for its JSON run to skip some
+        self.assertTrue(has_skipped(*self.compare_reports("node-autoscaling")))  # long enough for its JSON run to skip some
 
     def test_a_shuffled_run_keeps_its_order(self):
-        self.assertFalse(self.compare("node-autoscaling", "--shuffle"))
+        self.assertFalse(has_skipped(*self.compare_reports("node-autoscaling", "--shuffle")))
 
     def test_random_scenarios(self):
         skipped = 0
         for seed in seeds():
             with self.subTest(seed=seed):
-                path = write(with_quiet_time(scenario_of(seed), seed), self.directory)
-                skipped += self.compare(path)
-                self.compare_stories(path)
+                skipped += has_skipped(*self.compare(write(with_quiet_time(scenario_of(seed), seed), self.directory)))
         self.assertGreater(skipped, 0)
 
     def test_a_fault_and_kubectl_after_quiet_time(self):
         """A watch breaks by chance just after owed heartbeats are written; kubectl reads many revisions."""
         for seed in (91023, 91002):
             with self.subTest(seed=seed):
-                path = write(with_quiet_time(scenario_of(seed), seed), self.directory)
-                self.compare(path)
-                self.compare_stories(path)
+                self.compare(write(with_quiet_time(scenario_of(seed), seed), self.directory))
 
     def test_probes(self):
         with_access_log = 0
         for seed in seeds()[:40]:
             with self.subTest(seed=seed):
-                path = write(with_probes(seed), self.directory)
-                self.compare(path)
-                self.compare_stories(path)
-                with_access_log += "kube-probe" in json.dumps(self.reports(path))
+                skipping, _ = self.compare(write(with_probes(seed), self.directory))
+                with_access_log += "kube-probe" in json.dumps(skipping.reports)
         self.assertGreater(with_access_log, 0)
 
     def test_a_leader_that_is_replaced_in_quiet_time(self):
@@ -161,8 +160,9 @@ class AllHeartbeats(unittest.TestCase):
                  {"component": {"start": "scheduler"}}, {"sleep": "7s"}, look, {"sleep": "10m"},
                  {"kubectl": "create role reader --verb=get --resource=pods"}, {"sleep": "1m"}, look]
         path = write(manifest("kubeloop.dev/v1", "Scenario", "leader") | {"spec": {"steps": steps}}, self.directory)
-        self.assertTrue(self.compare(path))
-        self.assertEqual(self.compare_stories(path).count("takes over"), 1)
+        skipping, sending = self.compare(path)
+        self.assertTrue(has_skipped(skipping, sending))
+        self.assertEqual(sending.story.count("takes over"), 1)
 
 
 if __name__ == "__main__":

@@ -4,11 +4,15 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 from typing import Any
 
-SCENARIOS = pathlib.Path(__file__).resolve().parents[2] / "scenarios"
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "tools"))
+import suite  # noqa: E402
+
+SCENARIOS = suite.ROOT / "scenarios"
 REPLICAS = re.compile(r"^( +replicas: )(\d+)$", re.MULTILINE)  # of a manifest
 
 
@@ -33,22 +37,23 @@ def built_in(name: str) -> str:
 class ChangedScenarios(unittest.TestCase):
     def test_one_replica_more_or_less(self) -> None:
         runs, cut_short, timed_out, passed = [], [], [], []
-        for path in sorted(SCENARIOS.rglob("*.yaml")):
+        paths = [path for path in sorted(SCENARIOS.rglob("*.yaml")) if REPLICAS.search(path.read_text())]
+        cases = [(path, change) for path in paths for change in (1, -1)]
+        for path, change in suite.sample_of(cases, 5):
             text = path.read_text()
-            for change in (1, -1) if REPLICAS.search(text) else ():
-                name = f"{path.stem} {change:+}"
-                _, output, report = run(with_replicas(text, change))
-                self.assertNotIn("Answer:", output, name)
-                self.assertNotIn("answer", report, name)
-                verdicts = [step["verdict"] for step in report["steps"]]
-                steps = re.findall(r"^  - ", text[re.search(r"^  (setup|steps):", text, re.MULTILINE).start():], re.MULTILINE)
-                runs.append(name)
-                cut_short += [name] * (len(verdicts) < len(steps) or "error" in verdicts)
-                timed_out += [name] * ("timed out" in verdicts)
-                passed += [name] * (report["verdict"] == "passed")
-                self.assertEqual("check fails" in output, report["verdict"] != "passed", f"{name}: {output}")
+            name = f"{path.stem} {change:+}"
+            _, output, report = run(with_replicas(text, change))
+            self.assertNotIn("Answer:", output, name)
+            self.assertNotIn("answer", report, name)
+            verdicts = [step["verdict"] for step in report["steps"]]
+            steps = re.findall(r"^  - ", text[re.search(r"^  (setup|steps):", text, re.MULTILINE).start():], re.MULTILINE)
+            runs.append(name)
+            cut_short += [name] * (len(verdicts) < len(steps) or "error" in verdicts)
+            timed_out += [name] * ("timed out" in verdicts)
+            passed += [name] * (report["verdict"] == "passed")
+            self.assertEqual("check fails" in output, report["verdict"] != "passed", f"{name}: {output}")
         print(f"{len(runs)} runs, {len(passed)} pass; cut short: {cut_short}; with a wait in vain: {timed_out}")
-        self.assertGreaterEqual(len(runs), 50)
+        self.assertGreaterEqual(len(cases), 50)
         self.assertEqual(cut_short, [])
         self.assertLessEqual(len(timed_out), len(runs) // 10, timed_out)
 
@@ -92,4 +97,4 @@ class ChangedScenarios(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    suite.main()

@@ -135,7 +135,7 @@ class Inputs(unittest.TestCase):
 
     @needs_helm
     def test_generated_charts_get_the_verdicts_of_helm(self):
-        for seed, helms in suite.sample_of(list(enumerate(json.loads(VERDICTS.read_text())["verdicts"])), 8):
+        for seed, helms in suite.sample_of(list(enumerate(json.loads(VERDICTS.read_text())["verdicts"])), 20):
             with self.subTest(seed=seed):
                 first, second = write_versions(self.home, seed)
                 self.told(first, "--report=diagnosis", code=4 if helms == "install fails" else 0)

@@ -7,6 +7,7 @@ tests/golden/mutating-policies/README.md explains the cases.
 """
 import contextlib
 import copy
+import functools
 import http.client
 import http.server
 import json
@@ -67,16 +68,23 @@ def webhook(folder):
         server.shutdown()
 
 
+@functools.cache
+def connection_to(server):
+    """One for all requests, which saves their TLS handshakes. It opens again after it has been closed."""
+    return server.connect()
+
+
 def exchange(server, method, path, body=None, **headers):
     """Returns the code, the answer and the warnings."""
     content = "application/merge-patch+json" if method == "PATCH" else "application/json"
-    with contextlib.closing(server.connect()) as connection:
-        connection.request(method, path, body and json.dumps(body), {"Content-Type": content, **headers})
-        try:
-            response = connection.getresponse()
-        except http.client.RemoteDisconnected:  # kube-apiserver has panicked
-            return 500, {"code": 500, "message": "(no response)"}, []
-        return response.status, json.loads(response.read()), response.headers.get_all("Warning", [])
+    connection = connection_to(server)
+    connection.request(method, path, body and json.dumps(body), {"Content-Type": content, **headers})
+    try:
+        response = connection.getresponse()
+    except http.client.RemoteDisconnected:  # kube-apiserver has panicked
+        connection.close()
+        return 500, {"code": 500, "message": "(no response)"}, []
+    return response.status, json.loads(response.read()), response.headers.get_all("Warning", [])
 
 
 def refusal(status):

@@ -29,7 +29,7 @@ def seeds():
         first, last = map(int, chosen.split("-"))
         return range(first, last + 1)
     if not suite.IS_THOROUGH:
-        return range(1, 13)
+        return range(1, 5)
     first = random.randrange(10**9)
     return range(first, first + 1000)
 

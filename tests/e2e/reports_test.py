@@ -181,11 +181,11 @@ class PlantedValues(Case):
                 self.assert_nothing_shown("a.yaml", code=code, marks=(MARK, '"4711', "is 4711", "80417356"))
 
     def test_a_literal_in_a_command(self):
-        for command in (["true", "secret", "--from-literal", f"a={MARK} one"], ["sh", "-c", f": secret --from-literal=a='{MARK} two'"]):
-            document = scenario({"exec": {"command": command, "within": "60s"}})
-            document["spec"]["times"] = ["real"]
-            self.write("s.yaml", document)
-            self.assert_nothing_shown("s.yaml", code=0)
+        commands = ["true", "secret", "--from-literal", f"a={MARK} one"], ["sh", "-c", f": secret --from-literal=a='{MARK} two'"]
+        document = scenario(*({"exec": {"command": command, "within": "60s"}} for command in commands))
+        document["spec"]["times"] = ["real"]
+        self.write("s.yaml", document)
+        self.assert_nothing_shown("s.yaml", code=0)
 
     def test_secrets_in_a_scenario(self):
         secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, "stringData": {"a": PLANTED[0]}}

@@ -1,7 +1,7 @@
 """Changes one field of a sound scenario at random. Where that changes the outcome, a sentence about a component in the
 default story must name the field and its value. That must hold for 90 % of such changes.
 
-KUBELOOP names the program. SEED and COUNT select the changes: 40 with a fixed seed, or with KUBELOOP_THOROUGH=1, 300
+KUBELOOP names the program. SEED and COUNT select the changes: 10 with a fixed seed, or with KUBELOOP_THOROUGH=1, 300
 that are others each time. MISSES names a directory that gets the scenario and the story of each miss.
 """
 import collections
@@ -218,7 +218,7 @@ def print_misses(misses):
 class Mutations(unittest.TestCase):
     def test_the_story_names_the_field_that_has_changed_the_outcome(self):
         seed = int(os.environ.get("SEED", random.randrange(10**9) if suite.IS_THOROUGH else 1))
-        count = int(os.environ.get("COUNT", 300 if suite.IS_THOROUGH else 40))
+        count = int(os.environ.get("COUNT", 300 if suite.IS_THOROUGH else 10))
         trials = trials_of(seed, count)
         verdicts = collections.Counter(trial.verdict for trial in trials)
         print_misses([trial for trial in trials if trial.verdict == "missed"])

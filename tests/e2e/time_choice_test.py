@@ -59,12 +59,11 @@ class TimeChoice(unittest.TestCase):
         return " ".join((ended.stdout + ended.stderr).split())
 
     def test_virtual_time_is_the_default(self):
-        for spec in [{}, {"times": ["real", "virtual"]}, {"cluster": {"realTimings": {
-                "node-monitor-grace-period": "5s"}}}, *VIRTUAL_PARTS.values()]:
-            with self.subTest(spec=spec):
-                times, messages = self.times(self.write("plain", LOOK, **spec))
-                self.assertEqual(times, {"plain": "virtual"})
-                self.assertNotIn("real time", messages)
+        specs = [{}, {"times": ["real", "virtual"]}, {"cluster": {"realTimings": {"node-monitor-grace-period": "5s"}}},
+                 *VIRTUAL_PARTS.values()]
+        times, messages = self.times(*(self.write(f"plain-{number}", LOOK, **spec) for number, spec in enumerate(specs)))
+        self.assertEqual(times, {f"plain-{number}": "virtual" for number in range(len(specs))})
+        self.assertNotIn("real time", messages)
 
     def test_node_failure_teaches_the_real_toleration(self):
         story = " ".join(self.kubeloop("run", "node-failure").stdout.split())
@@ -102,8 +101,8 @@ class TimeChoice(unittest.TestCase):
         self.kubeloop("run", self.write("seen", {"eventually": lost}, faults=late))
 
     def test_a_part_that_needs_virtual_time_is_refused_in_real_time(self):
-        for part, spec in (VIRTUAL_PARTS | {"spec.times": {"times": ["virtual"]}}).items():
-            for option in (["--time", "real"], ["--keep"]):
+        for turn, (part, spec) in enumerate((VIRTUAL_PARTS | {"spec.times": {"times": ["virtual"]}}).items()):
+            for option in suite.sample_of([["--time", "real"], ["--keep"]], 2, turn % 2):
                 with self.subTest(part=part, option=option):
                     self.assertRegex(self.refusal("run", self.write("one", LOOK, **spec), *option),
                                      f"one: {part}.* needs virtual time, and cannot be used with {' '.join(option)}")
@@ -121,8 +120,8 @@ class TimeChoice(unittest.TestCase):
                               self.refusal("run", self.write("plain", LOOK), *option, "--time", "real"))
 
     def test_parts_that_need_different_times_are_an_error_of_the_file(self):
-        for part, spec in VIRTUAL_PARTS.items():
-            for command in ("run", "lint"):
+        for turn, (part, spec) in enumerate(VIRTUAL_PARTS.items()):
+            for command in suite.sample_of(["run", "lint"], 2, turn % 2):
                 with self.subTest(part=part, command=command):
                     message = self.refusal(command, self.write("both", EXEC, **spec), code=1)
                     self.assertRegex(message, f'the step "exec" works only in real time, and {part}.* only in virtual')

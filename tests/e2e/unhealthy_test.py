@@ -58,24 +58,28 @@ SETTLE = {"sleep": "10s"}
 SERVICE = apply("v1", "Service", "web", spec={"selector": {"app": "web"}, "ports": [{"port": 80}]})
 
 
-def run(steps, time="virtual"):
+def run(scenarios, time):
+    """`scenarios` has the steps by name."""
     with tempfile.TemporaryDirectory() as directory:
-        path = pathlib.Path(directory, "lesson.yaml")
-        path.write_text(json.dumps(manifest("kubeloop.dev/v1", "Scenario", "lesson", spec={"steps": steps})))
-        return subprocess.run([os.environ["KUBELOOP"], "run", path, "--time", time], text=True, capture_output=True,
+        paths = [pathlib.Path(directory, name.lower().replace(" ", "-") + ".yaml") for name in scenarios]
+        for path, steps in zip(paths, scenarios.values(), strict=True):
+            path.write_text(json.dumps(manifest("kubeloop.dev/v1", "Scenario", path.stem, spec={"steps": steps})))
+        return subprocess.run([os.environ["KUBELOOP"], "run", *paths, "--time", time], text=True, capture_output=True,
                               check=False, env=os.environ | {"KUBELOOP_HOME": directory + "/home"})
 
 
 class Unhealthy(unittest.TestCase):
-    def story(self, steps, time="virtual"):
-        result = run(steps, time)
+    def stories(self, scenarios, time="virtual"):
+        result = run(scenarios, time)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         return " ".join(result.stdout.split())
 
+    def story(self, steps, time="virtual"):
+        return self.stories({"lesson": steps}, time)
+
     def all_pass(self, cases):
-        for name, steps in cases.items():
-            with self.subTest(name):
-                self.assertIn("): passed", self.story([*steps, SETTLE]))
+        told = self.stories({name: [*steps, SETTLE] for name, steps in cases.items()})
+        self.assertEqual(told.count("): passed"), len(cases), told)
 
     def test_a_warning_that_repeats(self):
         self.all_pass({
