@@ -1,7 +1,7 @@
 """Runs generated sequences of apply, scale, delete and wait twice on one cluster: as a scenario, and with real kubectl.
 
 Both must fail at the same step or not at all, and leave the same objects. KUBELOOP names the program. SEQUENCES is
-their number: 12, or 200 with KUBELOOP_THOROUGH=1.
+their number: by default four, or 200 with KUBELOOP_THOROUGH=1.
 """
 import concurrent.futures
 import json
@@ -19,7 +19,9 @@ sys.path += [str(TESTS / "released"), str(TESTS / "tools")]
 import suite  # noqa: E402
 from home import Home, wait_until  # noqa: E402
 
-SEQUENCES = int(os.environ.get("SEQUENCES", 200 if os.environ.get("KUBELOOP_THOROUGH") == "1" else 12))
+SEQUENCES = int(os.environ.get("SEQUENCES", 200 if suite.IS_THOROUGH else 0))
+# These four have each kind of object and of step, and each way to end.
+SEEDS = range(SEQUENCES) or (1, 5, 6, 7)
 NODES = 2
 ONE_ON_EACH_NODE = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
     {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "web"}}}]}}
@@ -162,9 +164,9 @@ class BesideKubectl(unittest.TestCase):
 
     def test_both_have_the_same_verdicts_and_objects(self):
         batch, failing = 20, 0  # the pods of more would not fit on the nodes
-        for first in range(0, SEQUENCES, batch):
+        for first in range(0, len(SEEDS), batch):
             self.home.create_cluster("both", f"--nodes={NODES}")
-            sequences = {seed: Generator(seed).steps() for seed in range(first, min(first + batch, SEQUENCES))}
+            sequences = {seed: Generator(seed).steps() for seed in SEEDS[first:first + batch]}
             with concurrent.futures.ThreadPoolExecutor(12) as pool:
                 runs = {seed: [pool.submit(self.outcome, self.run_with_kubectl, f"real-{seed}", steps),
                                pool.submit(self.outcome, self.run_as_scenario, f"ours-{seed}", steps)]
@@ -174,8 +176,8 @@ class BesideKubectl(unittest.TestCase):
                     self.assertEqual(ours.result(), real.result())
                     failing += real.result()[0] < len(sequences[seed])
             self.home.remove_clusters()
-        print(f"{SEQUENCES} sequences, of which {failing} fail with both")
-        self.assertTrue(0 < failing < SEQUENCES)
+        print(f"{len(SEEDS)} sequences, of which {failing} fail with both")
+        self.assertTrue(0 < failing < len(SEEDS))
 
 
 if __name__ == "__main__":

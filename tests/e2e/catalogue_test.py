@@ -8,7 +8,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / "tests/tools"))
 import suite  # noqa: E402
 import yaml  # noqa: E402
-from helm_charts import Helms  # noqa: E402
+from helm_charts import Helms, Loader  # noqa: E402
 
 ENTRIES = yaml.safe_load((ROOT / "features/toolbox/catalogue/catalogue.yaml").read_text())["entries"]
 CALICO = "https://raw.githubusercontent.com/projectcalico/calico/v3.30.3/manifests"
@@ -35,22 +35,22 @@ class Catalogue(unittest.TestCase):
 
     def test_every_address_gives_objects_and_a_warning(self) -> None:
         for entry in ENTRIES:
-            commands = [f"curl -fsSL '{url}'" for url in entry.get("urls", [])]
-            commands += [f"kubectl kustomize '{url}'" for url in entry.get("kustomizations", [])]
-            commands += [f"helm template {url}/{entry['chart']}" if url.startswith("oci:") else
-                         f"helm template {entry['chart']} --repo {url}" for url in entry.get("repositories", [])]
-            for command in commands:
+            files = [f"curl -fsSL '{url}'" for url in entry.get("urls", [])]
+            overlays = [f"kubectl kustomize '{url}'" for url in entry.get("kustomizations", [])]
+            charts = [f"helm template {url}/{entry['chart']}" if url.startswith("oci:") else
+                      f"helm template {entry['chart']} --repo {url}" for url in entry.get("repositories", [])]
+            for command in (one for kind in (files, overlays, charts) for one in suite.sample_of(kind, 3)):
                 with self.subTest(command):
                     text, warning = self.told(command.replace("*", "v1.2.3"))
                     self.assertIn("stand-in for " + entry["name"], warning)
                     self.assertIn("stand-in for " + entry["name"], text)
-                    self.assertTrue([document["kind"] for document in yaml.safe_load_all(text) if document])
+                    self.assertTrue([document["kind"] for document in yaml.load_all(text, Loader) if document])
 
     def test_every_value_changes_the_objects(self) -> None:
         for entry in (entry for entry in ENTRIES if "values" in entry):
             url = entry["repositories"][0]
             source = f"{url}/{entry['chart']}" if url.startswith("oci:") else f"{entry['chart']} --repo {url}"
-            for path, value in paths_of(yaml.safe_load(entry["values"])).items():
+            for path, value in suite.sample_of(list(paths_of(yaml.safe_load(entry["values"])).items()), 5):
                 other = {bool: str(not value).lower(), dict: '{"a":"b"}', list: '["a"]'}.get(type(value), '"30001"')
                 render = f"helm template {source}" + (" --set installCRDs=true" if path == "crds.keep" and
                                                       "installCRDs" in entry["values"] else "")

@@ -94,8 +94,8 @@ class SimulatedHelm(unittest.TestCase):
     @needs_helm
     def test_functions_reject_what_helms_reject(self):
         self.helms.copy(DATA / "parent", "wrong")
-        for action in ("until (add 1 1)", 'slice "abc" 1', 'has 1 "abc"', 'mustFromJson "{"', "deepCopy .Values.no",
-                       'mustQuote "a"', 'base64decode "YQ=="'):
+        for action in suite.sample_of(("until (add 1 1)", 'slice "abc" 1', 'has 1 "abc"', 'mustFromJson "{"',
+                                       "deepCopy .Values.no", 'mustQuote "a"', 'base64decode "YQ=="'), 3):
             script = f"echo '{{{{ $_ := {action} }}}}' > wrong/templates/case.yaml; helm template wrong"
             with self.subTest(action):
                 self.assertIn("case.yaml", self.helms.real(script).stderr)
@@ -109,7 +109,7 @@ class SimulatedHelm(unittest.TestCase):
                       .replace('\\"', '"') + " --set-file f=parent/files/a.txt --set-literal 'x=a,b' --set-string s=true"]:
             with self.subTest(flags):
                 self.assertEqual(compare(self.helms, "./parent " + flags), ("same", ""))
-        for flags in ("--set count=-1", "--set count", "--set first=1", "--set a=1,a.b=2", "--set a..b=1"):
+        for flags in suite.sample_of(("--set count=-1", "--set count", "--set first=1", "--set a=1,a.b=2", "--set a..b=1"), 2):
             with self.subTest(flags):
                 self.assertEqual(compare(self.helms, "./parent " + flags)[0], "both refuse")
 
@@ -130,9 +130,9 @@ class SimulatedHelm(unittest.TestCase):
     def test_a_created_chart_gives_the_objects_of_helms(self):
         self.helms.real("helm create fresh").check_returncode()
         self.told("helm create fresh")
-        for values in ("service.type=ClusterIP", "service.port=8080,ingress.enabled=true,httpRoute.enabled=true",
-                       "serviceAccount.automount=false,serviceAccount.annotations.a=b,podLabels.a=b,image.tag=1",
-                       "autoscaling.enabled=true,autoscaling.targetMemoryUtilizationPercentage=70"):
+        for values in suite.sample_of(("service.type=ClusterIP", "service.port=8080,ingress.enabled=true,httpRoute.enabled=true",
+                                       "serviceAccount.automount=false,serviceAccount.annotations.a=b,podLabels.a=b,image.tag=1",
+                                       "autoscaling.enabled=true,autoscaling.targetMemoryUtilizationPercentage=70"), 2, first=1):
             with self.subTest(values):
                 self.assertEqual(compare(self.helms, "./fresh --skip-tests --set " + values), ("same", ""))
         self.told("helm install fresh ./fresh -n fresh --create-namespace --wait --timeout 1m")
@@ -148,7 +148,8 @@ class SimulatedHelm(unittest.TestCase):
                     "sed -i s/v2/v1/ Chart.yaml; echo 'type: application' >> Chart.yaml", "touch templates/a.conf",
                     "mkdir -p charts/a; cp Chart.yaml charts/a",
                     "printf 'kind: Deployment\\nmetadata: {name: a}\\n' > templates/a.yaml"]
-        for change, code in [(change, 1) for change in changes] + [("echo 'kubeVersion: <1.9' >> Chart.yaml", 0)]:
+        wrong = [(change, 1) for change in suite.sample_of(changes, 3, first=2)]
+        for change, code in [*wrong, ("echo 'kubeVersion: <1.9' >> Chart.yaml", 0)]:
             script = f"{start}{change}; helm lint ."
             with self.subTest(change):
                 real = self.helms.real(script)

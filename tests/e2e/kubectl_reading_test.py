@@ -26,7 +26,7 @@ from home import Home, wait_until  # noqa: E402
 DATA = TESTS / "e2e/kubectl-reading"
 KUBECTL = shutil.which(os.environ.get("KUBECTL", "kubectl"))
 CLUSTER = "both"
-LEAST_LINES = 300
+LEAST_LINES = 300  # of all lines, so many succeed; of a sample, the same share
 # Up to ten minutes. Other durations, such as 300s, and quantities, such as 100m, do not match.
 AGE = re.compile(r"(?<![\w=.#-])(?:\dm\d\d?s|\d\d?s|1[01]\ds|\dm)(?![\w:])")
 HEARTBEAT = re.compile(r"(RenewTime: +|^  \w+ +(?:True|False) +)\w{3}, \d\d \w{3} \d{4} [\d:]{8}", re.MULTILINE)
@@ -143,7 +143,8 @@ class KubectlReading(unittest.TestCase):
         return list(zip(parts[0::2], map(int, parts[1::2])))
 
     def test_commands_print_the_same(self):
-        lines = list(command_lines("commands.txt", self.minor_version))
+        all_lines = list(command_lines("commands.txt", self.minor_version))
+        lines = suite.sample_of(all_lines, 4)
         with concurrent.futures.ThreadPoolExecutor(2) as pool:
             real = pool.map(self.run_real, lines)
             simulated = self.run_simulated([f"kubectl {line}" for line in lines])
@@ -154,10 +155,11 @@ class KubectlReading(unittest.TestCase):
                 self.assertEqual(*comparable(output, real_output))
                 self.assertEqual(code, real_code)
         print(f"kubectl 1.{self.minor_version}: {len(lines)} command lines, of which {failing} exit with an error")
-        self.assertGreaterEqual(len(lines) - failing, LEAST_LINES)
+        self.assertGreaterEqual((len(lines) - failing) * len(all_lines) / len(lines), LEAST_LINES)
 
     def test_tab_offers_the_same(self):
         lines = [f"__complete {line}" for line in command_lines("completions.txt", self.minor_version)]
+        lines = suite.sample_of(lines, 2)
         simulated = self.run_simulated([f"kubectl {line}" for line in lines])
         for line, (output, _) in zip(lines, simulated, strict=True):
             with self.subTest(line):

@@ -2,7 +2,8 @@
 
 Each file gets twin namespaces of one cluster. Both kubectls must have the same stdout and exit code for each line, and
 leave the same objects. A line is a bash script; `k` is kubectl, and $NS its namespace. "[1.34] " before a line names
-the oldest kubectl that behaves like the simulated one; with an older one, neither runs that line.
+the oldest kubectl that behaves like the simulated one; with an older one, neither runs that line. "? " marks a line on
+which no other depends: every fourth of these runs, and all of them with KUBELOOP_THOROUGH=1.
 
 KUBELOOP names the program, and KUBECTL the real kubectl if it is not the one in PATH. With SHOW_STDERR=1, the test also
 prints where stderr differs.
@@ -14,6 +15,7 @@ import pathlib
 import re
 import shlex
 import shutil
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -25,6 +27,7 @@ from home import Home, wait_until  # noqa: E402
 
 CASES = TESTS / "e2e/kubectl-writing"
 CLUSTER = "twins"
+FILE_TIMEOUT_SECONDS = 1200
 END_OF_PART = "\n@@@\n"
 NAMESPACED = {"/api/v1": "configmaps secrets services serviceaccounts resourcequotas pods",
               "/apis/apps/v1": "deployments daemonsets statefulsets", "/apis/batch/v1": "jobs cronjobs",
@@ -59,12 +62,12 @@ def real_kubectl():
 
 
 def lines_for_version(path, minor):
-    lines = []
-    for line in path.read_text().replace("\\\n", "").splitlines():
-        oldest, command = re.fullmatch(r"(?:\[1\.(\d+)\] )?(.*)", line).groups()
+    needed, optional = {}, {}
+    for number, line in enumerate(path.read_text().replace("\\\n", "").splitlines()):
+        oldest, mark, command = re.fullmatch(r"(?:\[1\.(\d+)\] )?(\? )?(.*)", line).groups()
         if command and not command.startswith("#") and int(oldest or 0) <= minor:
-            lines.append(command)
-    return lines
+            (optional if mark else needed)[number] = command
+    return [command for _, command in sorted([*needed.items(), *suite.sample_of(list(optional.items()), 4)])]
 
 
 class KubectlWriting(unittest.TestCase):
@@ -123,12 +126,14 @@ class KubectlWriting(unittest.TestCase):
         if is_real:
             port = self.home.read(f"state/{CLUSTER}/cluster.json")["port"]
             script = self.script(self.kubectl, f"https://127.0.0.1:{port}", namespace, lines)
-            output = self.home.run("bash", stdin=script)
+            words = ["bash"]
         else:
             script = self.script("kubectl", "https://10.96.0.1", namespace, lines)
-            output = self.home.run("kubeloop", "ssh", "--name", CLUSTER, "node-1", "--",
-                                   f"cat > /tmp/{name}; bash /tmp/{name}", stdin=script)
-        parts = comparable(output, namespace).split(END_OF_PART)[:-1]
+            words = ["kubeloop", "ssh", "--name", CLUSTER, "node-1", "--", f"cat > /tmp/{name}; bash /tmp/{name}"]
+        ended = subprocess.run(words, env=self.home.environment, cwd=self.home.root, input=script, capture_output=True,
+                               encoding="utf-8", timeout=FILE_TIMEOUT_SECONDS, check=False)
+        self.assertEqual(ended.returncode, 0, ended.stdout + ended.stderr)
+        parts = comparable(ended.stdout, namespace).split(END_OF_PART)[:-1]
         return parts[::2], parts[1::2], self.objects_of(namespace)
 
     def compare(self, name, at_once=2):

@@ -2,6 +2,7 @@
 
 KUBELOOP names the program. No test needs kubectl.
 """
+import itertools
 import json
 import os
 import pathlib
@@ -80,6 +81,7 @@ def annotate(problem):
     return {"kubectl": f"annotate node node-1 kubeloop.dev/{problem}"}
 
 
+NODE_PROBLEMS = ("disk-available=1Gi", "memory-available=50Mi", "shutdown=30s")
 PINNED = pod_has(nodeName="node-1")
 TOO_LARGE = main_has(resources={"requests": {"cpu": "200"}})
 # The steps after which a node refuses or evicts each new pod.
@@ -90,8 +92,7 @@ REFUSALS = {
     "taint": [*kubectl("taint node node-1 repair=yes:NoExecute"), workload("Deployment", PINNED)],
     **{f"{kind} with {problem}": [workload(kind, pod_has(tolerations=[{"operator": "Exists"}], nodeSelector={
         "kubernetes.io/hostname": "node-1"})), {"sleep": "10s"}, annotate(problem)]
-       for kind in ("Deployment", "DaemonSet") for problem in ("disk-available=1Gi", "memory-available=50Mi",
-                                                               "shutdown=30s")},
+       for kind, problem in suite.sample_of(list(itertools.product(("Deployment", "DaemonSet"), NODE_PROBLEMS)), 2)},
 }
 
 
@@ -152,7 +153,7 @@ class NextStep(unittest.TestCase):
 
     def test_a_node_in_trouble_costs_few_pods(self):
         steps = kubectl(f"create deployment shop --image={SERVER} --replicas=3", "rollout status deployment/shop")
-        for problem in ("disk-available=1Gi", "memory-available=50Mi", "shutdown=30s"):
+        for problem in suite.sample_of(NODE_PROBLEMS, 2):
             with self.subTest(problem):
                 self.report_of(*steps, {"always": {"objects": "pods", "count": {"$lte": 3 + 230}}}, annotate(problem),
                                {"sleep": "1m"}, {"assert": {"objects": "pods", "count": {"$gt": 3}}},

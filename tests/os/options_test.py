@@ -58,6 +58,12 @@ def ways_to_write(program, option, value):
             yield from (f"{spelling}={one}" for one in values if spelling.startswith("--"))
 
 
+def with_sampled_spelling(option, turn):
+    """Short and long spellings take turns."""
+    count = len(option.spellings)
+    return option._replace(spellings=suite.sample_of(option.spellings, count, first=turn % count))
+
+
 def filled(command, text):
     return "fresh; " + re.sub(r"(?<= )%(?![\w%.])", lambda _: text, command) + "; echo $?"
 
@@ -104,16 +110,17 @@ class BesideGnu(unittest.TestCase):
         return dict(zip(lines, (text.lstrip("\n") for text in real.split("====")), strict=False))
 
     def compare_options(self, program, options):
-        cases = [(option, *case_of(program, option)) for option in options]
-        lines = [[filled(command, way) for way in ways_to_write(program, option, value)]
-                 for option, command, value in cases]
+        """Returns the numbers of compared options and command lines. Every option must have a case."""
+        cases = suite.sample_of([(option, *case_of(program, option)) for option in options], 2)
+        lines = [[filled(command, way) for way in ways_to_write(program, with_sampled_spelling(option, turn), value)]
+                 for turn, (option, command, value) in enumerate(cases)]
         plain = [filled(command, "") for _, command, _ in cases]
         real = self.compare([line for some in lines for line in some] + sorted(set(plain)))
-        idle = [option.spellings[0] for option, some, without in zip(options, lines, plain, strict=True)
+        idle = [option.spellings[0] for (option, _, _), some, without in zip(cases, lines, plain, strict=True)
                 if option.has_effect and all(real[line] == real[without] for line in some)]
         self.assertEqual([one for one in idle if (program, one) not in option_cases.SHOW_NO_EFFECT], [],
                          "the cases of these options give the same without them")
-        return sum(map(len, lines))
+        return len(cases), sum(map(len, lines))
 
     def test_each_spelling_of_each_option(self):
         declared = compared = lines = 0
@@ -123,8 +130,9 @@ class BesideGnu(unittest.TestCase):
             with self.subTest(program):
                 if not shutil.which(program) or (program in option_cases.NEED_ROOT and os.geteuid() != 0):
                     self.skipTest(f"{program} is not installed, or its cases need root")
-                lines += self.compare_options(program, options) if options else 0
-                compared += len(options)
+                more_options, more_lines = self.compare_options(program, options) if options else (0, 0)
+                compared += more_options
+                lines += more_lines
         print(f"{compared} of {declared} options compared, in {lines} command lines")
 
     def test_other_lines(self):
@@ -158,7 +166,8 @@ class BesideGnu(unittest.TestCase):
     def test_generated_expressions_of_perl(self):
         rng = random.Random(1)
         text = " ".join("".join(rng.choices("aabbA1.", k=9)) for _ in range(8))
-        self.compare([f"printf '%s\\n' {text} | grep -noP '{perl_expression(rng)}'" for _ in range(300)])
+        expressions = suite.sample_of([perl_expression(rng) for _ in range(300)], 3)
+        self.compare([f"printf '%s\\n' {text} | grep -noP '{expression}'" for expression in expressions])
 
 
 if __name__ == "__main__":
