@@ -9,6 +9,9 @@ import tempfile
 import time
 
 NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"]
+# Without its helper processes, Chromium starts and ends with half the CPU. Pages still have processes of their own.
+FEW_PROCESSES = ["--no-zygote", "--in-process-gpu", "--disable-software-rasterizer",
+                 "--enable-features=NetworkServiceInProcess2"]
 
 
 def find_chromium():
@@ -39,7 +42,7 @@ class Browser:
 
         command = [path, "--headless", "--remote-debugging-pipe", "--no-sandbox", "--disable-gpu", "--hide-scrollbars",
                    "--disable-background-networking", "--disable-component-update", "--no-first-run",
-                   "--force-color-profile=srgb", f"--user-data-dir={self.profile}", "about:blank"]
+                   "--force-color-profile=srgb", *FEW_PROCESSES, f"--user-data-dir={self.profile}", "about:blank"]
         self.process = subprocess.Popen(command, preexec_fn=hand_over, close_fds=False, stdin=subprocess.DEVNULL,
                                         stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         os.close(theirs_in)

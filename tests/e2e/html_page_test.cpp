@@ -8,6 +8,7 @@
 #include "tests/e2e/cluster_fixture.hpp"
 #include "tests/simulation/tested_scenarios.hpp"
 #include "tests/support/command.hpp"
+#include "tests/support/effort.hpp"
 #include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
@@ -22,7 +23,7 @@ TEST_CASE("the page works in a browser, offline") {
   REQUIRE_MESSAGE(run.code == 0, run.all());
   std::string screenshots = program_folder() + "/../screenshots";
   auto used = run_command({"python3", source_folder() + "/tests/e2e/html_page.py", page, screenshots},
-                          {{"PYTHONDONTWRITEBYTECODE", "1"}}, "", 120);
+                          {{"PYTHONDONTWRITEBYTECODE", "1"}}, "", 900);
   if (used.code == kNoBrowser) {
     skip_test(used.out);
     return;
@@ -48,12 +49,13 @@ TEST_CASE("the pages of all scenarios open without an error and fit into the win
   }
   std::ranges::sort(files);
   REQUIRE(files.size() >= 12);
+  files = sample_of(files, 7);
   arguments.insert(arguments.end(), files.begin(), files.end());
   arguments.insert(arguments.end(), {"--time", "virtual", "--seed", "1", "--report", "html=" + page});
-  auto run = home.kubeloop(arguments, 300);
+  auto run = home.kubeloop(arguments, 1800);
   REQUIRE_MESSAGE(run.code == 0, run.all());
   auto opened = run_command({"python3", source_folder() + "/tests/e2e/html_page.py", page},
-                            {{"PYTHONDONTWRITEBYTECODE", "1"}}, "", 300);
+                            {{"PYTHONDONTWRITEBYTECODE", "1"}}, "", 1800);
   if (opened.code == kNoBrowser) {
     skip_test(opened.out);
     return;

@@ -25,7 +25,7 @@ def find(tab, key):
     end = time.monotonic() + 40
     while not tab.cells_of([key])[key]:
         assert time.monotonic() < end, key
-        time.sleep(0.1)
+        time.sleep(0.3)
 
 
 @needs_browser
@@ -38,10 +38,16 @@ class Live(unittest.TestCase):
         for tab in self.home.tabs:
             self.assertEqual(tab.console, [])
 
-    def watch(self, *up):
+    def serve(self, *up):
         self.home.up(*up)
         self.url = self.home.serve("ui")
+
+    def watch(self, *up):
+        self.serve(*up)
         return self.home.tab(self.url)
+
+    def assert_shows_the_cluster(self, tab):
+        self.assertEqual(settled_differences(self.home, tab, is_sampled=not suite.IS_THOROUGH), [])
 
     def test_a_pod_comes_to_be_and_is_explained(self):
         tab = self.watch()
@@ -49,7 +55,7 @@ class Live(unittest.TestCase):
         self.home.kubectl("create", "deployment", "web", "--image=nginx")
         tab.wait_for(".s-node .s-pod[data-phase=ready]")
         tab.wait_for(".s-sentence", "has 1 ready pod")
-        told = list(tab.steps())
+        told = tab.sentences()
         self.assertRegex("\n".join(told), "(?s)kubectl creates the Deployment.*Authentication.*stores the Deployment.*Deployment controller watches"
                          ".*creates the ReplicaSet.*creates the pod.*filters.*binds.*is bound.*sandbox.*Running and Ready")
         for sentence in reversed(told):
@@ -65,7 +71,7 @@ class Live(unittest.TestCase):
         tab.click("button[data-key='services/default/web']")
         tab.wait_for(".s-links", "✓ 10.")
         tab.wait_for("[data-route=reach]", "web-")
-        self.assertEqual(settled_differences(self.home, tab), [])
+        self.assert_shows_the_cluster(tab)
 
     def test_answers_follow_the_cluster_or_say_their_age(self):
         tab = self.watch("--nodes", "1")
@@ -165,8 +171,8 @@ class Live(unittest.TestCase):
         self.home.kubectl("delete", "configmap", "before")
         self.home.kubectl("run", "after", "--image=nginx")
         tab.wait_for(".s-node .s-pod[data-phase=ready]")
-        self.assertEqual(settled_differences(self.home, tab), [])
-        self.assertRegex("\n".join(tab.steps()), "(?s)is not responding.*is responding again")
+        self.assert_shows_the_cluster(tab)
+        self.assertRegex("\n".join(tab.sentences()), "(?s)is not responding.*is responding again")
         tab.click("[data-key='@apiserver']")
         self.assertEqual((tab.text("[data-do=stop]"), tab.text("[data-do=start]")), ("Stop apiserver", ""))
         self.assertEqual(tab.run("""(() => {
@@ -183,7 +189,7 @@ class Live(unittest.TestCase):
         tab.wait_for(".s-processes", "apiserver-2")
         self.home.kubectl("create", "deployment", "web", "--image=nginx", "--replicas=2")
         tab.wait_for(".s-store", "2 wanted, 2 ready")
-        self.assertEqual(settled_differences(self.home, tab), [])
+        self.assert_shows_the_cluster(tab)
         self.assertEqual(tab.layout_faults(), [])
 
     def test_text_stays_text_and_secrets_stay_away(self):
@@ -209,7 +215,7 @@ class Live(unittest.TestCase):
         self.assertNotIn(base64.b64encode(value.encode()).decode(), sent)
 
     def test_strangers_are_refused(self):
-        self.watch("--nodes", "1")
+        self.serve("--nodes", "1")
         self.home.kubectl("run", "web", "--image=nginx")
         address, token = self.url.split("?token=")
         bearer = {"Authorization": "Bearer " + token}
@@ -225,10 +231,9 @@ class Live(unittest.TestCase):
         self.assertEqual(self.home.kubectl("get", "pods", "-o", "jsonpath={..deletionTimestamp}{..metadata.name}"), "web")
         self.assertIn("frame-ancestors", fetch(self.url)[1]["Content-Security-Policy"])
 
-    def test_only_all_interfaces_lets_a_published_port_arrive(self):
-        self.home.up("--nodes", "1")
+        # Only --all-interfaces lets a published port arrive.
         with self.assertRaisesRegex(OSError, "refused"):
-            fetch(self.home.serve("ui").replace("127.0.0.1", "127.0.0.2"))
+            fetch(self.url.replace("127.0.0.1", "127.0.0.2"))
         url = self.home.serve("ui", "--all-interfaces").replace("127.0.0.1", "127.0.0.2")
         self.assertEqual(fetch(url, Host="localhost:8080")[0], 200)
         self.assertEqual(fetch(url.split("?")[0], Host="localhost:8080")[0], 401)
@@ -252,7 +257,7 @@ class Live(unittest.TestCase):
         self.assertEqual(fetch(route(url, "lab/replay"))[0], 403)
         self.assertNotIn("debrief", fetch(route(url, "lab"))[2])
         self.assertEqual(fetch(url.split("?")[0] + "stop?name=scheduler", "POST", Authorization="Bearer " + url.split("=")[1])[0], 404)
-        self.assertEqual(settled_differences(self.home, tab), [])
+        self.assert_shows_the_cluster(tab)
         tab.click("[data-with=lab]")
         tab.run("(() => { const hint = document.querySelector('[data-do=hint]'); hint.click(); hint.click(); })()")
         tab.wait_for(".s-details", "Hint 1")

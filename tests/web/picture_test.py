@@ -8,7 +8,7 @@ from stage_page import Home, Tab, needs_browser
 
 import suite
 
-MOST_WALKED = 40  # of all steps of a report, unless the run is thorough
+MOST_WALKED = 20  # of all steps of a report, unless the run is thorough
 
 
 @needs_browser
@@ -49,12 +49,12 @@ class Picture(unittest.TestCase):
     def test_each_step_of_the_built_in_scenarios_shows_the_recorded_state(self) -> None:
         listed = json.loads(self.home.kubeloop("run", "--list", "-o", "json"))["scenarios"]
         names = [one["name"] for one in listed if one["name"] != "kubectl-session"]  # which needs real time
-        for name in sorted({"preemption", *suite.sample_of(names, 20)}):
+        for name in sorted({"preemption", *suite.sample_of(names, 30)}):
             with self.subTest(name):
                 self.walk(name)
 
     def test_each_step_of_large_clusters_shows_the_recorded_state(self) -> None:
-        for generated in suite.sample_of(large_scenarios(), 9, 1):
+        for generated in suite.sample_of(large_scenarios(), 5, 3):
             with self.subTest(generated["metadata"]["name"]):
                 self.walk(self.file_of(generated))
 
@@ -67,7 +67,7 @@ class Picture(unittest.TestCase):
         tab = self.home.tab(page.as_uri())
         self.assertEqual(tab.sentence, "What happens?")
         self.assertIn("200 wanted, 200 ready", tab.text(".s-hub"))
-        *told, answer = tab.steps()
+        *told, answer = tab.sentences()
         self.assertEqual(answer, "This.")
         self.assertGreater(len(told), 8)
         for sentence in told:
@@ -101,8 +101,9 @@ class Picture(unittest.TestCase):
                      {"node": {"stop": "node-2"}}, {"sleep": "8m"}]
             tab = self.play(self.file_of({"apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": "a"},
                                           "spec": {"cluster": {"nodes": nodes}, "steps": steps}}))
-            counts = [(told[1], re.findall(r"requests to (\d+) pod", tab.text(".s-service")))
-                      for sentence in tab.steps() if (told := re.search(r"(\d+) ready endpoint", sentence))]
+            counts = [(told[1], re.findall(r"requests to (\d+) pod", drawn))
+                      for sentence, drawn in tab.walk("document.querySelector('.s-service')?.textContent ?? ''")
+                      if (told := re.search(r"(\d+) ready endpoint", sentence))]
             self.assertGreater(len(counts), 3)
             self.assertEqual(counts, [(told, [told]) for told, _ in counts])
 

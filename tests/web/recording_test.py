@@ -4,7 +4,7 @@ import os
 import pathlib
 import unittest
 
-from stage_page import SIZES, Home, needs_browser
+from stage_page import LAYOUT_FAULTS, SIZES, Home, built_in_report, needs_browser
 
 import suite
 
@@ -24,15 +24,15 @@ class Recording(unittest.TestCase):
             self.assertEqual(tab.console, [])
 
     def play(self, scenario):
-        return self.home.tab(self.home.recording(scenario) + "#step-0/all")
+        return self.home.tab(built_in_report(scenario).as_uri() + "#step-0/all")
 
     def test_the_creation_of_a_pod_is_told_in_the_order_of_its_causes(self):
         tab = self.play("pod-creation")
-        self.assertLess((self.home.folder / "report.html").stat().st_size, 500_000)
+        self.assertLess(built_in_report("pod-creation").stat().st_size, 500_000)
         told = ["asks the API server to create", "Authentication", "Authorization", "Admission", "stores the pod",
                 "has no node", "filters", "scores", "binds web to big-1", "is bound to its node", "accepts it",
                 "mounts the volumes", "sandbox", "pull the image", "start the container", "readiness probe", "Running and Ready"]
-        sentences = list(tab.steps())
+        sentences = tab.sentences()
         places = [next(at for at, sentence in enumerate(sentences) if words in sentence) for words in told]
         self.assertEqual(places, sorted(places), sentences)
         self.assertEqual(tab.places(), {"pods/default/web": "big-1"})
@@ -43,16 +43,21 @@ class Recording(unittest.TestCase):
 
     def test_a_step_looks_the_same_forwards_and_backwards(self):
         tab = self.play("preemption")
-        seen = [tab.text(".s-page") for _ in tab.steps()]
-        for text in reversed(seen):
-            self.assertEqual(tab.text(".s-page"), text)
-            tab.key("ArrowLeft")
+        page = "document.querySelector('.s-page').textContent"
+        forwards = [text for _, text in tab.walk(page)]
+        backwards = tab.run(f"""Array.from({{length: {len(forwards)}}}, () => {{
+            const text = {page};
+            dispatchEvent(new KeyboardEvent('keydown', {{key: 'ArrowLeft'}}));
+            return text;
+        }})""")
+        self.assertGreater(len(set(forwards)), 10)
+        self.assertEqual(backwards[::-1], forwards)
 
     def test_a_kubelets_deeds_stand_before_the_events_that_they_cause(self):
         tab = self.play("pod-creation")
-        self.assertFalse(any("heartbeat" in sentence or "node small-1" in sentence for sentence in tab.steps()))
+        self.assertFalse(any("heartbeat" in sentence or "node small-1" in sentence for sentence in tab.sentences()))
         tab.key("h")
-        told = "\n".join(tab.steps())
+        told = "\n".join(tab.sentences())
         self.assertIn("registers the node small-1", told)
         self.assertRegex(told, r"(?s)sandbox.*pull the image.*Event Pulling.*Event Pulled.*start the container.*Event Started")
 
@@ -75,9 +80,9 @@ class Recording(unittest.TestCase):
         (self.home.folder / "s.json").write_text(json.dumps({
             "apiVersion": "kubeloop.dev/v1", "kind": "Scenario", "metadata": {"name": "s"},
             "spec": {"cluster": {"nodes": 8}, "steps": steps}}))
-        tab = self.play("s.json")
-        tables = [(tab.text(".s-bars span"), tab.run("document.querySelector('.s-points th + th').title"))
-                  for _ in tab.steps() if tab.text(".s-points")]
+        tab = self.home.tab(self.home.recording("s.json") + "#step-0/all")
+        tables = [tuple(table) for _, table in tab.walk("""document.querySelector('.s-points') &&
+            [document.querySelector('.s-bars span').textContent, document.querySelector('.s-points th + th').title]""") if table]
         chosen = [tab.places()["pods/default/" + name] for name in "abc"]
         self.assertEqual(tables, [(node + " ★", node) for node in chosen])
         self.assertTrue(set(chosen) - {"node-1", "node-2"})  # the table has room for two
@@ -114,7 +119,7 @@ class Recording(unittest.TestCase):
         self.assertIn("victim", tab.text(".s-node .s-pod[data-victim]"))
         tab.click(".s-no-node .s-pod")
         tab.click("[data-do=follow]")
-        sentences = list(tab.steps())
+        sentences = tab.sentences()
         self.assertIn("guest", sentences[0])
         self.assertFalse([sentence for sentence in sentences if "crowd" in sentence])
 
@@ -144,12 +149,12 @@ class Recording(unittest.TestCase):
 
     def test_nothing_overlaps_or_is_cut_off(self):
         folder = os.environ.get("SCREENSHOTS")
-        for scenario, words in SCENES.items():
+        for number, (scenario, words) in enumerate(SCENES.items()):
             tab = self.play(scenario)
-            for size in SIZES:
+            for size in suite.sample_of(SIZES, len(SIZES), number % len(SIZES)):
                 tab.set_viewport(*size, False)
-                for sentence in tab.steps():
-                    self.assertEqual(tab.layout_faults(), [], f"{scenario}, {size}: {sentence}")
+                for sentence, faults in tab.walk(LAYOUT_FAULTS):
+                    self.assertEqual(faults, [], f"{scenario}, {size}: {sentence}")
                 tab.go_to(words)
                 for theme in ("light", "dark") if folder else ():
                     pathlib.Path(folder).mkdir(exist_ok=True)

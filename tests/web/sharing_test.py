@@ -6,13 +6,14 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import struct
 import tempfile
 import threading
 import unittest
 from xml.etree import ElementTree
 
-from stage_page import Home, broken_shop, needs_browser
+from stage_page import Home, broken_shop, built_in_report, needs_browser
 
 from browser import Browser, find_chromium
 from report_controls import Report, click_every_control
@@ -57,8 +58,7 @@ class Sharing(unittest.TestCase):
             self.assertEqual(tab.console, [])
 
     def report(self, scenario):
-        self.home.kubeloop("run", scenario, "--time", "virtual", "--report", f"html={scenario}.html")
-        return (self.home.folder / f"{scenario}.html").as_uri()
+        return pathlib.Path(shutil.copy(built_in_report(scenario), self.home.folder)).as_uri()
 
     def site(self, body):
         """Serves the home with a page that has this body. Returns a browser that shows it, and the site's URL."""
@@ -174,15 +174,18 @@ class Sharing(unittest.TestCase):
             self.assertEqual(tab.run("[...shown]"), expected)
         self.assertEqual(tab.run("location.hash"), "#embed/step-7-9")
 
+    @functools.cached_property
+    def viewer(self):
+        self.home.tabs.append(Browser(find_chromium()))
+        return self.home.tabs[-1]
+
     def opened_words(self, file):
         """Opens an SVG file by itself, and returns its text without white space."""
         tree = ElementTree.parse(file)
         self.assertLessEqual({element.tag.removeprefix(SVG) for element in tree.iter()},
                              {"svg", "rect", "polygon", "path", "line", "circle", "text"})
-        browser = Browser(find_chromium())
-        self.home.tabs.append(browser)
-        browser.open(file.as_uri())
-        self.assertEqual(browser.run("""[...document.querySelectorAll('text')].filter((text) => {
+        self.viewer.open(file.as_uri())
+        self.assertEqual(self.viewer.run("""[...document.querySelectorAll('text')].filter((text) => {
             const inner = text.getBoundingClientRect(), outer = document.documentElement.getBoundingClientRect();
             return inner.left < outer.left || inner.right > outer.right || inner.bottom > outer.bottom;
         }).map((text) => text.textContent)"""), [])

@@ -1,4 +1,7 @@
 """What the tests and the benchmark of the stage share: a home with clusters, the server of the page, and a tab."""
+import atexit
+import functools
+import itertools
 import json
 import os
 import pathlib
@@ -18,6 +21,7 @@ from ports import free_port  # noqa: E402
 
 KUBELOOP = os.environ.get("KUBELOOP", str(ROOT / "build" / "bin" / "kubeloop"))
 SIZES = [(1280, 720), (1920, 1080)]
+BUILT_IN_KINDS = ("apiservices/", "clusterroles/", "clusterrolebindings/", "flowschemas/", "prioritylevelconfigurations/")
 needs_browser = unittest.skipUnless(find_chromium(), "there is no Chromium (install chromium-headless-shell)")
 
 # Returns what is wrong with the layout. The lists that scroll are meant to hide something.
@@ -43,6 +47,28 @@ LAYOUT_FAULTS = """(() => {
   return faults;
 })()"""
 
+# Resolves to whether an element with the selector has the words in time. It looks again whenever the page changes.
+APPEARS = """((selector, words, seconds) => new Promise((resolve) => {
+  const done = (result) => (observer.disconnect(), clearTimeout(timer), resolve(result));
+  const look = () => [...document.querySelectorAll(selector)].some((e) => e.textContent.includes(words)) && done(true);
+  const observer = new MutationObserver(look), timer = setTimeout(done, seconds * 1000, false);
+  observer.observe(document, {subtree: true, childList: true, attributes: true, characterData: true});
+  look();
+}))"""
+# Goes forward until the last step, or until the sentence has the words. Returns each step's sentence and what `look` sees.
+# No frame is painted in between, which would cost more than all the rest.
+WALK = """(async (look, words) => {
+  await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));  // the page adapts to a new size
+  const seen = [];
+  for (let left = Number(document.querySelector('.s-slider').max); left > 0; left--) {
+    dispatchEvent(new KeyboardEvent('keydown', {key: 'ArrowRight'}));
+    const sentence = document.querySelector('.s-sentence')?.textContent ?? '';
+    seen.push([sentence, look()]);
+    if (words && sentence.includes(words)) break;
+  }
+  return seen;
+})"""
+
 
 class Tab(Browser):
     def __init__(self, url, size=SIZES[0], is_dark=False):
@@ -54,31 +80,33 @@ class Tab(Browser):
         return self.run(f"document.querySelector({json.dumps(selector)})?.textContent ?? ''")
 
     def wait_for(self, selector, words="", seconds=40):
-        try:
-            self.wait(f"[...document.querySelectorAll({json.dumps(selector)})].some((e) => "
-                      f"e.textContent.includes({json.dumps(words)}))", seconds)
-        except Exception as error:
-            raise AssertionError(f"no {selector} with {words!r}; the page says: {self.text('.s-page')}") from error
+        if not self.run(f"{APPEARS}(...{json.dumps([selector, words, seconds])})"):
+            raise AssertionError(f"no {selector} with {words!r}; the page says: {self.text('.s-page')}")
 
     @property
     def sentence(self):
         return self.text(".s-sentence")
 
     def steps(self):
-        """Goes through all steps from the first, and yields the sentence of each."""
+        """Goes through all steps with the keyboard, and yields the sentence of each. walk() costs a quarter of this."""
         self.key("Home")
         for _ in range(self.run("Number(document.querySelector('.s-slider').max)")):
             self.key("ArrowRight")
             yield self.sentence
 
+    def walk(self, expression="null", until=""):
+        """Goes through the steps from the first. Returns the sentence of each, with the value of the expression there."""
+        self.key("Home")
+        return self.run(f"{WALK}(() => ({expression}), {json.dumps(until)})")
+
+    def sentences(self, until=""):
+        return [sentence for sentence, _ in self.walk(until=until)]
+
     def go_to(self, words):
         """Stops at the first step whose sentence has the words."""
-        seen = []
-        for sentence in self.steps():
-            if words in sentence:
-                return sentence
-            seen.append(sentence)
-        raise AssertionError(f"no step has {words!r}: {seen}")
+        seen = self.sentences(until=words)
+        assert seen and words in seen[-1], f"no step has {words!r}: {seen}"
+        return seen[-1]
 
     def places(self):
         """The node of each pod that is drawn by itself, by its key; "" for one without a node."""
@@ -88,7 +116,7 @@ class Tab(Browser):
 
     def cells_of(self, keys):
         """Finds each object in the panel, as a viewer does, and returns its columns; None if it is not there."""
-        script = """((key) => {
+        script = """%s.map((key) => {
             document.querySelector('.s-tabs [data-with=object]').click();
             const field = document.querySelector('.s-find');
             field.value = key;
@@ -97,8 +125,11 @@ class Tab(Browser):
             link?.click();
             const cells = [...document.querySelectorAll('.s-cells div')].map((e) => [...e.children].map((c) => c.textContent));
             return link ? Object.fromEntries(cells) : null;
-        })(%s)"""
-        return {key: self.run(script % json.dumps(key)) for key in keys}
+        })"""
+        cells = {}
+        for batch in itertools.batched(keys, 50, strict=False):
+            cells.update(zip(batch, self.run(script % json.dumps(batch)), strict=True))
+        return cells
 
     def stored_keys(self):
         return self.run("[...document.querySelectorAll('.s-object')].map((e) => e.dataset.key)")
@@ -186,10 +217,20 @@ class Home:
             server.send_signal(signal.SIGINT)
             codes.append(server.wait(30))
             server.stdout.close()
-        for words in (["exam", "finish"], ["lab", "stop", "--all"], ["down", "--all"]):
-            self.kubeloop(*words, code=None)
+        if any(self.folder.glob("state/*/cluster.json")):
+            for words in (["exam", "finish"], ["lab", "stop", "--all"], ["down", "--all"]):
+                self.kubeloop(*words, code=None)
         self.temporary.cleanup()
         assert not any(codes), f"Ctrl-C has ended the server of the page with {codes}"
+
+
+@functools.cache
+def built_in_report(scenario):
+    """The path of the report of a built-in scenario. The tests of a process share it."""
+    home = Home()
+    atexit.register(home.close)
+    home.kubeloop("run", scenario, "--time", "virtual", "--report", f"html={scenario}.html")
+    return home.folder / f"{scenario}.html"
 
 
 def broken_shop(home):
@@ -201,11 +242,19 @@ def broken_shop(home):
     return (home.folder / "shop.html").as_uri()
 
 
-def differences(home, tab):
+def without_repeated_built_ins(keys):
+    """Keeps only the first of each kind among the hundreds of roles, flow schemas and so on that every cluster has."""
+    built_in = [key for key in keys if key.startswith(BUILT_IN_KINDS) or "/kube-system/" in key]
+    firsts = {next(alike) for _, alike in itertools.groupby(built_in, lambda key: key.partition("/")[0])}
+    return [key for key in keys if key in firsts or key not in built_in]
+
+
+def differences(home, tab, is_sampled):
     """Between what kubectl prints and what the page shows."""
     printed = home.printed()
     found = [f"only the page has {key}" for key in {*tab.stored_keys(), *tab.places()} - printed.keys()]
-    for key, cells in tab.cells_of(sorted(printed)).items():
+    keys = sorted(printed)
+    for key, cells in tab.cells_of(without_repeated_built_ins(keys) if is_sampled else keys).items():
         if cells is None:
             found.append(f"only kubectl has {key}")
             continue
@@ -213,22 +262,24 @@ def differences(home, tab):
             # RESTARTS is "2 (5s ago)".
             if cells[column].split(" (")[0] != printed[key][column].split(" (")[0]:
                 found.append(f"{key}: {column} is {cells[column]} on the page, {printed[key][column]} in kubectl")
+    places = tab.places()
     for pod in json.loads(home.kubectl("get", "pods", "-A", "-o", "json"))["items"]:
         key, node = "pods/{namespace}/{name}".format(**pod["metadata"]), pod["spec"].get("nodeName", "")
-        if tab.places().get(key, node) != node:
+        if places.get(key, node) != node:
             found.append(f"{key} is drawn on the wrong node")
     return found
 
 
-def settled_differences(home, tab, seconds=40):
+def settled_differences(home, tab, seconds=40, is_sampled=False):
     """The cluster may still change, and the page needs time to catch up."""
     end = time.monotonic() + seconds
     while True:
         tab.key("Escape")
         tab.key("End")
-        found = differences(home, tab)
+        found = differences(home, tab, is_sampled)
         if not found or time.monotonic() > end:
             return found
+        time.sleep(0.5)
 
 
 def fetch(url, method="GET", **headers):

@@ -2,7 +2,7 @@
 import json
 import unittest
 
-from stage_page import ROOT, Home, needs_browser
+from stage_page import ROOT, Home, built_in_report, needs_browser
 
 import suite
 
@@ -43,8 +43,9 @@ class Story(unittest.TestCase):
             self.assertEqual(tab.console, [])
 
     def play(self, scenario):
-        self.tab = self.home.tab(self.home.recording(scenario), size=(1366, 641))
-        return [self.tab.run(SEEN) for _ in self.tab.steps()]
+        url = self.home.recording(scenario) if scenario.endswith(".json") else built_in_report(scenario).as_uri()
+        self.tab = self.home.tab(url, size=(1366, 641))
+        return [seen for _, seen in self.tab.walk(SEEN)]
 
     def step_with(self, seen, deed):
         return next(step for step in seen if deed in step["deed"])
@@ -130,19 +131,19 @@ class Story(unittest.TestCase):
         self.home.kubeloop("run", "s.json", "--time", "virtual", "--report", "html=s.html", code=None)
         tab = self.home.tab((self.home.folder / "s.html").as_uri() + "#step-0")
         self.assertEqual(tab.sentence, markup)
-        self.assertNotIn("It is absent.", list(tab.steps()))
+        self.assertNotIn("It is absent.", tab.sentences())
         self.assertIn(markup, tab.text(".s-scene"))
 
     def test_the_lessons_fit_and_get_to_their_point(self):
-        tab = self.home.tab(self.home.recording("graceful-deletion"))
-        for lesson in LESSONS if suite.IS_THOROUGH else LESSONS[::10]:
-            url = self.home.recording(lesson)
+        tab = self.home.tab(built_in_report("graceful-deletion").as_uri())
+        for lesson in suite.sample_of(LESSONS, 10):
+            url = built_in_report(lesson).as_uri()
             for size, place in (((1366, 641), ""), ((720, 450), "#embed"), ((390, 520), "#embed")):
                 tab.set_viewport(*size, False)
                 tab.open("about:blank")
                 tab.open(url + place)
-                for sentence in tab.steps():
-                    self.assertEqual(tab.run(FAULTS), [], f"{lesson}, {size}: {sentence}")
+                for sentence, faults in tab.walk(FAULTS):
+                    self.assertEqual(faults, [], f"{lesson}, {size}: {sentence}")
                     self.assertNotIn("uthenticat", sentence)
                 self.assertIn("The answer", tab.text(".s-count"))
 
