@@ -23,6 +23,13 @@ void kill_and_wait(int pid) {
   for (int i = 0; i < 1000 && contains(read_text(stat), "\\) [^ZX] "); ++i) run_command({"sleep", "0.01"});
 }
 
+// For the tests that leave all daemons running, and need no particular objects.
+const RunningCluster& cluster_for_commands() {
+  static const RunningCluster kCluster;
+  REQUIRE_MESSAGE(kCluster.up.code == 0, kCluster.up.all());
+  return kCluster;
+}
+
 TEST_CASE("ssh passes input, output and the exit code, also without a kubelet and an API server") {
   RunningCluster cluster;
   REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
@@ -71,8 +78,7 @@ TEST_CASE("up, status and down; a second up restarts dead daemons") {
 }
 
 TEST_CASE("the curl command that up prints can be copied and works") {
-  RunningCluster cluster;
-  REQUIRE(cluster.up.code == 0);
+  const RunningCluster& cluster = cluster_for_commands();
   std::string curl = cluster.up.out.substr(cluster.up.out.find("curl"));
   auto result = run_command({"sh", "-c", curl}, cluster.home.environment());
   CHECK_MESSAGE(contains(result.out, "\"kind\": \"PodList\""), result.all());
@@ -89,7 +95,7 @@ TEST_CASE("every scenario in real time") {
   }
   REQUIRE(names.size() >= 12);
   std::ranges::sort(names);
-  names = sample_of(names, 4);
+  names = sample_of(names, 12);
   std::vector<CommandResult> results(names.size());
   {
     std::atomic<std::size_t> next = 0;
@@ -134,8 +140,7 @@ TEST_CASE("reports of repeated virtual runs are identical and contain no paths o
 }
 
 TEST_CASE("flow shows what happened to a pod") {
-  RunningCluster cluster;
-  REQUIRE(cluster.up.code == 0);
+  const RunningCluster& cluster = cluster_for_commands();
   auto run = cluster.home.kubeloop({"run", scenario_path("pod-creation"), "--name", "kubeloop"});
   CHECK_MESSAGE(run.code == 0, run.all());
   auto flow = cluster.home.kubeloop({"flow", "--pod", "default/web"});
@@ -184,8 +189,7 @@ TEST_CASE("invalid input gives a short error message and the right exit code") {
 }
 
 TEST_CASE("a port in use gives exit code 7, and no files are left behind") {
-  RunningCluster cluster;
-  REQUIRE(cluster.up.code == 0);
+  const RunningCluster& cluster = cluster_for_commands();
   std::string port = std::to_string(cluster.home.record()["port"].get<int>());
   auto second = cluster.home.kubeloop({"up", "--name", "second", "--port", port});
   CHECK(second.code == 7);
@@ -198,8 +202,7 @@ TEST_CASE("a port in use gives exit code 7, and no files are left behind") {
 }
 
 TEST_CASE("a second up with other options is refused") {
-  RunningCluster cluster;
-  REQUIRE(cluster.up.code == 0);
+  const RunningCluster& cluster = cluster_for_commands();
   for (const auto& options : std::vector<std::vector<std::string>>{
            {"--nodes", "2"}, {"--store", "memory"}, {"--insecure"}, {"--data-dir", cluster.home.file("elsewhere")}}) {
     std::vector<std::string> arguments = {"up"};
@@ -228,7 +231,8 @@ TEST_CASE("the user's kubeconfig keeps its symbolic link, its file mode and its 
              "contexts: [{name: prod, context: {cluster: c, user: u}}]\nusers: []\n");
   std::filesystem::permissions(home.file("real/config"), std::filesystem::perms(0640));
   std::filesystem::create_symlink("real/config", home.file("link"));
-  auto up = home.kubeloop({"up", "--nodes", "0", "--kubeconfig", home.file("link")});
+  const std::string port = std::to_string(simulator::find_free_port());
+  auto up = home.kubeloop({"up", "--nodes", "0", "--port", port, "--kubeconfig", home.file("link")});
   CHECK_MESSAGE(up.code == 0, up.all());
   CHECK(std::filesystem::is_symlink(home.file("link")));
   CHECK(contains(read_text(home.file("real/config")), "current-context: \"?kubeloop-kubeloop"));
@@ -259,7 +263,9 @@ TEST_CASE("an interrupted run leaves no files behind") {
 TEST_CASE("data of another version and damaged data are refused and kept") {
   Home home;
   std::string data = home.file("data");
-  REQUIRE(home.kubeloop({"up", "--nodes", "1", "--data-dir", data}).code == 0);
+  const std::string port = std::to_string(simulator::find_free_port());
+  const std::vector<std::string> up = {"up", "--nodes", "1", "--port", port, "--data-dir", data};
+  REQUIRE(home.kubeloop(up).code == 0);
   REQUIRE(home.kubeloop({"down"}).code == 0);
   CHECK(std::filesystem::exists(data));  // given by the user: kept
   std::string file;
@@ -271,19 +277,19 @@ TEST_CASE("data of another version and damaged data are refused and kept") {
   std::string newer = bytes;
   newer[63] = 99;  // the user version, big-endian at offset 60 of the SQLite header
   write_text(file, newer);
-  auto refused = home.kubeloop({"up", "--nodes", "1", "--data-dir", data});
+  auto refused = home.kubeloop(up);
   CHECK(refused.code == 1);
   CHECK_MESSAGE(contains(refused.err, "format 99"), refused.err);
   CHECK(read_text(file) == newer);
   std::string damaged = bytes;
   for (std::size_t i = 100; i < damaged.size(); i += 3) damaged[i] = static_cast<char>(i * 37);
   write_text(file, damaged);
-  auto broken = home.kubeloop({"up", "--nodes", "1", "--data-dir", data});
+  auto broken = home.kubeloop(up);
   CHECK(broken.code == 1);
   CHECK_MESSAGE(contains(broken.err, "damaged|corrupt|malformed"), broken.err);
   CHECK(read_text(file) == damaged);
   write_text(file, bytes);
-  CHECK(home.kubeloop({"up", "--nodes", "1", "--data-dir", data}).code == 0);
+  CHECK(home.kubeloop(up).code == 0);
   CHECK(home.kubeloop({"down"}).code == 0);
 }
 

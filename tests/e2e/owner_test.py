@@ -1,6 +1,7 @@
 """A cluster with --owner-pid ends with its owner, and the manual's fixtures work. KUBELOOP names the program."""
 import contextlib
 import fcntl
+import itertools
 import os
 import pathlib
 import re
@@ -77,15 +78,15 @@ class Owner(unittest.TestCase):
             self.check_nothing_is_left()
 
     def test_a_kill_during_the_start_leaves_nothing(self):
-        for kill in os.kill, os.killpg:
-            for file in "a", "a/cluster.json", "a/logs/kubelet-sim.log":
-                owner = self.start_owner(UP)
-                deadline = time.monotonic() + 60
-                while not (self.state / file).exists():
-                    self.assertLess(time.monotonic(), deadline)
-                    time.sleep(0.001)
-                kill(owner.pid, signal.SIGKILL)
-                self.check_nothing_is_left()
+        cases = list(itertools.product((os.killpg, os.kill), ("a", "a/cluster.json", "a/logs/kubelet-sim.log")))
+        for kill, file in suite.sample_of(cases, 2):
+            owner = self.start_owner(UP)
+            deadline = time.monotonic() + 60
+            while not (self.state / file).exists():
+                self.assertLess(time.monotonic(), deadline)
+                time.sleep(0.001)
+            kill(owner.pid, signal.SIGKILL)
+            self.check_nothing_is_left()
 
     def test_the_daemons_end_even_if_the_state_directory_is_gone(self):
         owner = self.start_owned_cluster(f"{UP} --store=memory && sleep 1")

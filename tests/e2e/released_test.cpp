@@ -125,7 +125,7 @@ TEST_CASE("the folder of a released cluster starts again after its daemons were 
   }
 }
 
-TEST_CASE("each released cluster upgrades to Kubernetes 1.37 with all objects") {
+TEST_CASE("a released data folder has all objects in a new cluster, and each cluster keeps them in 1.37") {
   for (const std::string commit : {"377f91a", "74e0bea"}) {
     INFO(commit);
     const Released released(commit);
@@ -136,20 +136,12 @@ TEST_CASE("each released cluster upgrades to Kubernetes 1.37 with all objects") 
     upgrade("killed");
     released.find_all("killed", "killed.json");
     released.start_own_cluster("--data-dir", "data");
+    released.find_all("own", "stopped.json");
     upgrade("own");
     released.find_all("own", "stopped.json");
     if (commit != "74e0bea") continue;
     upgrade("lab-small");
     CHECK(contains(released.succeed({"lab", "check", "small", "--watch"}), "9 of 10 points"));
-  }
-}
-
-TEST_CASE("a released data folder has all objects in a new cluster") {
-  for (const char* commit : {"377f91a", "74e0bea"}) {
-    INFO(std::string(commit));
-    const Released released(commit);
-    released.start_own_cluster("--data-dir", "data");
-    released.find_all("own", "stopped.json");
   }
 }
 

@@ -35,6 +35,13 @@ void check_that_up_succeeds(const Home& home) {
   CHECK_MESSAGE(status.code == 0, status.all());
 }
 
+// For the tests that end with all daemons running again.
+const RunningCluster& cluster_for_restarts() {
+  static const RunningCluster kCluster;
+  REQUIRE_MESSAGE(kCluster.up.code == 0, kCluster.up.all());
+  return kCluster;
+}
+
 // Keeps a process that is killed from ending, as a busy machine does for some milliseconds.
 class SlowDeath {
  public:
@@ -53,8 +60,7 @@ class SlowDeath {
 };
 
 TEST_CASE("up waits for the end of a daemon that was killed, and starts it again") {
-  RunningCluster cluster;
-  REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
+  const RunningCluster& cluster = cluster_for_restarts();
   for (const char* daemon : {"apiserver", "scheduler"}) {
     CAPTURE(daemon);
     int pid = cluster.home.pid_of(daemon);
@@ -70,8 +76,7 @@ TEST_CASE("up waits for the end of a daemon that was killed, and starts it again
 }
 
 TEST_CASE("up right after kill -9 of one, two or all daemons") {
-  RunningCluster cluster;
-  REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
+  const RunningCluster& cluster = cluster_for_restarts();
   std::vector<std::vector<std::string>> victims = {
       kAllDaemons, {"controller-manager", "kubelet-sim"}, {"apiserver"}, {"scheduler"}, {"controller-manager"}};
   for (int i = 0; i < effort(3, 100); ++i) {
@@ -82,8 +87,7 @@ TEST_CASE("up right after kill -9 of one, two or all daemons") {
 }
 
 TEST_CASE("up starts daemons again that are killed while it runs") {
-  RunningCluster cluster;
-  REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
+  const RunningCluster& cluster = cluster_for_restarts();
   for (const auto& victims : std::vector<std::vector<std::string>>{{"apiserver"}, {"scheduler", "kubelet-sim"}}) {
     int before = cluster.home.pid_of("controller-manager");
     kill(before, SIGKILL);
@@ -97,8 +101,7 @@ TEST_CASE("up starts daemons again that are killed while it runs") {
 }
 
 TEST_CASE("a frozen daemon is no running daemon: up and status say how to continue it") {
-  RunningCluster cluster;
-  REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
+  const RunningCluster& cluster = cluster_for_restarts();
   for (const char* daemon : {"apiserver", "kubelet-sim"}) {
     CAPTURE(daemon);
     int pid = cluster.home.pid_of(daemon);
@@ -131,8 +134,7 @@ TEST_CASE("a process that has got the pid of a dead daemon is left alone") {
 }
 
 TEST_CASE("of two simultaneous ups, at least one succeeds, and nothing is started twice") {
-  RunningCluster cluster;
-  REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
+  const RunningCluster& cluster = cluster_for_restarts();
   cluster.home.kill_daemons(kAllDaemons);
   RunningCommand first({program("kubeloop"), "up"}, cluster.home.environment());
   RunningCommand second({program("kubeloop"), "up"}, cluster.home.environment());
@@ -146,14 +148,15 @@ TEST_CASE("of two simultaneous ups, at least one succeeds, and nothing is starte
 
 TEST_CASE("an up that is killed leaves no daemon that the next one does not know") {
   Home home;
+  const std::string port = std::to_string(simulator::find_free_port());
   for (int milliseconds : some_or_all(200, 4)) {
     CAPTURE(milliseconds);
-    RunningCommand up({program("kubeloop"), "up", "--nodes", "1"}, home.environment());
+    RunningCommand up({program("kubeloop"), "up", "--nodes", "1", "--port", port}, home.environment());
     usleep(static_cast<useconds_t>(milliseconds) * 1000);
     up.kill(SIGKILL);
     up.wait();
   }
-  auto up = home.kubeloop({"up"});
+  auto up = home.kubeloop({"up", "--port", port});
   CHECK_MESSAGE(up.code == 0, up.all());
   CHECK(home.kubeloop({"down"}).code == 0);
   CHECK(count_daemons(home) == 0);
@@ -161,21 +164,18 @@ TEST_CASE("an up that is killed leaves no daemon that the next one does not know
 
 TEST_CASE("down right after kill -9 leaves no process and frees the port") {
   Home home;
-  for (int i = 0; i < 2; ++i) {
-    auto up = home.kubeloop({"up", "--nodes", "1"});
+  const std::string port = std::to_string(simulator::find_free_port());
+  for (int i = 0; i < 3; ++i) {
+    auto up = home.kubeloop({"up", "--nodes", "1", "--port", port});
     REQUIRE_MESSAGE(up.code == 0, up.all());
-    std::string port = std::to_string(home.record()["port"].get<int>());
     home.kill_daemons({"apiserver", "scheduler"});
     CHECK(home.kubeloop({"down"}).code == 0);
-    auto again = home.kubeloop({"up", "--nodes", "1", "--port", port});
-    CHECK_MESSAGE(again.code == 0, again.all());
-    CHECK(home.kubeloop({"down"}).code == 0);
+    CHECK(count_daemons(home) == 0);
   }
 }
 
 TEST_CASE("cluster.json stays whole when it cannot be written, and a damaged one is reported") {
-  RunningCluster cluster;
-  REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());
+  const RunningCluster& cluster = cluster_for_restarts();
   std::string path = cluster.home.file("state/kubeloop/cluster.json");
   std::string whole = read_text(path);
   cluster.home.kill_daemons({"scheduler"});

@@ -16,6 +16,7 @@ import urllib.request
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "tools"))
 import suite  # noqa: E402
+from ports import free_port  # noqa: E402
 
 MAPS = "/api/v1/namespaces/default/configmaps"
 SECRETS = "/api/v1/namespaces/default/secrets"
@@ -36,7 +37,8 @@ class Home(unittest.TestCase):
         return ended.stdout if code == 0 or "json" in words else ended.stdout + ended.stderr
 
     def up(self, name, *words):
-        return json.loads(self.kubeloop("up", "--name", name, "-o", "json", *words))
+        port = [] if (self.folder / name).exists() else ["--port", free_port()]
+        return json.loads(self.kubeloop("up", "--name", name, "-o", "json", *port, *words))
 
     def status(self, name, code=0):
         return json.loads(self.kubeloop("status", "--name", name, "-o", "json", code=code))
@@ -117,7 +119,8 @@ class Clusters(Home):
         self.assertEqual(sum("--event-ttl=2h" in daemon["argv"] for daemon in daemons.values()), 3)
         self.kubeloop("down", "--name=ha")
         self.assertFalse((self.folder / "ha").exists())
-        self.assertIn("is for --etcd-members 3", self.kubeloop("up", "--store=etcd", "--data-dir", data, code=1))
+        self.assertIn("is for --etcd-members 3", self.kubeloop("up", "--store=etcd", "--data-dir", data, "--port", free_port(),
+                                                               code=1))
         self.assertEqual(self.uid(self.up("ha", *options), "one"), uid)
 
     def test_an_etcd_that_somebody_else_runs(self):
@@ -125,7 +128,7 @@ class Clusters(Home):
         pki = self.folder / "owner/pki"
         etcd = ["--etcd-servers", owner["etcdServers"][0], "--etcd-cafile", pki / "etcd/ca.crt"]
         stranger = ["--etcd-certfile", pki / "admin.crt", "--etcd-keyfile", pki / "admin.key"]
-        self.assertIn("wants a client certificate", self.kubeloop("up", *etcd, *stranger, code=1))
+        self.assertIn("wants a client certificate", self.kubeloop("up", *etcd, *stranger, "--port", free_port(), code=1))
         etcd += ["--etcd-certfile", pki / "apiserver-etcd-client.crt", "--etcd-keyfile", pki / "apiserver-etcd-client.key"]
         options = [*etcd, "--etcd-prefix=/guest", *ONLY_SERVERS]
         uid = self.create(self.up("guest", *options), "one")

@@ -1,8 +1,9 @@
 """Interrupts each command that changes stored state at its writes and renames, and fills the disk there.
 
 Afterwards the state must be the old one or the new one, and the new one if the command has reported success.
-CRASH_STEPS is the number of steps tried for each command and kind of fault, drawn with CRASH_SEED; 0 means all, as does
-KUBELOOP_THOROUGH=1. A killed process loses no data that the kernel has, so this does not show a missing fsync.
+By default, each command meets a full disk at one step, and one of the two kinds of kill at another; CRASH_SEED draws them.
+With CRASH_STEPS, it meets each kind of fault at that many steps; 0 means all, as does KUBELOOP_THOROUGH=1.
+A killed process loses no data that the kernel has, so this does not show a missing fsync.
 """
 import os
 import random
@@ -15,9 +16,10 @@ from sandbox import CONFIG_MAPS, PLAN, TESTS, TIMEOUT_SECONDS, Fault, Sandbox, c
 
 import suite  # isort: skip
 
-STEPS = int(os.environ.get("CRASH_STEPS", 0 if os.environ.get("KUBELOOP_THOROUGH") == "1" else 2))
+STEPS = int(os.environ.get("CRASH_STEPS", 0 if suite.IS_THOROUGH else 1))
 SEED = os.environ.get("CRASH_SEED", "1")
 FAULTS = [Fault[name] for name in os.environ.get("CRASH_FAULTS", "KILL_PROCESS KILL_ALL DISK_FULL").split()]
+TRIES_EACH_FAULT = suite.IS_THOROUGH or "CRASH_STEPS" in os.environ or "CRASH_FAULTS" in os.environ
 LAB = "note-on-a-node"
 needs_etcd = unittest.skipUnless(shutil.which("etcd"), "there is no etcd (install etcd-server)")
 
@@ -54,7 +56,8 @@ class Crashes(unittest.TestCase):
         self.box.remember()
         count, _ = self.try_once(command, prepare, verify, Fault.COUNT)
         struck = 0
-        for fault in FAULTS:
+        kill = random.Random(f"{SEED} {self.id()}").choice([Fault.KILL_PROCESS, Fault.KILL_ALL])
+        for fault in FAULTS if TRIES_EACH_FAULT else [kill, Fault.DISK_FULL]:
             draw = random.Random(f"{SEED} {self.id()} {fault.name}")
             for step in sorted(draw.sample(range(1, count + 1), min(STEPS or count, count))):
                 with self.subTest(fault=fault.name, step=step):
@@ -66,11 +69,14 @@ class Crashes(unittest.TestCase):
         self.box.kubeloop("up")
 
     def make_two_days(self, *options):
-        self.box.create_box_cluster(*options)
-        self.box.write_everywhere("monday")
-        self.box.kubeloop("snapshot", "save", "monday.snapshot")
-        self.box.write_everywhere("tuesday")
-        self.box.kubeloop("stop")
+        def make():
+            self.box.create_box_cluster(*options)
+            self.box.write_everywhere("monday")
+            self.box.kubeloop("snapshot", "save", "monday.snapshot")
+            self.box.write_everywhere("tuesday")
+            self.box.kubeloop("stop")
+
+        self.box.make_once("two-days" + "".join(options), make)
 
     def assert_unchanged(self, _=None):
         self.up()
@@ -239,11 +245,11 @@ class Labs(Crashes):
         self.sweep(["lab", "start", LAB], self.assert_lab_starts_unsolved)
 
     def test_kubelet_sim_is_killed_while_it_saves_the_setup(self):
-        """That save is among the last ten steps."""
+        """That save is among the last ten steps, and takes at least two in a row."""
         trial = ["lab", "start", LAB], lambda: None, self.assert_lab_starts_unsolved
         self.box.remember()
         count, _ = self.try_once(*trial, Fault.COUNT)
-        struck = [self.try_once(*trial, Fault.KILL_PROCESS, count - back)[1] for back in range(10)]
+        struck = [self.try_once(*trial, Fault.KILL_PROCESS, count - back)[1] for back in suite.sample_of(range(10), 2)]
         self.assertTrue(any(struck))
 
     def test_reset(self):

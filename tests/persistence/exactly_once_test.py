@@ -90,7 +90,7 @@ class ExactlyOnce(unittest.TestCase):
             self.fail(report)
 
     def test_no_write_is_repeated_without_a_restart(self):
-        for seed in suite.sample_of(range(1, 41), 8):
+        for seed in suite.sample_of(range(1, 41), 14):
             with self.subTest(seed=seed):
                 rng = random.Random(seed)
                 scripts = [generate_script(rng, REPLAYABLE + UNREPLAYABLE) for _ in range(PODS)]
@@ -98,7 +98,7 @@ class ExactlyOnce(unittest.TestCase):
 
     def test_containers_with_a_complete_record_do_not_restart(self):
         running = {"wait": {"objects": "pods", "condition": "Ready", "count": PODS + 1, "within": "1m"}}
-        for seed in suite.sample_of(range(1, 21), 7):
+        for seed in suite.sample_of(range(1, 21), 10):
             with self.subTest(seed=seed):
                 rng = random.Random(seed)
                 scripts = [generate_script(rng, REPLAYABLE) for _ in range(PODS)]

@@ -95,11 +95,6 @@ class Files(Case):
             self.restart()
             self.assertEqual(box.on_node(f"sleep 2; {IN_BOX} cat /claim/db").split(), ["later"])
 
-    def test_a_login_that_starts_too_many_jobs_leaves_room_for_the_next(self):
-        self.box.kubeloop("up", "--nodes=1", "--port", free_port())
-        self.box.on_node("(for i in $(seq 300); do nohup sleep 999 & done) >/dev/null 2>&1; true")
-        self.assertEqual(self.box.on_node("echo a | cat | cat").split(), ["a"])
-
     def test_a_crash_between_the_record_of_a_pod_and_the_index(self):
         self.box.create_box_cluster()
         self.box.write_everywhere("monday")
@@ -120,21 +115,31 @@ class Files(Case):
         self.box.on_node("systemctl start kubelet")
         self.box.kubeloop("up")
 
-    def test_up_completes_a_kubeadm_cluster_that_has_its_objects_already(self):
-        self.box.kubeloop("up", "--kubeadm", "--nodes=1", "--port", free_port())
-        (self.box.data.parent / "unfinished").touch()
-        self.assert_fails("status", "its first start has not finished")
-        self.box.kubeloop("up")
-        self.box.kubeloop("status")
+
+class SharedCluster(Case):
+    """One cluster for all tests of a class."""
+    options = ()
+
+    @classmethod
+    def setUpClass(cls):
+        cls.box = cls.enterClassContext(Sandbox())
+        cls.box.kubeloop("up", "--port", free_port(), *cls.options)
+
+    def setUp(self):
+        pass
+
+
+class Limits(SharedCluster):
+    def test_a_login_that_starts_too_many_jobs_leaves_room_for_the_next(self):
+        self.box.ssh("kubeloop", "node-2", "(for i in $(seq 300); do nohup sleep 999 & done) >/dev/null 2>&1; true")
+        self.assertEqual(self.box.ssh("kubeloop", "node-2", "echo a | cat | cat").split(), ["a"])
 
     def test_a_greedy_command_kills_only_itself(self):
-        self.box.kubeloop("up", "--port", free_port())
         output = self.box.on_node("tail /dev/zero; echo $?; systemctl is-active kubelet")
         self.assertEqual(output.split(), ["137", "active"])
 
     def test_the_api_server_dials_no_port_but_that_of_its_kubelets(self):
         listener = self.enterContext(socket.create_server(("127.0.0.1", 0)))
-        self.box.kubeloop("up", "--port", free_port())
         annotations = {"kubeloop.dev/kubelet": "none",
                        "kubeloop.dev/served-at": f"127.0.0.1:{listener.getsockname()[1]}"}
         self.box.request("kubeloop", "/api/v1/nodes", {
@@ -143,6 +148,22 @@ class Files(Case):
         self.assertEqual(self.box.get("/api/v1/nodes/decoy/proxy/pods")["code"], 503)
         listener.setblocking(False)
         self.assertRaises(BlockingIOError, listener.accept)
+
+
+class Kubeadm(SharedCluster):
+    options = ("--kubeadm", "--nodes=1")
+
+    def test_up_completes_a_kubeadm_cluster_that_has_its_objects_already(self):
+        (self.box.data.parent / "unfinished").touch()
+        self.assert_fails("status", "its first start has not finished")
+        self.box.kubeloop("up")
+        self.box.kubeloop("status")
+
+    def test_certificates_stay_valid_if_the_clock_is_set_back_by_days(self):
+        starts = self.box.ssh("kubeloop", "controlplane", "for file in $(find /etc/kubernetes/pki -name '*.crt'); do "
+                                                          "openssl x509 -noout -startdate -in $file; done")
+        latest = max(ssl.cert_time_to_seconds(line.removeprefix("notBefore=")) for line in starts.splitlines())
+        self.assertLess(latest, time.time() - 6 * 24 * 3600)
 
 
 class ApiWrites(Case):
@@ -203,13 +224,6 @@ class Changes(Case):
         self.restart()
         self.assertIn(" 3 nodes", self.box.kubeloop("status"))
 
-    def test_certificates_stay_valid_if_the_clock_is_set_back_by_days(self):
-        self.box.kubeloop("up", "--kubeadm", "--nodes=1", "--port", free_port())
-        starts = self.box.ssh("kubeloop", "controlplane", "for file in $(find /etc/kubernetes/pki -name '*.crt'); do "
-                                                          "openssl x509 -noout -startdate -in $file; done")
-        latest = max(ssl.cert_time_to_seconds(line.removeprefix("notBefore=")) for line in starts.splitlines())
-        self.assertLess(latest, time.time() - 6 * 24 * 3600)
-
 
 class Failures(Case):
     def setUp(self):
@@ -222,25 +236,19 @@ class Failures(Case):
         os.kill(pid, signal.SIGSTOP)
         wait_until("it is frozen", lambda: self.box.processes()[pid] == "T")
 
-    def test_a_frozen_kubelet_sim_on_a_full_disk_is_not_stopped(self):
+    def test_stop_on_a_full_disk_loses_nothing_even_if_kubelet_sim_is_frozen(self):
         self.box.kubeloop("snapshot", "save", "monday.snapshot")
         self.box.arm(Fault.DISK_FULL)
         self.box.write_files("tuesday")
+        self.assert_fails("stop", "No space left on device\nThe cluster keeps running")
+        self.assert_fails("status", "cannot be saved")
+        self.box.write_files("wednesday")
         for command in ["up --kubernetes-version 1.36", "stop", "snapshot restore monday.snapshot"]:
             self.freeze_kubelet_sim()
             self.assert_fails(command, "cannot be saved: .*No space left on device")
         self.box.disarm()
         self.restart()
-        self.assertEqual(self.box.words_in_files(), content_after("tuesday")[1])
-
-    def test_stop_on_a_full_disk_loses_nothing(self):
-        self.box.arm(Fault.DISK_FULL)
-        self.box.write_files("tuesday")
-        self.assert_fails("stop", "No space left on device\nThe cluster keeps running")
-        self.assert_fails("status", "cannot be saved")
-        self.box.disarm()
-        self.restart()
-        self.assertEqual(self.box.words_in_files(), content_after("tuesday")[1])
+        self.assertEqual(self.box.words_in_files(), content_after("wednesday")[1])
 
     def test_a_forced_stop_says_what_is_lost(self):
         self.box.arm(Fault.DISK_FULL)
@@ -343,8 +351,9 @@ class Snapshots(Case):
             box.disarm()
             if (box.data / "kubeloop.db-journal").exists():
                 hits += 1
-                box.kubeloop("up")
-                self.assertEqual(box.content(), content_after("monday"))
+                if hits in suite.sample_of(range(1, 60), 3):
+                    box.kubeloop("up")
+                    self.assertEqual(box.content(), content_after("monday"))
             elif hits:
                 break
         self.assertGreater(hits, 0)
@@ -420,9 +429,13 @@ class Labs(Case):
             self.box.kubeloop("lab", "reset")
             self.assertEqual(self.box.grade("lab", "check"), 0)
 
-    def test_a_lab_whose_cluster_is_deleted_gets_no_grade(self):
+    def test_a_lab_keeps_events_and_csrs_overnight_and_gets_no_grade_once_its_cluster_is_deleted(self):
         self.use_test_lab()
         self.box.kubeloop("lab", "start", LAB)
+        daemons = self.box.read(f"state/lab-{LAB}/cluster.json")["daemons"]
+        self.assertRegex(" ".join(daemons["apiserver"]["argv"]), "--event-ttl=720h")
+        self.assertIn("--controllers=*,-csrcleaner", daemons["controller-manager"]["argv"])
+
         self.assert_fails(f"down --name lab-{LAB}", "belonged to a lab", 0)
         self.assert_fails(f"lab check {LAB}", "no cluster to grade")
         self.box.kubeloop("lab", "reset", LAB)
@@ -446,13 +459,6 @@ class Labs(Case):
             {"name": "Nothing sleeps", "say": "It sleeps.", "onNode": {"node": "node-1", "run": "! pgrep sleep"}}]}))
         self.assert_fails(f"lab lint {lab} --allow-host-access",
                           'a reboot before the solution changes the grade: "Nothing sleeps"')
-
-    def test_events_and_csrs_do_not_expire_overnight(self):
-        self.use_test_lab()
-        self.box.kubeloop("lab", "start", LAB)
-        daemons = self.box.read(f"state/lab-{LAB}/cluster.json")["daemons"]
-        self.assertRegex(" ".join(daemons["apiserver"]["argv"]), "--event-ttl=720h")
-        self.assertIn("--controllers=*,-csrcleaner", daemons["controller-manager"]["argv"])
 
     def test_a_component_that_the_setup_has_killed_stays_dead_until_up(self):
         name = "--name=lab-nothing-new-starts"

@@ -2,6 +2,7 @@
 
 KUBELOOP names the program, and FAULTY_DISK_LIBRARY the library.
 """
+import atexit
 import contextlib
 import enum
 import json
@@ -18,7 +19,7 @@ import time
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path += [str(TESTS / "released"), str(TESTS / "tools")]
-from home import TIMEOUT_SECONDS, Home, free_port, wait_until  # noqa: E402
+from home import TIMEOUT_SECONDS, Home, free_port, send, wait_until  # noqa: E402
 
 DEFAULT = "/api/v1/namespaces/default"
 CONFIG_MAPS = 12
@@ -32,6 +33,9 @@ BOX = {"metadata": {"name": "box"}, "spec": {
     "volumes": [{"name": "claim", "persistentVolumeClaim": {"claimName": "data"}},
                 {"name": "scratch", "emptyDir": {}}]}}
 IN_BOX = "crictl exec $(crictl ps -q --name box)"
+# The sandboxes of a process follow each other at one path in here, so that one can use the files of an earlier one.
+FOLDER = pathlib.Path(tempfile.mkdtemp()).resolve()
+atexit.register(shutil.rmtree, FOLDER)
 
 
 class Fault(enum.IntEnum):
@@ -40,7 +44,8 @@ class Fault(enum.IntEnum):
 
 class Sandbox(Home):
     def __init__(self):
-        self.outer = pathlib.Path(tempfile.mkdtemp()).resolve()
+        self.outer = FOLDER / "sandbox"
+        self.outer.mkdir()
         super().__init__(self.outer / "live")
         self.root.mkdir()
         (self.root / "bin").symlink_to(pathlib.Path(os.environ["KUBELOOP"]).resolve().parent)
@@ -103,8 +108,19 @@ class Sandbox(Home):
         return [path for path in [*self.root.iterdir(), *self.root.glob("state/*")]
                 if path.name not in ("bin", "plan", "state") and not path.name.startswith("built-in.")]
 
+    def copy_to(self, folder):
+        shutil.copytree(self.root, folder, ignore=shutil.ignore_patterns("bin", "plan", "built-in.*"))
+
+    def make_once(self, name, make):
+        """Fills this new sandbox: by make(), which must leave no process, or with what that has left in an earlier one."""
+        if (FOLDER / name).exists():
+            shutil.copytree(FOLDER / name, self.root, dirs_exist_ok=True)
+        else:
+            make()
+            self.copy_to(FOLDER / name)
+
     def remember(self):
-        shutil.copytree(self.root, self.outer / "copy", ignore=shutil.ignore_patterns("bin", "plan", "built-in.*"))
+        self.copy_to(self.outer / "copy")
 
     def go_back(self):
         self.kill_all()
@@ -133,8 +149,11 @@ class Sandbox(Home):
         self.on_node(f"echo {word} > /root/note; {IN_BOX} sh -c 'echo {word} | tee /claim/note /scratch/note /note'")
 
     def write_everywhere(self, word):
-        for number in range(CONFIG_MAPS):
-            self.create("configmaps", {"metadata": {"name": f"{word}-{number}", "labels": {"word": word}}})
+        with self.connect("kubeloop") as connection:
+            for number in range(CONFIG_MAPS):
+                metadata = {"name": f"{word}-{number}", "labels": {"word": word}}
+                created = send(connection, f"{DEFAULT}/configmaps", {"metadata": metadata})
+                assert created["kind"] != "Status", created
         self.write_files(word)
 
     def words_in_objects(self):

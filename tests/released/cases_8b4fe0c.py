@@ -1,6 +1,8 @@
 """Opens each file in 8b4fe0c.tar.gz, which make_archive.py has made."""
 from archive_case import Released, needs_etcd, needs_openssl
 
+import suite  # isort: skip
+
 
 class Archive(Released):
     archive = "8b4fe0c.tar.gz"
@@ -63,7 +65,7 @@ class Upgrades(Archive):
         self.unpack("state/lab-small", "labs", "state/exam*", "state/built-in.*")
         self.upgrade("lab-small", ("36", "37"))
         self.assert_objects_beside_kubeadm("lab-small")
-        for cluster in ("exam-1", "exam-2"):
+        for cluster in suite.sample_of(("exam-1", "exam-2"), 2, 1):
             self.upgrade(cluster)
             self.assert_objects(cluster)
 

@@ -3,10 +3,12 @@ import shutil
 import time
 import unittest
 
-from archive_case import Released, needs_openssl
+from archive_case import WIDGETS, Released, needs_openssl
 from course import REPAIR_SERVICE
 from disk_record import DiskRecord
 from home import wait_until
+
+import suite  # isort: skip
 
 needs_kubectl = unittest.skipUnless(shutil.which("kubectl"), "there is no kubectl")
 
@@ -92,16 +94,18 @@ class ClustersWithDisks(Archive):
 class Version136(ClustersWithDisks):
     disk_format = 2
 
-    def test_plain_cluster_upgrades_to_1_37(self):
-        self.resume("plain", 4)
-        self.home.run("kubectl", "-n", "shop", "delete", "widgets.example.com", "new")  # resume() has created it
+    def test_plain_cluster_that_was_killed(self):
+        """It also upgrades to 1.37."""
+        super().test_plain_cluster_that_was_killed()
+        self.home.request("plain", "/api/v1/namespaces/shop/configmaps/stamped", method="DELETE")
+        self.home.request("plain", f"{WIDGETS}/new", method="DELETE")  # the checks above have created these two
         self.upgrade("plain")
         self.assert_objects("plain")
         self.assert_policy_applies("plain")
 
     def test_other_clusters_upgrade_to_1_37(self):
         self.unpack("state/kubeadm", "state/lab-stepwise", "state/exam*", "state/archive.*")
-        for cluster in ("kubeadm", "lab-stepwise", "exam-1", "exam-2"):
+        for cluster in suite.sample_of(("kubeadm", "lab-stepwise", "exam-1", "exam-2"), 2):
             self.upgrade(cluster)
             self.assert_objects_beside_kubeadm(cluster)
 

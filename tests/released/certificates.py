@@ -1,5 +1,6 @@
 """Renews the certificates in a copy of a cluster directory. Only their dates and signatures change."""
 import base64
+import functools
 import re
 import ssl
 import subprocess
@@ -51,13 +52,14 @@ def parse(certificate):
     return list(der_elements(signed)), algorithm
 
 
-def with_new_dates(certificate, keys_by_subject):
+@functools.cache
+def with_new_dates(certificate, issuer_key):
     """`openssl x509` cannot do this: version 3.0 signs only self-signed certificates again."""
     fields, algorithm = parse(certificate)
     fields[VALIDITY] = der(DER_SEQUENCE, THIS_CENTURY)
     signed = der(DER_SEQUENCE, b"".join(fields))
     with tempfile.NamedTemporaryFile(buffering=0) as key:
-        key.write(keys_by_subject[fields[ISSUER]])
+        key.write(issuer_key)
         signature = subprocess.check_output(["openssl", "dgst", "-sha256", "-sign", key.name], input=signed)
     whole = der(DER_SEQUENCE, signed + algorithm + der(DER_BIT_STRING, b"\0" + signature))
     return ssl.DER_cert_to_PEM_cert(whole).encode()
@@ -75,8 +77,8 @@ def sign_again(files):
             keys_by_subject[fields[SUBJECT]] = key
     texts = b"\n".join(files.values())
     texts += b"".join(map(base64.b64decode, KUBECONFIG_DATA.findall(texts)))
-    return {old: with_new_dates(old, keys_by_subject) for old in set(CERTIFICATE.findall(texts))
-            if parse(old)[0][ISSUER] in keys_by_subject}
+    issuers = {old: parse(old)[0][ISSUER] for old in set(CERTIFICATE.findall(texts))}
+    return {old: with_new_dates(old, keys_by_subject[issuer]) for old, issuer in issuers.items() if issuer in keys_by_subject}
 
 
 def replace(text, certificates):

@@ -1,6 +1,7 @@
 """Runs kubeloop in a directory of its own and reads its clusters, in the same way for a release and for today."""
 import base64
 import contextlib
+import functools
 import http.client
 import json
 import os
@@ -29,6 +30,21 @@ def wait_until(description, condition):
         if time.monotonic() > deadline:
             raise AssertionError(f"timed out waiting until {description}")
         time.sleep(0.2)
+
+
+@functools.cache
+def admin_context(pki, _contents):
+    """Loading the files costs more than a request. Their contents are part of the cache's key."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.load_verify_locations(pki / "ca.crt")
+    context.load_cert_chain(pki / "admin.crt", pki / "admin.key")
+    return context
+
+
+def send(connection, path, body=None, parse=json.loads, method="GET"):
+    connection.request("POST" if body and method == "GET" else method, path, body and json.dumps(body).encode(),
+                       {"Content-Type": "application/json"})
+    return parse(connection.getresponse().read())
 
 
 class Home:
@@ -71,29 +87,29 @@ class Home:
     def write(self, name, value):
         (self.root / name).write_text(json.dumps(value))
 
+    def connect(self, cluster):
+        """Returns a context manager with a connection of the administrator."""
+        pki = self.root / "state" / cluster / "pki"
+        context = admin_context(pki, tuple((pki / name).read_bytes() for name in ("ca.crt", "admin.crt", "admin.key")))
+        port = self.read(f"state/{cluster}/cluster.json")["port"]
+        return contextlib.closing(http.client.HTTPSConnection("127.0.0.1", port, context=context, timeout=TIMEOUT_SECONDS))
+
     def request(self, cluster, path, body=None, parse=json.loads, method="GET"):
         """Sends `method`, or a POST of `body`, as the administrator. Returns the response, which may be a Status."""
-        pki = self.root / "state" / cluster / "pki"
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        context.load_verify_locations(pki / "ca.crt")
-        context.load_cert_chain(pki / "admin.crt", pki / "admin.key")
-        port = self.read(f"state/{cluster}/cluster.json")["port"]
-        connection = http.client.HTTPSConnection("127.0.0.1", port, context=context, timeout=TIMEOUT_SECONDS)
-        with contextlib.closing(connection):
-            connection.request("POST" if body and method == "GET" else method, path, body and json.dumps(body).encode(),
-                               {"Content-Type": "application/json"})
-            return parse(connection.getresponse().read())
+        with self.connect(cluster) as connection:
+            return send(connection, path, body, parse, method)
 
     def objects(self, cluster):
         """Returns the objects of all kinds in discovery except the transient ones, by object_key()."""
-        groups = self.request(cluster, "/apis")["groups"]
         found = {}
-        for prefix in ["/api/v1", *("/apis/" + group["preferredVersion"]["groupVersion"] for group in groups)]:
-            for resource in self.request(cluster, prefix)["resources"]:
-                if "list" not in resource["verbs"] or resource["kind"] in TRANSIENT_KINDS:
-                    continue
-                for item in self.request(cluster, f"{prefix}/{resource['name']}")["items"]:
-                    found[object_key(resource["kind"], item["metadata"])] = item
+        with self.connect(cluster) as connection:
+            groups = send(connection, "/apis")["groups"]
+            for prefix in ["/api/v1", *("/apis/" + group["preferredVersion"]["groupVersion"] for group in groups)]:
+                for resource in send(connection, prefix)["resources"]:
+                    if "list" not in resource["verbs"] or resource["kind"] in TRANSIENT_KINDS:
+                        continue
+                    for item in send(connection, f"{prefix}/{resource['name']}")["items"]:
+                        found[object_key(resource["kind"], item["metadata"])] = item
         return found
 
     def first_log_lines(self, cluster):
