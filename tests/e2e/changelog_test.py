@@ -197,7 +197,7 @@ class Jobs(Step):
 
 class Labs(Step):
     def test_a_full_exam_is_as_short_as_before_with_its_count(self) -> None:
-        self.told("exam", "start", "--track=cka", "--full", "--seed=1", "--count=12")
+        self.told("exam", "start", "--track=cka", "--full", "--seed=1", "--count=12", "--no-solutions")
         self.assertEqual(len(self.home.kubeloop_json("exam", "finish", code=4)["tasks"]), 12)
 
     def test_a_variable_of_helm_that_has_no_effect_is_removed(self) -> None:

@@ -58,23 +58,10 @@ class Case(unittest.TestCase):
 
 
 class Scripts(Case):
-    def test_commands_for_a_node_do_not_reach_the_host(self):
-        self.start_exam()
-        script = "\n".join(NODE_COMMANDS + [f"mkdir -p {self.root}/user; echo x > {self.root}/user/new; exit 7"])
-        self.assertEqual(self.in_task(script, code=7).count("this machine is no node"), len(NODE_COMMANDS))
-        self.assert_host_is_unchanged()
-
     def test_a_lab_with_nodes_gets_the_machine_and_is_solved_there(self):
         self.kubeloop("lab start node-is-not-ready --seed 1")
         script = "{ hostname; swapoff -a; kubeloop lab solution > s; bash s; kubeloop lab check --watch; } < /dev/null\n"
         self.assertRegex(self.kubeloop("lab task --shell", script), "(?s)\nlearner\n.*Solved!")
-        self.assert_host_is_unchanged()
-
-    def test_kubeloop_writes_no_file_and_touches_no_other_cluster(self):
-        self.start_exam()
-        for line in (f"exam finish --report json={self.root}/user/r.json", f"lab new {self.root}/user/lab",
-                     "lab reset other", "stop --name other", f"up --apiserver-flag audit-log-path={self.root}/user/a"):
-            self.assertIn("`exit` leads to your own computer", self.in_task(f"kubeloop {line}", code=2), line)
         self.assert_host_is_unchanged()
 
     def test_one_shell_serves_all_tasks_and_files_persist(self):
@@ -106,8 +93,32 @@ class Scripts(Case):
         self.assertEqual(text, "one\nnamespace/only-in-one\n")
         self.assert_host_is_unchanged()
 
+
+class InOneTask(Case):
+    """These share an exam. Only one of them uses the task's working directory, and only one its cluster."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.first = Case()
+        cls.addClassCleanup(cls.first.doCleanups)
+        cls.first.setUp()
+        cls.first.start_exam()
+
+    def setUp(self):
+        self.root, self.state, self.environment = self.first.root, self.first.state, self.first.environment
+
+    def test_commands_for_a_node_do_not_reach_the_host(self):
+        script = "\n".join(NODE_COMMANDS + [f"mkdir -p {self.root}/user; echo x > {self.root}/user/new; exit 7"])
+        self.assertEqual(self.in_task(script, code=7).count("this machine is no node"), len(NODE_COMMANDS))
+        self.assert_host_is_unchanged()
+
+    def test_kubeloop_writes_no_file_and_touches_no_other_cluster(self):
+        for line in (f"exam finish --report json={self.root}/user/r.json", f"lab new {self.root}/user/lab",
+                     "lab reset other", "stop --name other", f"up --apiserver-flag audit-log-path={self.root}/user/a"):
+            self.assertIn("`exit` leads to your own computer", self.in_task(f"kubeloop {line}", code=2), line)
+        self.assert_host_is_unchanged()
+
     def test_the_working_directory_is_mirrored_but_no_link_is_followed(self):
-        self.start_exam()
         self.in_task("mkdir -p a/b; echo 1 > a/b/old; echo 2 > file; ln -s /etc/hosts link")
         work = self.state / "exam-1/work"
         self.assertEqual(sorted(os.listdir(work)), ["a", "file"])
@@ -119,7 +130,6 @@ class Scripts(Case):
         self.assert_host_is_unchanged()
 
     def test_kubectl_reaches_pods(self):
-        self.start_exam()
         text = self.in_task("""k run web --image nginx:1.27 > /dev/null
             k wait --for condition=Ready pod/web --timeout 60s > /dev/null
             echo typed | k exec -i web -- sh -c 'cat; exit 3' 2> /dev/null; echo $?

@@ -74,20 +74,15 @@ class Reopening(Case):
         self.start_exam()
         self.assertEqual(list(self.state.glob("exam-*/attempt.json")), [])
 
-    def test_the_review_says_ssh_and_its_solution_repairs_the_task_on_its_host(self):
+    def test_the_review_says_ssh_and_shows_the_output_of_its_solution_which_repairs_the_task(self):
         self.kubeloop("exam start --track cka --seed 1 new-pods-get-no-node")
         self.assertIn("`kubeloop ssh NODE`", self.kubeloop("exam task 1"))
         self.assertNotIn("kubeloop ssh", self.kubeloop("exam task 1 --shell"))
-        self.assertNotIn("kubeloop ssh", self.kubeloop("exam finish", code=4))
+        self.assertNotIn("kubeloop ssh", self.kubeloop("exam finish --report html=page.html", code=4))
         solution = json.loads(self.kubeloop("exam review -o json"))["tasks"][0]["solution"]
         self.assertIn('\nssh controlplane "sed -i ', solution)
         script = f"ssh task-1 <<'TYPED'\n{{\n{solution}\nkubeloop lab check --watch\n}} < /dev/null\nTYPED"
         self.assertIn("Solved!", self.reopened(1, script))
-
-    def test_the_review_its_page_and_a_terminal_show_the_solution_with_its_output(self):
-        self.kubeloop("exam start --track cka --seed 1 new-pods-get-no-node")
-        self.kubeloop("exam finish --report html=page.html", code=4)
-        self.kubeloop("exam task 1 --reopen")
         typed = []
         pty_end, program_end = pty.openpty()
         with subprocess.Popen([os.environ["KUBELOOP"], "lab", "solution"], env=self.environment, stdout=program_end):
@@ -100,9 +95,9 @@ class Reopening(Case):
 
     def test_the_tasks_of_three_exams_stay_as_far_as_there_is_room(self):
         for seed in range(3):
-            self.kubeloop(f"exam start --track cka --seed {seed} set-a-quota")
+            self.kubeloop(f"exam start --track cka --seed {seed} set-a-quota --no-solutions")
             self.kubeloop("exam finish", code=4)
-        self.start_exam()
+        self.kubeloop("exam start --track cka --seed 1 set-a-quota node-is-not-ready --no-solutions")
         self.kubeloop("exam task 1")
         with (self.state / "exam-1/work/large").open("w") as file:
             file.truncate(256 << 20)

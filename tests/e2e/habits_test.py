@@ -45,7 +45,7 @@ rules: [{level: Request, resources: [{resources: [secrets]}]}]
 """
 
 
-class HabitsTest(unittest.TestCase):
+class Case(unittest.TestCase):
     def setUp(self):
         self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
 
@@ -62,6 +62,8 @@ class HabitsTest(unittest.TestCase):
         (self.home / "shop.yaml").write_text(SCENARIO + SHOP)
         self.kubeloop("run", "shop.yaml", "--name", "kubeloop")
 
+
+class HabitsTest(Case):
     def test_wrong_usage_gets_a_hint(self):
         for line, hint in [("create cluster", "`kubeloop up`"),
                            ("up two", "did you mean `kubeloop up --name two`"),
@@ -140,12 +142,41 @@ class HabitsTest(unittest.TestCase):
         self.assertIn("may be unrelated", self.kubeloop("run", "s.yaml", "--time", "virtual", code=1).stdout)
         self.assertIn("contains this failure", self.kubeloop("sched", "record", "s.yaml", "--out", "a", code=4).stderr)
 
+    def test_exported_logs_have_no_secrets_and_a_stopped_cluster_says_what_is_missing(self):
+        (self.home / "policy.yaml").write_text(AUDIT_POLICY)
+        self.start_shop("--apiserver-flag", "audit-log-path=-", "--apiserver-flag", "audit-policy-file=policy.yaml")
+        self.assertIn("sesame", (self.home / "state/kubeloop/logs/apiserver.log").read_text())
+        self.kubeloop("export", "logs", "report")
+        files = {path.name: path.read_text() for path in (self.home / "report").rglob("*.*")}
+        self.assertRegex(files["pods.txt"], r"\nshop +web +1/1 +Running")
+        self.assertIn("pods/shop/web", files["writes.txt"])
+        self.assertTrue(json.loads(files["status.json"])["ready"])
+        for secret in ["sesame", "c2VzYW1l", "PRIVATE KEY", "key-data"]:
+            self.assertEqual([name for name, text in files.items() if secret in text], [])
+        self.assertIn("is not empty", self.kubeloop("export", "logs", "report", code=1).stderr)
+        self.kubeloop("stop")
+        self.assertEqual(self.kubeloop("__complete", "ssh", "").stdout, "")
+        self.assertIn("does not respond", self.kubeloop("export", "logs", "stopped").stderr)
+        self.assertIn("stopped", (self.home / "stopped/logs/scheduler.log").read_text())
+        self.assertIn("typo does not exist", self.kubeloop("down", "--kubeconfig", "typo").stderr)
+
+
+class QuestionsToOneCluster(Case):
+    @classmethod
+    def setUpClass(cls):
+        cls.first = Case()
+        cls.addClassCleanup(cls.first.doCleanups)
+        cls.first.setUp()
+        cls.first.start_shop()
+
+    def setUp(self):
+        self.home = self.first.home
+
     def test_slashes_in_the_targets_of_why_and_reach(self):
         def asked(target):
             answer = self.kubeloop("why", "jane", "get", *shlex.split(target), "-ojson", code=4)
             return json.loads(answer.stdout)["request"]
 
-        self.start_shop()
         self.assertIn(", 1 node, ", self.kubeloop("status").stdout)
         for long, short in [("pods/shop/web", "pods/web -n shop"),
                             ("deploy.apps/shop/web/scale", "deploy/web -n shop --subresource scale"),
@@ -177,19 +208,13 @@ class HabitsTest(unittest.TestCase):
             self.assertIn(hint, self.kubeloop(*line.split(), code=1).stderr)
 
     def test_why_knows_the_subresources_in_the_default_roles_of_kubernetes(self):
-        self.start_shop()
         targets = set(re.findall(r'"([a-z]+)/([a-z]+)"', RECORDED_ROLES.read_text()))
         self.assertGreater(len(targets), 30)
         for resource, subresource in sorted(targets):
             answer = self.kubeloop("why", "jane", "get", f"{resource}/{subresource}", "-ojson", code=4)
             self.assertEqual(json.loads(answer.stdout)["request"]["resourceAttributes"].get("subresource"), subresource)
 
-    def test_down_says_that_its_kubeconfig_is_missing(self):
-        self.start_shop()
-        self.assertIn("typo does not exist", self.kubeloop("down", "--kubeconfig", "typo").stderr)
-
     def test_names_of_pods_and_components(self):
-        self.start_shop()
         for pod in [["shop/web"], ["web", "-n", "shop"], ["web", "-n=shop"], ["shop/web", "-n="],
                     ["pod/web", "-n", "shop"]]:
             self.assertIn("shop/web is on node-1", self.kubeloop("explain", *pod).stdout)
@@ -203,24 +228,6 @@ class HabitsTest(unittest.TestCase):
         self.assertIn(" scheduler", self.kubeloop("logs", "kube-scheduler").stdout)
         self.assertEqual(self.kubeloop("__complete", "explain", "-n", "shop", "").stdout, "web\n")
         self.assertEqual(self.kubeloop("__complete", "ssh", "").stdout, "node-1\n")
-        self.kubeloop("stop")
-        self.assertEqual(self.kubeloop("__complete", "ssh", "").stdout, "")
-
-    def test_exported_logs_have_no_secrets(self):
-        (self.home / "policy.yaml").write_text(AUDIT_POLICY)
-        self.start_shop("--apiserver-flag", "audit-log-path=-", "--apiserver-flag", "audit-policy-file=policy.yaml")
-        self.assertIn("sesame", (self.home / "state/kubeloop/logs/apiserver.log").read_text())
-        self.kubeloop("export", "logs", "report")
-        files = {path.name: path.read_text() for path in (self.home / "report").rglob("*.*")}
-        self.assertRegex(files["pods.txt"], r"\nshop +web +1/1 +Running")
-        self.assertIn("pods/shop/web", files["writes.txt"])
-        self.assertTrue(json.loads(files["status.json"])["ready"])
-        for secret in ["sesame", "c2VzYW1l", "PRIVATE KEY", "key-data"]:
-            self.assertEqual([name for name, text in files.items() if secret in text], [])
-        self.assertIn("is not empty", self.kubeloop("export", "logs", "report", code=1).stderr)
-        self.kubeloop("stop")
-        self.assertIn("does not respond", self.kubeloop("export", "logs", "stopped").stderr)
-        self.assertIn("stopped", (self.home / "stopped/logs/scheduler.log").read_text())
 
 
 if __name__ == "__main__":

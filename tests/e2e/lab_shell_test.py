@@ -24,8 +24,10 @@ class LabShell(unittest.TestCase):
         home = pathlib.Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, home)
         (home / ".bashrc").write_text(f"PS1='{PROMPT}'; export KUBECONFIG=~/production; unset HISTFILE\n")
+        lab = shutil.copytree(HERE / "labs/handover", home / "handover")
+        shutil.copy(HERE / "labs/short-setup.yaml", lab / "setup.yaml")
         environment = {"HOME": str(home), "KUBELOOP_HOME": str(home / "state"), "SHELL": shutil.which("bash"),
-                       "TERM": "dumb", "LAB": str(HERE / "labs/handover"), "PATH": os.environ["PATH"],
+                       "TERM": "dumb", "LAB": str(lab), "PATH": os.environ["PATH"],
                        "KUBELOOP": os.environ["KUBELOOP"]}
         self.addCleanup(subprocess.run, [os.environ["KUBELOOP"], "lab", "stop", "--all"], env=environment,
                         capture_output=True, check=True)

@@ -22,7 +22,7 @@ TEST_CASE("three labs run side by side, and the user's kubeconfig stays as it is
   const Learner learner;
   if (!learner.has_kubectl()) return;
   learner.expect(R"(mkdir .kube mine; echo untouched > .kube/config
-    for id in a b c; do cp -r $MORE/handover mine/$id; (MORE=mine; enter $id; kubectl create configmap of-$id) &
+    for id in a b c; do short_lab mine/$id; (MORE=mine; enter $id; kubectl create configmap of-$id) &
     done; wait
     kubeloop lab check)",
                  "several labs are running; add the one you mean: a, b, c");
@@ -44,7 +44,7 @@ TEST_CASE("an exam names what it does not cover, gives no hints, and ends with a
   const Learner learner;
   if (!learner.has_kubectl()) return;
   learner.expect(
-      "mkdir few; cp -r $LABS/tracks.yaml $MORE/handover few; cp -r few/handover few/second; KUBELOOP_LABS=few "
+      "mkdir few; cp $LABS/tracks.yaml few; short_lab few/handover; short_lab few/second; KUBELOOP_LABS=few "
       "kubeloop exam start --track cka",
       "only 2 labs[^]*no labs yet: Storage");
   learner.expect(
@@ -92,11 +92,11 @@ TEST_CASE("a reset prepares the nodes again, and a script that fails there ends 
   const Learner learner;
   if (!learner.has_kubectl()) return;
   learner.expect(R"(enter on-nodes; kubeloop ssh node-1 -- 'echo blue > /etc/app/colour; rm /etc/app/first'
-    kubeloop lab check; kubeloop lab reset; kubeloop ssh node-1 -- cat /etc/app/colour /etc/app/first
-    kubeloop lab stop)",
+    kubeloop lab check; kubeloop lab reset; kubeloop ssh node-1 -- cat /etc/app/colour /etc/app/first)",
                  "\n ✓ It is blue\n[^]*✗ Constraint: The first colour[^]*\nred\nred\n");
-  learner.expect("enter on-nodes; kubeloop lab solution | bash; kubeloop lab check; kubeloop lab stop",
-                 "10 of 10 points");
+  learner.expect(
+      "eval $(kubeloop lab task | grep export); kubeloop lab solution | bash; kubeloop lab check; kubeloop lab stop",
+      "10 of 10 points");
   const std::string start = "; kubeloop lab start on-nodes --labs mine; echo code $?";
   learner.expect(
       "mkdir mine; cp -r $MORE/on-nodes mine; echo 'cat /nothing; true' > mine/on-nodes/nodes/node-1.sh" + start,
@@ -114,12 +114,12 @@ TEST_CASE("a lab whose API server is down is graded as far as it can be, and onl
   learner.run(R"(mkdir mine; cp -r $MORE/on-nodes mine; MORE=mine; cd mine/on-nodes; echo 'kubeadm: true' >> lab.yaml
     sed -i 's/pgrep sleep && //' checks.yaml
     echo 'mv /etc/kubernetes/manifests/kube-apiserver.yaml /root' > nodes/controlplane.sh; cd; enter on-nodes
-    while kubectl get nodes; do sleep 0.1; done; kubeloop ssh node-1 -- 'echo blue > /etc/app/colour')");
+    while kubectl get nodes; do sleep 0.5; done; kubeloop ssh node-1 -- 'echo blue > /etc/app/colour')");
   learner.expect("kubeloop lab check", graded + "$");
   learner.expect("kubeloop stop --name lab-on-nodes > stopped 2>&1 && kubeloop lab check", graded + "$");
   const std::string in_lab = "eval $(kubeloop lab task | grep export); ";
   learner.expect(in_lab + R"(kubeloop ssh controlplane -- mv kube-apiserver.yaml /etc/kubernetes/manifests
-    until kubectl label namespace default pod-security.kubernetes.io/enforce=baseline; do sleep 0.2; done
+    until kubectl label namespace default pod-security.kubernetes.io/enforce=baseline; do sleep 1; done
     kubeloop lab check --watch)",
                  "✓ Constraint: Plain pods[^]*10 of 10 points");
   learner.expect(in_lab + "kubeloop lab reset; kubeloop ssh controlplane -- ls; kubeloop lab check",
@@ -129,7 +129,7 @@ TEST_CASE("a lab whose API server is down is graded as far as it can be, and onl
 TEST_CASE("lint names each other solution that is not graded as its name says") {
   const Learner learner;
   if (!learner.has_kubectl()) return;
-  learner.expect("kubeloop lab lint $MORE/on-nodes --allow-host-access", "ok, .*graded fairly: 1 right, 1 wrong");
+  learner.expect("kubeloop lab lint $MORE/on-nodes --virtual", "ok, .*graded fairly: 1 right, 1 wrong");
   // The scheduler and the kubelet do the rest of the work after the script has ended.
   learner.expect(
       R"(kubeloop lab new late > /dev/null; cd late/solutions; rm *
@@ -154,7 +154,7 @@ TEST_CASE("a new lab works, and lint says in which line a solution fails") {
                  "kubeloop lab lint mine/first --allow-host-access",
                  "^note: .*\nmine/first/solution.sh:2: the command exits with code 1: .*\"nobody\" not found\n$");
   learner.expect(
-      "cp -r $MORE/handover mine; echo kubectl delete cm done >> mine/handover/solution.sh; kubeloop lab lint "
+      "short_lab mine/handover; echo kubectl delete cm done >> mine/handover/solution.sh; kubeloop lab lint "
       "mine/handover --allow-host-access",
       "^note: .*\nmine/handover/solution.sh:2: this command loses points: There is no ConfigMap done");
 }

@@ -10,7 +10,7 @@
 
 namespace kubeloop::tests {
 
-// `enter ID` starts a lab of $MORE and pastes its export line.
+// `enter ID` starts a lab of $MORE and pastes its export line. `short_lab FOLDER` copies handover without its pods.
 struct Learner {
   ~Learner() { run("kubeloop lab stop --all; kubeloop exam finish"); }
 
@@ -20,7 +20,8 @@ struct Learner {
     environment["LABS"] = source_folder() + "/labs";
     environment["MORE"] = source_folder() + "/tests/e2e/labs";
     const std::string prelude =
-        R"sh(cd; exec 2>&1; enter() { eval "$(kubeloop lab start $1 --labs $MORE --seed 1 | grep export)"; }; )sh";
+        R"sh(cd; exec 2>&1; enter() { eval "$(kubeloop lab start $1 --labs $MORE --seed 1 | grep export)"; }; )sh"
+        "short_lab() { cp -r $MORE/handover $1; cp $MORE/short-setup.yaml $1/setup.yaml; }; ";
     return run_command({"bash", "-c", prelude + script}, environment, "", seconds);
   }
   // The output of the script must match the regular expression.
@@ -29,10 +30,10 @@ struct Learner {
     CHECK_MESSAGE(contains(output, pattern), script, "\n", output);
   }
   bool has_kubectl() const {
-    const auto all = find_kubectls();
-    if (all.empty()) skip_test(kNoRecentKubectl);
-    if (!all.empty()) std::filesystem::create_symlink(all.back().path, home.file("kubectl"));
-    return !all.empty();
+    static const auto kAll = find_kubectls();
+    if (kAll.empty()) skip_test(kNoRecentKubectl);
+    if (!kAll.empty()) std::filesystem::create_symlink(kAll.back().path, home.file("kubectl"));
+    return !kAll.empty();
   }
 
   Home home;

@@ -33,6 +33,7 @@ class Classroom(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.root)
         for name in ("handover", "second"):
             shutil.copytree(LAB, self.root / "labs" / name)
+            shutil.copy(HERE / "labs/short-setup.yaml", self.root / "labs" / name / "setup.yaml")
 
     def kubeloop(self, line, code=0, home="state"):
         """Returns the ended process. `code` None allows any exit code."""
@@ -55,6 +56,12 @@ class Classroom(unittest.TestCase):
 
 
 class Archives(Classroom):
+    def setUp(self):
+        super().setUp()
+        self.own_labs = self.root / "few"  # each command reads all labs
+        shutil.copytree(LAB, self.own_labs / "other")
+        shutil.copy(HERE.parents[1] / "labs/tracks.yaml", self.own_labs)
+
     def unpacked(self, archive):
         """The folder of the lab handover, after kubeloop has read the archive."""
         labs = self.json_of(f"lab lint {archive} --static")["labs"]
@@ -199,7 +206,8 @@ class Results(Classroom):
 
 class Exams(Classroom):
     def labs_of_exam(self, options, home="state"):
-        self.kubeloop("exam start --track cka " + options, home=home)
+        # To show the solutions with their output, `finish` would run each of them on a virtual cluster.
+        self.kubeloop("exam start --track cka --no-solutions " + options, home=home)
         return [task["id"] for task in self.json_of("exam finish", code=4, home=home)["tasks"]]
 
     def test_a_second_full_exam_has_other_labs_unless_it_has_a_seed(self):
@@ -210,7 +218,7 @@ class Exams(Classroom):
         self.assertEqual(self.labs_of_exam("--full --seed 1"), first)
 
     def test_a_full_exam_has_fifteen_tasks_and_says_when_they_exceed_its_time(self):
-        started = self.kubeloop("exam start --track cks --full --seed 1").out
+        started = self.kubeloop("exam start --track cks --full --seed 1 --no-solutions").out
         self.assertRegex(started, r"take about 1[3-6]\d minutes, and you have 120")
         self.assertEqual(len(self.json_of("exam finish", code=4)["tasks"]), 15)
         self.assertLess(len(self.labs_of_exam("--full --minutes 60")), 15)
