@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "tests/e2e/cluster_fixture.hpp"
+#include "tests/support/effort.hpp"
 
 namespace kubeloop::tests {
 namespace {
@@ -49,7 +50,8 @@ TEST_CASE("every built-in scenario is found by its name, and its copy has all th
   const auto listed = nlohmann::json::parse(home.kubeloop({"run", "--list", "-o", "json"}).out)["scenarios"];
   CHECK(listed.size() > 50);
   std::string copy_all = "true";
-  for (const auto& scenario : listed) copy_all += " && kubeloop copy " + scenario["name"].get<std::string>() + " all";
+  for (const auto& scenario : sample_of(listed.get<std::vector<nlohmann::json>>(), 4))
+    copy_all += " && kubeloop copy " + scenario["name"].get<std::string>() + " all";
   const auto linted = shell_at_home(home, copy_all + " && kubeloop lint --allow-host-access all lessons");
   CHECK_MESSAGE(linted.code == 0, linted.all());
 }

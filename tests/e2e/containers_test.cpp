@@ -26,7 +26,11 @@ TEST_CASE("kubectl works with the inside of containers, over SPDY and WebSockets
     auto environment = cluster.home.environment();
     environment["KUBECONFIG"] = cluster.home.file("config");
     const std::string script = source_folder() + "/tests/e2e/inside_containers";
-    const auto result = run_command({script, kubectl.path, is_thorough() ? "1024" : "256"}, environment, "", 500);
+    // A daemon that kept the whole stream would exceed the limit below. Logs use neither SPDY nor WebSockets, so one
+    // version suffices to follow many of them.
+    const char* const megabytes = effort("160", "1024");
+    const char* const pods = is_thorough() || &kubectl == &kubectls.back() ? "50" : "2";
+    const auto result = run_command({script, kubectl.path, megabytes, pods}, environment, "", 500);
     CHECK_MESSAGE(result.code == 0, kubectl.version, "\n", result.all());
     const auto port = cluster.home.record()["daemons"]["kubelet-sim"]["port"].dump();
     const auto stranger = run_command({"curl", "-s", "--noproxy", "*", "127.0.0.1:" + port + "/containerLogs/a/b/c"});

@@ -8,7 +8,7 @@
 namespace kubeloop::tests {
 namespace {
 
-void break_control_plane(const char* part, const char* last_line) {
+TEST_CASE("mistakes in static pods show as real ones do, and the files of nodes and claims survive a restart") {
   const auto kubectls = find_kubectls();
   if (kubectls.empty()) return skip_test(kNoRecentKubectl);
   const RunningCluster cluster({"--kubeadm", "--nodes", "1"});
@@ -16,22 +16,10 @@ void break_control_plane(const char* part, const char* last_line) {
   auto environment = cluster.home.environment();
   environment["KUBECONFIG"] = cluster.home.file("config");
   const auto result =
-      run_command({source_folder() + "/tests/e2e/break_control_plane", program("kubeloop"), kubectls.back().path, part},
-                  environment, "", 300);
+      run_command({source_folder() + "/tests/e2e/break_control_plane", program("kubeloop"), kubectls.back().path},
+                  environment, "", 900);
   CHECK_MESSAGE(result.code == 0, result.all());
-  CHECK(result.out.ends_with(last_line));
-}
-
-TEST_CASE("each mistake in the manifest of the API server shows on the node while the API is down") {
-  break_control_plane("manifests", "ok      it is back\n");
-}
-
-TEST_CASE("without their static pods the scheduler and the controller manager do nothing") {
-  break_control_plane("components", "ok      unless its name begins with a dot\n");
-}
-
-TEST_CASE("the files of nodes and claims have their effect, and survive a restart") {
-  break_control_plane("files", "ok      a node needs a network plugin\n");
+  CHECK(result.out.ends_with("ok      a node needs a network plugin\n"));
 }
 
 TEST_CASE("kubeadm manages tokens, refuses a wrong join or upgrade, and can set the cluster back") {

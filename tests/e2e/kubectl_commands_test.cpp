@@ -4,6 +4,8 @@
 
 #include <cstdio>
 #include <filesystem>
+#include <set>
+#include <string_view>
 #include <thread>
 
 #include "tests/e2e/cluster_fixture.hpp"
@@ -242,6 +244,17 @@ const std::vector<Row> kRows = {
     {"an application: apply, upgrade, undo, delete", "\"$SHOP\"/life", "nothing is left"},
 };
 
+// With the newest kubectl, other suites try the same, and no later row needs these. Only a thorough run has them.
+const std::set<std::string_view> kRowsOfOtherSuites = {
+    // kubectl_test.cpp
+    "version", "get X", "get X name", "get -o wide", "get -A", "get --show-labels, -L", "get events", "label, annotate",
+    "taint", "cordon, uncordon",
+    // containers_test.cpp
+    "run -i --rm", "exec (containers_test.cpp has more)", "port-forward", "debug POD",
+    // kubectl_writing_test.py
+    "apply view-last-applied, set-last-applied", "edit", "rollout pause, resume, restart, undo",
+    "rollout of StatefulSets and DaemonSets", "config, kustomize, create --dry-run=client"};
+
 // One column of the matrix: a version of kubectl, with a cluster of its own.
 struct Column {
   Kubectl kubectl;
@@ -261,7 +274,7 @@ void fill(Column& column) {
   environment["PATH"] = folder + ":" + std::getenv("PATH");
   if (column.is_watch_list) environment["KUBE_FEATURE_WatchListClient"] = "true";
   for (const Row& row : kRows) {
-    if (row.since > column.kubectl.minor) {
+    if (row.since > column.kubectl.minor || (!is_thorough() && kRowsOfOtherSuites.contains(row.name))) {
       column.cells.emplace_back("-");
       continue;
     }

@@ -1,8 +1,9 @@
-// Tests the original kubectl, in every installed version, on a real kubeloop cluster of three nodes: it must print what
-// it prints on a real Kubernetes cluster.
+// Tests the original kubectl on a real kubeloop cluster of three nodes: it must print what it prints on a real
+// Kubernetes cluster. It takes the newest installed version, and every one in a thorough run.
 #include <doctest/doctest.h>
 
 #include "tests/e2e/kubectl_session.hpp"
+#include "tests/support/effort.hpp"
 #include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
@@ -129,6 +130,8 @@ TEST_CASE("a session with every installed version of kubectl") {
     skip_test(kNoRecentKubectl);
     return;
   }
+  // user_session_test.cpp takes the oldest.
+  if (!is_thorough()) kubectls = {kubectls.back()};
   for (const auto& kubectl : kubectls) {
     RunningCluster cluster({"--nodes", "3"});
     REQUIRE_MESSAGE(cluster.up.code == 0, cluster.up.all());

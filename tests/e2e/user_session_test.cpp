@@ -1,10 +1,11 @@
 // Tests a long session of a typical user on a real cluster: Deployments, Services, Jobs, `kubectl drain`, deletions.
-// The session runs once for each installed version of kubectl, each on its own cluster, all at the same time.
+// It takes the oldest installed kubectl. A thorough run takes every version, each on its own cluster, all at once.
 #include <doctest/doctest.h>
 
 #include <thread>
 
 #include "tests/e2e/kubectl_session.hpp"
+#include "tests/support/effort.hpp"
 #include "tests/support/skip.hpp"
 
 namespace kubeloop::tests {
@@ -229,7 +230,9 @@ void delete_in_every_way(Session& s) {
 
 TEST_CASE("a long session of a typical user, with every installed kubectl version") {
   auto kubectls = sample_kubectls();
-  if (kubectls.empty()) skip_test(kNoRecentKubectl);
+  if (kubectls.empty()) return skip_test(kNoRecentKubectl);
+  // kubectl_test.cpp and kubectl_commands_test.cpp take the newest.
+  if (!is_thorough()) kubectls.resize(1);
   std::vector<std::unique_ptr<RunningCluster>> clusters;
   for (std::size_t i = 0; i < kubectls.size(); ++i) {
     clusters.push_back(std::make_unique<RunningCluster>());
