@@ -109,7 +109,8 @@ class SimulatedHelm(unittest.TestCase):
                       .replace('\\"', '"') + " --set-file f=parent/files/a.txt --set-literal 'x=a,b' --set-string s=true"]:
             with self.subTest(flags):
                 self.assertEqual(compare(self.helms, "./parent " + flags), ("same", ""))
-        for flags in suite.sample_of(("--set count=-1", "--set count", "--set first=1", "--set a=1,a.b=2", "--set a..b=1"), 2):
+        wrong = "--set count=-1", "--set count", "--set first=1", "--set a=1,a.b=2", "--set a..b=1"
+        for flags in suite.sample_of(wrong, 2):
             with self.subTest(flags):
                 self.assertEqual(compare(self.helms, "./parent " + flags)[0], "both refuse")
 
@@ -130,9 +131,10 @@ class SimulatedHelm(unittest.TestCase):
     def test_a_created_chart_gives_the_objects_of_helms(self):
         self.helms.real("helm create fresh").check_returncode()
         self.told("helm create fresh")
-        for values in suite.sample_of(("service.type=ClusterIP", "service.port=8080,ingress.enabled=true,httpRoute.enabled=true",
-                                       "serviceAccount.automount=false,serviceAccount.annotations.a=b,podLabels.a=b,image.tag=1",
-                                       "autoscaling.enabled=true,autoscaling.targetMemoryUtilizationPercentage=70"), 2, first=1):
+        settings = ("service.type=ClusterIP", "service.port=8080,ingress.enabled=true,httpRoute.enabled=true",
+                    "serviceAccount.automount=false,serviceAccount.annotations.a=b,podLabels.a=b,image.tag=1",
+                    "autoscaling.enabled=true,autoscaling.targetMemoryUtilizationPercentage=70")
+        for values in suite.sample_of(settings, 2, first=1):
             with self.subTest(values):
                 self.assertEqual(compare(self.helms, "./fresh --skip-tests --set " + values), ("same", ""))
         self.told("helm install fresh ./fresh -n fresh --create-namespace --wait --timeout 1m")

@@ -45,7 +45,7 @@ class Programs(unittest.TestCase):
 
     def write(self, script, *steps, **keys):
         program = {"name": "mine", "command": ["bash", "-c", script], "serviceAccount": "default/site-operator", **keys}
-        self.write_spec(cluster={"nodes": 1}, programs=[program], steps=[{"apply": {"file": INSTALL}}, *steps])
+        self.write_spec(cluster={"nodes": 0}, programs=[program], steps=[{"apply": {"file": INSTALL}}, *steps])
 
     def reports(self, *options, code=0):
         return self.home.kubeloop_json("run", "s.json", *options, code=code)["scenarios"]
@@ -107,31 +107,40 @@ class Programs(unittest.TestCase):
             ("s", None),
             ("s with stale:2", None)])
 
-    def test_each_write_hits_its_write_however_often_others_are_repeated(self):
-        label = "kubectl patch configmap a -p 'data: {step: %s}'"
-        self.write(f"echo >>runs; {CREATE} a; for run in $(seq $(wc -l <runs)); do {CREATE} a; {label % 'one'}; done;"
-                   f"{label % 'two'}; {CREATE} done", START, exists("done"))
+    def test_each_write_hits_its_write_however_often_others_are_repeated_and_notices_a_status_that_stays_behind(self):
+        site = {"apiVersion": "example.com/v1", "kind": "Site", "metadata": {"name": "a"}}
+        observe = "kubectl patch site a --subresource=status --type=merge -p 'status: {observedGeneration: %d}'"
+        self.write(f"echo >>runs; {CREATE} a; for run in $(seq $(wc -l <runs)); do {CREATE} a; {observe % 1}; done;"
+                   f"{observe % 2}; {CREATE} done", {"apply": site},
+                   {"patch": {"object": "site/default/a", "with": {"spec": {"size": 2}}}}, START, exists("done"))
         text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=server-error:3", code=4)
-        self.assertRegex(text, "FAIL server-error:3 +patch configmaps/default/a")
-        self.assertIn('data.step is "one" instead of "two"', text)
+        self.assertRegex(text, "FAIL server-error:3 +patch sites.example.com/default/a/status")
+        self.assertIn("status.observedGeneration is outdated instead of current", text)
 
-    def test_each_write_plans_no_fault_for_what_is_written_while_the_loop_check_waits(self):
-        self.write(f"{CREATE} a; sleep 8; {CREATE} late", START, exists("a"), {"assert": {"controlLoops": {}}})
-        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=lost-reply:1")
-        self.assertIn("mine makes 1 writes", text)
+    def test_each_write_allows_for_a_second_start_and_leaves_out_what_is_written_while_the_loop_check_waits(self):
+        in_time_for_one_start = {"wait": {"object": "configmap/default/done", "within": "15s"}}
+        self.write(f"sleep 8; {CREATE} a; {CREATE} done; sleep 8; {CREATE} late",
+                   START, in_time_for_one_start, {"assert": {"controlLoops": {}}})
+        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=kill:1")
+        self.assertIn("mine makes 2 writes", text)
+        self.assertIn("0 of 1 faults changed the outcome", text)
 
-    def test_each_write_names_a_write_that_did_not_come(self):
+    def test_each_write_counts_neither_a_write_that_did_not_come_nor_a_stale_cache_without_a_watch(self):
         apply = f"{CREATE} a --dry-run=client -o json | kubectl apply --server-side -f -"
         self.write(f"echo >>runs; if [ $(wc -l <runs) = 3 ]; then {apply}; else {CREATE} a; fi", START, exists("a"))
-        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=kill:1", code=1)
+        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=kill:1,stale",
+                                  "--workers=1", code=1)
         self.assertRegex(text, "skip kill:1 +this run did not create configmaps/default/a")
+        self.assertRegex(text, "skip stale:1 .*: no watch to delay")
 
     def test_each_write_does_not_pass_without_a_comparison(self):
         self.write(f"mkdir first && {CREATE} a; {CREATE} b", START, exists("b"))
         self.assertIn("two runs end alike", self.reports("--fault-each-write=mine", code=6)[0]["message"])
         self.write("true", START)
-        self.assertIn("made 0 writes", self.reports("--fault-each-write=mine", code=1)[0]["message"])
-        self.assertIn("s passes without faults", self.home.kubeloop("run", "s.json", "--fault-each-write=mine", code=1))
+        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--report=text", "--report=json=r.json",
+                                  code=1)
+        self.assertIn("s passes without faults", text)
+        self.assertIn("made 0 writes", self.home.read("r.json")["scenarios"][0]["message"])
 
     def test_each_write_aims_at_an_object_with_a_random_name(self):
         self.write(f"until name=page-r$SRANDOM-x; {CREATE} $name; do :; done; {CREATE} done --from-literal=page=$name",
@@ -166,29 +175,10 @@ class Programs(unittest.TestCase):
         text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=lost-reply:1")
         self.assertIn("so later states are accepted: configmaps/default/late", text)
 
-    def test_each_write_does_not_blame_a_kill_for_the_time_of_a_second_start(self):
-        in_time_for_one_start = {"wait": {"object": "configmap/default/done", "within": "15s"}}
-        self.write(f"sleep 8; {CREATE} a; {CREATE} done", START, in_time_for_one_start)
-        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=kill:1")
-        self.assertIn("0 of 1 faults changed the outcome", text)
-
     def test_each_write_does_not_blame_a_fault_that_never_began(self):
         self.write(f"echo >>runs; [ $(wc -l <runs) -le 2 ] && {CREATE} a", START, exists("a"))
         text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=kill:1", code=1)
         self.assertIn("0 of 0 faults changed the outcome; 1 more failed without their fault", text)
-
-    def test_each_write_notices_a_status_that_stays_behind(self):
-        site = {"apiVersion": "example.com/v1", "kind": "Site", "metadata": {"name": "a"}}
-        observe = "kubectl patch site a --subresource=status --type=merge -p 'status: {observedGeneration: %d}';"
-        self.write(f"{observe % 1} {observe % 2} {CREATE} done", {"apply": site},
-                   {"patch": {"object": "site/default/a", "with": {"spec": {"size": 2}}}}, START, exists("done"))
-        self.assertIn("status.observedGeneration is outdated instead of current",
-                      self.reports("--fault-each-write=mine", "--fault-at=server-error:2", code=4)[0]["message"])
-
-    def test_each_write_does_not_count_a_stale_cache_without_a_watch(self):
-        self.write(f"{CREATE} a", START, exists("a"))
-        text = self.home.kubeloop("run", "s.json", "--fault-each-write=mine", "--fault-at=stale", code=1)
-        self.assertRegex(text, "skip stale:1 .*: no watch to delay")
 
     def test_the_report_says_what_each_fault_has_hit(self):
         faults = [{"api": "system:serviceaccount:default:typo", "kind": "server-error"},
@@ -220,9 +210,11 @@ class Programs(unittest.TestCase):
             self.assertIn(message, self.home.kubeloop("run", "s.json", *options, code=code, with_stderr=True))
 
     def test_the_loop_check_does_not_pass_for_an_unknown_client(self):
-        for actor, code in ("mine", 0), ("site-opertor", 4):
-            self.write(f"{CREATE} a", START, exists("a"), {"assert": {"controlLoops": {"actor": actor}}})
-            self.assertEqual("no client named" in self.reports(code=code)[0].get("message", ""), code == 4)
+        self.write(f"{CREATE} a", START, exists("a"),
+                   *({"assert": {"controlLoops": {"actor": actor}}} for actor in ("mine", "site-opertor")))
+        report = self.reports(code=4)[0]
+        self.assertEqual([step["verdict"] == "passed" for step in report["steps"][-2:]], [True, False])
+        self.assertIn("no client named", report["message"])
 
     def test_real_time_refuses_a_planned_fault(self):
         self.write_spec(faults=[{"at": "0s", "disk": "full"}], steps=[{"assert": {"object": "namespace/default"}}])
@@ -230,7 +222,7 @@ class Programs(unittest.TestCase):
                       self.home.kubeloop("run", "s.json", "--time=real", code=2, with_stderr=True))
 
     def test_the_kinds_of_a_running_cluster_count(self):
-        self.home.create_cluster("own", "--nodes=1", "--store=memory")
+        self.home.create_cluster("own", "--nodes=0", "--store=memory")
         self.home.run("kubectl", "apply", "-f", INSTALL)
         for kind, code in ("Site", 0), ("Sight", 1):
             self.write_spec(steps=[{"apply": {"apiVersion": "example.com/v1", "kind": kind, "metadata": {"name": "a"}}},

@@ -2,10 +2,11 @@
 
 In a `console` block, a command begins with "$ ", and the lines after it are its stdout and stderr. "..." matches any
 text, and a duration matches any other. Each line of an `sh` block is a command whose output is not compared. A command
-must exit with code 0, unless it has the comment "# exits with code N".
+must exit with code 0, unless it has the comment "# exits with code N". Each `kubeloop up` gets a free port.
 
 KUBELOOP names the program, and KUBELOOP_MANUAL the directory of the manual (default: docs/).
 """
+import collections
 import dataclasses
 import os
 import pathlib
@@ -18,6 +19,7 @@ import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tools"))
 import suite  # noqa: E402
+from ports import free_port  # noqa: E402
 
 MANUAL = pathlib.Path(os.environ.get("KUBELOOP_MANUAL", suite.ROOT / "docs"))
 END_MARK = "\x1e"
@@ -56,6 +58,29 @@ def matches(expected, output):
     return re.fullmatch(".*".join(map(re.escape, parts)), comparable(output), re.DOTALL) is not None
 
 
+def on_free_ports(script):
+    """Leaves the default port to the suites that test it. A cluster gets the same port at each start."""
+    ports = collections.defaultdict(free_port)
+    return re.sub(r"\bkubeloop up\b( --name \S+)?(?!.*--port)", lambda up: f"{up[0]} --port {ports[up[1]]}", script)
+
+
+def with_one_fault(command):
+    """Each fault of --fault-each-write takes a cluster. Tries the first, and expects what the page shows of it."""
+    if suite.IS_THOROUGH or "--fault-each-write" not in command.text:
+        return command
+    shown = re.findall(r".*(?:kill:1|kill at|passes|makes|final objects).*", command.output)
+    output = "".join(f"...\n{re.sub(r' {2,}|; .*', '...', line)}\n" for line in shown) + "...\n"
+    return Command(command.text.replace("--fault-each-write", "--fault-at kill:1 --fault-each-write"), output)
+
+
+def with_few_runs(command):
+    """A script that sweeps all outages does so in two runs each. The worst of these may be some seconds shorter."""
+    if suite.IS_THOROUGH or not re.search(r"check\.sh|accepted\.yaml", command.text):
+        return command
+    output = re.sub(r"\b5m\d+s", "5m...s", command.output)
+    return Command(command.text.replace("whatif prod ", "whatif prod --runs 2 "), output)
+
+
 def has_kubectl(minor):
     if not shutil.which("kubectl"):
         return False
@@ -72,14 +97,14 @@ class Reader(unittest.TestCase):
         home = self.enterContext(tempfile.TemporaryDirectory())
         programs = os.path.dirname(os.path.abspath(os.environ["KUBELOOP"]))
         environment = {"HOME": home, "PATH": f"{programs}:{os.environ['PATH']}"}
-        environment |= {name: value for name, value in os.environ.items() if name.startswith("LLVM_PROFILE")}
+        environment |= {name: value for name, value in os.environ.items() if name.startswith(("LLVM_PROFILE", "GOGC"))}
         for words in (["exam", "finish"], ["lab", "stop", "--all"], ["down", "--all"]):
             self.addCleanup(subprocess.run, ["kubeloop", *words], env=environment, cwd=home, capture_output=True)
         # The shell stops at the first wrong exit code, so that kubectl never runs without its cluster.
         script = "".join(f'{command.text}\ncode=$?; printf "{END_MARK}$code{END_MARK}"\n'
                          f"((code == {command.code()})) || exit\n" for command in commands)
-        printed = subprocess.run(["bash", "-c", script], env=environment, cwd=home, stdin=subprocess.DEVNULL,
-                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8",
+        printed = subprocess.run(["bash", "-c", on_free_ports(script)], env=environment, cwd=home, encoding="utf-8",
+                                 stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                  timeout=PAGE_TIMEOUT_SECONDS).stdout.split(END_MARK)
         for command, output, code in zip(commands, printed[::2], printed[1::2]):
             with self.subTest(command.text):
@@ -89,20 +114,19 @@ class Reader(unittest.TestCase):
 
 
 class TutorialsTest(Reader):
-    def follow(self, page):
-        commands = commands_of(page.read_text())
+    def follow(self, commands):
         self.assertGreater(len(commands), 5)
         self.run_commands(commands)
 
     def test_readme(self):
-        self.follow(suite.ROOT / "README.md")
+        self.follow(commands_of((suite.ROOT / "README.md").read_text()))
 
     def test_tutorials(self):
         pages = sorted(MANUAL.glob("tutorials/*.md"))
         self.assertGreaterEqual(len(pages), 3)
         for page in pages:
             with self.subTest(page.name):
-                self.follow(page)
+                self.follow([with_few_runs(with_one_fault(command)) for command in commands_of(page.read_text())])
             self.doCleanups()
 
     def test_other_output_does_not_match(self):
