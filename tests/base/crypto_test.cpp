@@ -3,6 +3,7 @@
 
 #include "libs/base/crypto/certificates.hpp"
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/crypto/rsa_key.hpp"
 #include "libs/base/crypto/signing.hpp"
 #include "libs/base/rng.hpp"
 
@@ -88,6 +89,16 @@ cN3TewVjVA==
   REQUIRE(subject.has_value());
   CHECK(subject->common_name == "jane");
   CHECK(subject->organizations == std::vector<std::string>{"system:masters"});
+}
+
+TEST_CASE("a new RSA key has 2048 bits and two primes, and passes OpenSSL's check of all its numbers") {
+  const ossl::KeyHandle key = ossl::make_rsa_2048_key();
+  REQUIRE(key);
+  const ossl::Owned<EVP_PKEY_CTX, EVP_PKEY_CTX_free> context(EVP_PKEY_CTX_new(key.get(), nullptr));
+  CHECK(EVP_PKEY_check(context.get()) == 1);
+  const std::string text = ossl::written([&](BIO* out) { EVP_PKEY_print_private(out, key.get(), 0, nullptr); });
+  CHECK(text.contains("(2048 bit, 2 primes)"));
+  CHECK(text.contains("publicExponent: 65537 "));
 }
 
 TEST_CASE("a signing key signs, and its public part checks") {

@@ -9,7 +9,6 @@
 #include "features/labs/daemons/daemon_lab.hpp"
 #include "features/labs/daemons/handover.hpp"
 #include "features/labs/trials/trial.hpp"
-#include "libs/base/crypto/signing.hpp"
 #include "libs/base/task_group.hpp"
 #include "libs/base/text.hpp"
 
@@ -20,12 +19,8 @@ namespace {
 // run while a trial waits for a response with a deadline.
 class Trials {
  public:
-  Trials(Host host, const Lab& lab, const TrialPlan& plan, std::string token_key)
-      : host_(std::move(host)),
-        lab_(lab),
-        plan_(plan),
-        token_key_(std::move(token_key)),
-        problems_(plan.solutions.size() + plan.mutants.size()) {}
+  Trials(Host host, const Lab& lab, const TrialPlan& plan)
+      : host_(std::move(host)), lab_(lab), plan_(plan), problems_(plan.solutions.size() + plan.mutants.size()) {}
 
   awaitable<Result<void>> run() {
     while (next_ < problems_.size() && !pace_.has_failed) {
@@ -64,9 +59,7 @@ class Trials {
     const std::string cluster = fmt::format("lint-{}-{}", getpid(), index);
     auto attempt = plan_attempt(cluster, lab_.folder, plan_.seed);
     if (!attempt) co_return failure(attempt.error());
-    auto prepared = attempt->directory.create();
-    if (prepared) prepared = simulator::write_file(attempt->directory.file("pki/sa.key"), token_key_);
-    if (!prepared) co_return prepared;
+    if (auto created = attempt->directory.create(); !created) co_return created;
     attempt->lab.choose_release(lab_.release);
     attempt->lab = with_details(std::move(attempt->lab));
     auto tried = co_await begin_attempt(host_, *attempt, situation);
@@ -87,7 +80,6 @@ class Trials {
   Host host_;
   const Lab& lab_;
   const TrialPlan& plan_;
-  std::string token_key_;              // one for all clusters: making an RSA key is the slowest part of a start
   std::vector<std::string> problems_;  // for each solution, then each mutant; "": none
   std::size_t next_ = 0;
   Pace pace_;
@@ -102,13 +94,9 @@ awaitable<Result<void>> try_lab(Host host, const Lab& lab, const TrialPlan& plan
   for (const auto& name : attempt_names()) {
     const bool is_left_over =
         name.starts_with("lint-") && kill(leading_number<int>(name.substr(5)), 0) != 0;  // by Ctrl-C
-    if (is_left_over) co_await end_attempt(host, name);
+    if (is_left_over) std::ignore = co_await end_attempt(host, name);
   }
-  const auto key = crypto::SigningKey::make();
-  if (!key) co_return failure(key.error());
-  auto token_key = key->private_pem();
-  if (!token_key) co_return failure(token_key.error());
-  Trials trials(host, lab, plan, std::move(*token_key));
+  Trials trials(host, lab, plan);
   co_return co_await trials.run();
 }
 

@@ -111,7 +111,7 @@ bool set_validity(X509* certificate, const Validity& validity) {
 Result<Draft> start_draft(const std::string& common_name, const std::vector<std::string>& organizations,
                           const Validity& validity) {
   Draft draft;
-  draft.key.reset(EVP_EC_gen("P-256"));
+  draft.key.reset(ossl::make_p256_key().release());
   draft.certificate.reset(X509_new());
   auto* certificate = draft.certificate.get();
   if (!draft.key || !certificate) return openssl_failure("make a key");

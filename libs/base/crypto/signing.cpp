@@ -17,6 +17,7 @@
 #include <algorithm>
 
 #include "libs/base/crypto/encoding.hpp"
+#include "libs/base/crypto/rsa_key.hpp"
 
 namespace kubeloop::crypto {
 namespace {
@@ -131,9 +132,9 @@ SigningKey::SigningKey(std::shared_ptr<void> key) : key_(std::move(key)) {
 }
 
 Result<SigningKey> SigningKey::make() {
-  EVP_PKEY* key = EVP_RSA_gen(2048);
-  if (key == nullptr) return failure(500, "InternalError", "cannot make an RSA key");
-  return SigningKey(own_key(key));
+  ossl::KeyHandle key = ossl::make_rsa_2048_key();
+  if (!key) return failure(500, "InternalError", "cannot make an RSA key");
+  return SigningKey(own_key(key.release()));
 }
 
 Result<std::vector<SigningKey>> SigningKey::read_all(const std::string& pem) {
