@@ -130,6 +130,18 @@ TEST_CASE("the same holds for other sets of labs, however unevenly they are spre
   }
 }
 
+// docs/guides/learning.md states these bounds.
+TEST_CASE("the tasks of a full exam need at most 150 minutes, or 170 for the CKS") {
+  const Catalogue all = built_in_labs();
+  const std::map<std::string, int> bounds = {{"cka", 150}, {"ckad", 150}, {"cks", 170}, {"kcna", kFullExam.minutes}};
+  for (const auto& [exam, bound] : bounds) {
+    Catalogue drawable = all;
+    keep_drawable_labs(drawable, exam);
+    for (std::uint64_t seed = 0; seed < 100; ++seed)
+      CHECK_MESSAGE(minutes_of(all, draw_tasks(drawable, exam, kFullExam, seed)) <= bound, exam, ", seed ", seed);
+  }
+}
+
 TEST_CASE("an exam prefers new labs, then those seen longest ago, and drops tasks rather than long labs") {
   Catalogue catalogue;
   catalogue.tracks["x"].domains = {{"a", {.weight = 40}}, {"empty", {.weight = 60}}};
