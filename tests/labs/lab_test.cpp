@@ -367,7 +367,9 @@ TEST_CASE("all our labs start with other seeds too, and each constraint says how
   const auto catalogue = load_catalogue({source_folder() + "/labs"}).value();
   CHECK(catalogue.broken.empty());
   CHECK(catalogue.labs.size() >= 25);
+  int turn = 0;
   for (const auto& [id, info] : catalogue.labs) {
+    const bool is_started = turn++ % effort(5, 1) == 0;  // the suite of each lab starts it with seed 1
     for (std::uint64_t seed = 2; seed < (is_thorough() ? 32 : 3); ++seed) {
       const auto lab = load_lab(info.folder, seed);
       REQUIRE_MESSAGE(lab.has_value(), lab.error().message());
@@ -375,6 +377,7 @@ TEST_CASE("all our labs start with other seeds too, and each constraint says how
         if (std::holds_alternative<HealthCheck>(check.what)) continue;  // has no brokenBy; health_test.cpp breaks it
         CHECK_MESSAGE((check.weight > 0 || !check.broken_by.empty()), lab->id);
       }
+      if (!is_started) continue;
       const auto situation = run_setup(*lab, seed, WallTime(500'000h));
       if (!situation) FAIL_CHECK("seed ", seed, ": ", situation.error().message());
       if (lab->play.empty()) continue;

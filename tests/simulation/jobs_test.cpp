@@ -93,8 +93,9 @@ struct JobCluster : HubWorld {
     for (const auto& pod : all) {
       if (!pod["metadata"].contains("deletionTimestamp")) continue;
       if (pod["status"]["phase"] == "Running" || pod["status"]["phase"] == "Pending") set_phase(pod, "Failed", 137);
-      try_run(admin.remove(api::kPods, "default", pod["metadata"]["name"],
-                           R"({"apiVersion":"v1","kind":"DeleteOptions","gracePeriodSeconds":0})", client::Cause()));
+      std::ignore = try_run(admin.remove(api::kPods, "default", pod["metadata"]["name"],
+                                         R"({"apiVersion":"v1","kind":"DeleteOptions","gracePeriodSeconds":0})",
+                                         client::Cause()));
     }
   }
 };

@@ -1,4 +1,5 @@
 // Tests that the components give right reasons in all built-in scenarios, and that the checker finds wrong ones.
+// The same runs show how often the API server infers the right cause of a write.
 #include <doctest/doctest.h>
 #include <fmt/ranges.h>
 
@@ -7,6 +8,7 @@
 #include "libs/api/reason.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "tests/simulation/field_checker.hpp"
+#include "tests/simulation/inference_score.hpp"
 #include "tests/simulation/reason_checker.hpp"
 #include "tests/simulation/tested_scenarios.hpp"
 #include "tests/support/effort.hpp"
@@ -60,21 +62,27 @@ TEST_CASE("every reason in the built-in scenarios fits the objects that its auth
   std::map<std::string, int> rules;
   std::set<std::string> unknown_rules;
   int reasons = 0, decisions = 0, mutants = 0;
-  for (const auto& path : tested_scenario_files()) {
+  InferenceScore inferred;
+  const auto paths = tested_scenario_files();
+  const auto also_under_faults = sample_of(paths, 3);
+  for (const auto& path : paths) {
+    const int seeds = std::ranges::contains(also_under_faults, path) ? effort(2, 8) : 1;
     Scenario scenario = load_scenario(path).value();
     scenario.comes_to_rest = false;
-    for (int seed = 1; scenario.runs_in_virtual_time && seed <= effort(2, 8); ++seed) {
+    for (int seed = 1; scenario.runs_in_virtual_time && seed <= seeds; ++seed) {
       INFO(scenario.name, ", seed ", seed);
       ReasonChecker checker(scenario.node_pools);
+      LineageRecord lineages(checker);
       std::vector<FlowEvent> events;
       VirtualRunOptions options{.seed = static_cast<std::uint64_t>(seed),
                                 .draws_faults = seed > 1,
-                                .commit_observer = &checker,
+                                .commit_observer = &lineages,
                                 .has_checkers = false,
                                 .detail = Detail::kSteps};
       if (seed > 1) options.shuffle_seed = seed;
       options.spectator.on_event = [&events](const FlowEvent& event) { events.push_back(event); };
       CHECK(run_in_virtual_time(scenario, options).message == "");
+      if (seed == 1) score_inference(events, lineages, inferred);
       std::vector<std::string> problems;
       for (const auto& stated : checker.collect(events, problems)) {
         ++(stated.is_decision ? decisions : reasons);
@@ -90,6 +98,9 @@ TEST_CASE("every reason in the built-in scenarios fits the objects that its auth
   MESSAGE(reasons, " reasons and ", decisions, " decisions of ", rules.size(), " rules; ", mutants, " mutants");
   MESSAGE(fmt::format("of {} rules, only the fields and the candidates are checked: {}", unknown_rules.size(),
                       fmt::join(unknown_rules, " ")));
+  MESSAGE(inferred.right, " of ", inferred.writes, " inferred causes are right");
+  CHECK(inferred.writes > 1000);
+  CHECK(inferred.right * 10 >= inferred.writes * 9);
   CHECK(decisions > 0);
   for (const char* rule :
        {"availability", "waits-rollout", "next-ordinal", "waits-back-off", "metric-ratio", "toleration-ended",

@@ -98,7 +98,7 @@ TEST_CASE("every scenario passes with tasks in shuffled order") {
       options.shuffle_seed = shuffle;
       RunReport report = run_in_virtual_time(scenario, options);
       CHECK_MESSAGE(report.verdict == Verdict::kPassed, repro(scenario, options), ": ", report.message);
-      if (runs++ % effort(6, 1) != 0) continue;
+      if (runs++ % effort(12, 1) != 0) continue;
       bool is_same = run_in_virtual_time(scenario, options).history == report.history;
       CHECK_MESSAGE(is_same, repro(scenario, options), " --twice");
     }

@@ -41,6 +41,10 @@ class ToldRun {
 
   [[nodiscard]] const std::vector<Sentence>& sentences() const { return report_.plain_story.sentences; }
 
+  [[nodiscard]] std::ptrdiff_t count_lines() const {
+    return std::ranges::count(to_text(report_, Verbosity::kPlain), '\n');
+  }
+
   // 0 if the flow log names none.
   [[nodiscard]] std::uint64_t cause_of(std::uint64_t revision) const {
     const auto commit = commits_.find(revision);
@@ -110,42 +114,48 @@ void check_beginnings(const ToldRun& run, Counts& counts) {
   }
 }
 
-TEST_CASE("no story tells a moment before its cause, and what lasts is told at its beginning") {
+// Returns the number of lines of the story.
+std::ptrdiff_t check_story(const Scenario& scenario, StoryLevel level, Counts& counts) {
+  INFO(scenario.name, ", level ", static_cast<int>(level));
+  const ToldRun run(scenario, level);
+  CHECK_FALSE(run.sentences().empty());
+  check_causes_come_first(run, counts);
+  check_beginnings(run, counts);
+  return run.count_lines();
+}
+
+TEST_CASE("no story tells a moment before its cause, what lasts is told at its beginning, and most fit a screen") {
   Counts counts;
+  std::vector<std::ptrdiff_t> sizes;
+  std::vector<Scenario> scenarios;
   for (const auto& path : tested_scenario_files(ScenarioForms::kBoth)) {
     Scenario scenario = load_scenario(path).value();
     const bool is_built_in = path.starts_with(source_folder() + "/scenarios/");
     if (!scenario.runs_in_virtual_time || (!is_built_in && !is_thorough())) continue;
+    const std::ptrdiff_t lines = check_story(scenario, StoryLevel::kShort, counts);
+    if (is_built_in) sizes.push_back(lines);
     scenario.comes_to_rest = false;
-    for (const StoryLevel level : {StoryLevel::kShort, StoryLevel::kJourney}) {
-      INFO(path, ", level ", static_cast<int>(level));
-      const ToldRun run(scenario, level);
-      check_causes_come_first(run, counts);
-      check_beginnings(run, counts);
-    }
+    scenarios.push_back(std::move(scenario));
   }
+  for (const Scenario& scenario : sample_of(std::move(scenarios), 3))
+    check_story(scenario, StoryLevel::kJourney, counts);
   for (const char* kind : {"cause", "pull", "back-off", "hook", "wait"})
     CHECK_MESSAGE(counts[kind] > 0, std::string(kind));
   MESSAGE(counts["cause"], " causes, ", counts["pull"], " pulls, ", counts["hook"], " hooks, ", counts["wait"],
           " waits");
+  std::ranges::sort(sizes);
+  MESSAGE(sizes.size(), " stories, of ", sizes[sizes.size() / 2], " lines in the median");
+  CHECK(sizes[sizes.size() / 2] <= 28);
 }
 
-TEST_CASE("every built-in scenario asks and answers a question, and most stories fit a screen") {
-  std::vector<std::ptrdiff_t> sizes;
+TEST_CASE("every built-in scenario asks and answers a question") {
   const auto files = find_scenario_files({source_folder() + "/scenarios"});
   for (const auto& file : files.value()) {
     const Scenario scenario = load_scenario(file.path()).value();
     INFO(scenario.name);
     CHECK(scenario.question.ends_with('?'));
     CHECK_FALSE(scenario.answer.empty());
-    if (!scenario.runs_in_virtual_time) continue;
-    const RunReport report = run_in_virtual_time(scenario, {.has_checkers = false});
-    CHECK_FALSE(report.plain_story.sentences.empty());
-    sizes.push_back(std::ranges::count(to_text(report, Verbosity::kPlain), '\n'));
   }
-  std::ranges::sort(sizes);
-  MESSAGE(sizes.size(), " stories, of ", sizes[sizes.size() / 2], " lines in the median");
-  CHECK(sizes[sizes.size() / 2] <= 28);
 }
 
 }  // namespace

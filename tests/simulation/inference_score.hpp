@@ -1,21 +1,25 @@
 // Compares inferred causes with the true ones, which our own controllers state. The inference gets only what it would
 // get of an operator: the watch events of the whole process, and its writes.
-#include <doctest/doctest.h>
+#pragma once
+#include <map>
+#include <string>
+#include <vector>
 
 #include "apiserver/hub/cause_inference.hpp"
+#include "clusters/flow/flow_record.hpp"
 #include "clusters/observe/observer.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/run/run_scenario.hpp"
-#include "tests/simulation/tested_scenarios.hpp"
-#include "tests/support/named_scenarios.hpp"
 
 namespace kubeloop::simulator {
-namespace {
 
+// Notes the owners of each committed object, and passes the commit on to another observer.
 struct LineageRecord final : Observer {
-  void committed(const apiserver::Change& change, Instant /*at*/) override {
+  explicit LineageRecord(Observer& next) : next(next) {}
+  void committed(const apiserver::Change& change, Instant at) override {
+    next.committed(change, at);
     if (change.object) by_revision[change.revision] = apiserver::lineage_of(*change.header, *change.object);
   }
+  Observer& next;
   std::map<apiserver::Revision, apiserver::Lineage> by_revision;
 };
 
@@ -25,7 +29,7 @@ struct InferenceScore {
 };
 
 // The API server infers a cause when it takes up a request, which is before the commit.
-void score_inference(const std::vector<FlowEvent>& events, LineageRecord& lineages, InferenceScore& score) {
+inline void score_inference(const std::vector<FlowEvent>& events, LineageRecord& lineages, InferenceScore& score) {
   std::map<std::string, const FlowEvent*> commits;  // by request
   for (const FlowEvent& event : events) {
     const bool is_left_out = event.object_name().starts_with("leases/") || event.object_name().starts_with("events/");
@@ -53,23 +57,4 @@ void score_inference(const std::vector<FlowEvent>& events, LineageRecord& lineag
   }
 }
 
-TEST_CASE("the inferred cause is the stated one in 90 % of the controllers' writes in the built-in scenarios") {
-  InferenceScore score;
-  for (const auto& path : tested_scenario_files()) {
-    Scenario scenario = load_scenario(path).value();
-    if (!scenario.runs_in_virtual_time) continue;
-    scenario.comes_to_rest = false;
-    LineageRecord lineages;
-    std::vector<FlowEvent> events;
-    VirtualRunOptions options{.commit_observer = &lineages, .has_checkers = false, .detail = Detail::kSteps};
-    options.spectator.on_event = [&events](const FlowEvent& event) { events.push_back(event); };
-    REQUIRE(run_in_virtual_time(scenario, options).message == "");
-    score_inference(events, lineages, score);
-  }
-  MESSAGE(score.right, " of ", score.writes, " causes are right");
-  CHECK(score.writes > 1000);
-  CHECK(score.right * 10 >= score.writes * 9);
-}
-
-}  // namespace
 }  // namespace kubeloop::simulator
