@@ -29,7 +29,7 @@ awaitable<void> feed_merge(const Env& env, http::Transport& hub, TakeFlowEvent p
     return push(*event);
   };
   for (;;) {
-    co_await read_flow_lines(hub, "follow=true&from=" + std::to_string(next), take);
+    std::ignore = co_await read_flow_lines(hub, "follow=true&from=" + std::to_string(next), take);
     co_await sleep_for(env, kFlowRetry);
   }
 }

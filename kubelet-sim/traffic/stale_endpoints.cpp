@@ -96,7 +96,8 @@ awaitable<void> StaleEndpoints::post(StaleEndpoint stale, bool is_dropped) {
   if (stale.node.empty()) co_return;
   client::ApiClient node = client_.as({"kubelet-sim/" + stale.node, "system:node:" + stale.node, {"system:nodes"}});
   std::string note = note_about(stale, is_dropped);
-  co_await node.raw("POST", "/kubeloop/v1/flow", "application/json", std::move(note), client::Cause(stale.revision));
+  std::ignore = co_await node.raw("POST", "/kubeloop/v1/flow", "application/json", std::move(note),
+                                  client::Cause(stale.revision));
 }
 
 awaitable<void> StaleEndpoints::post_when_dropped(std::shared_ptr<StaleEndpoint> stale) {

@@ -33,9 +33,7 @@ std::optional<std::tuple<int, std::uint64_t, std::uint64_t>> rank_of_version(std
 }  // namespace
 
 bool is_preferred_version(std::string_view a, std::string_view b) {
-  // clang 19 cannot compare optional tuples of libstdc++ 14.
-  constexpr std::tuple<int, std::uint64_t, std::uint64_t> kNoRank(-1, 0, 0);
-  const auto first = rank_of_version(a).value_or(kNoRank), second = rank_of_version(b).value_or(kNoRank);
+  const auto first = rank_of_version(a), second = rank_of_version(b);
   return first == second ? a < b : first > second;
 }
 

@@ -178,9 +178,7 @@ awaitable<bool> Session::begins_with_http2() {
   if (!host_->takes_http2 || carrier_) co_return false;
   deadline_.set(limit_for_client(host_->limits.header_read));
   while (input_.bytes().size() < kHttp2Beginning.size()) {
-    // g++ 12 miscompiles this coroutine if the co_await is in the condition.
-    const bool has_more = co_await input_.fill();
-    if (!has_more) co_return false;
+    if (!co_await input_.fill()) co_return false;
   }
   co_return input_.bytes().starts_with(kHttp2Beginning);
 }

@@ -188,7 +188,8 @@ awaitable<void> CheckSteps::finish(const Scenario& scenario, ScenarioOutcome& ou
   co_await wait_for_spans(end_of_faults);
   for (const auto& background : background_checks_) {
     const bool is_open = background.is_eventual && background.span && !background.span->has_held();
-    if (is_open && needs_current_status(*background.check)) co_await runner_.check_now(*background.check);  // may wait
+    if (is_open && needs_current_status(*background.check))
+      std::ignore = co_await runner_.check_now(*background.check);  // may wait
   }
   co_await runner_.catch_up();
   if (record_violation(outcome)) co_return;

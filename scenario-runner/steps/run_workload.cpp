@@ -156,7 +156,7 @@ class WorkloadRunner::State {
   }
 
   awaitable<void> replace(const PerfOperation& op, std::string namespace_, std::string name) {
-    co_await client_.remove(api::kPods, namespace_, name, R"({"gracePeriodSeconds":0})", client::Cause());
+    std::ignore = co_await client_.remove(api::kPods, namespace_, name, R"({"gracePeriodSeconds":0})", client::Cause());
     co_await write(op, namespace_, op.count + replacements_++, Verb::kCreate);
   }
 

@@ -142,13 +142,13 @@ TEST_CASE("malformed bytes are refused, and never read beyond their end") {
   const std::string whole =
       envelope("Pod", wire_bytes(1, wire_bytes(1, "name") + wire_bytes(11, wire_bytes(1, "k") + wire_bytes(2, "v"))));
   for (std::size_t size = 0; size < whole.size(); ++size) {
-    decode_body(whole.substr(0, size), "Pod");  // any outcome but a crash
+    std::ignore = decode_body(whole.substr(0, size), "Pod");  // any outcome but a crash
   }
   for (std::size_t at = 4; at < whole.size(); ++at) {
     for (int bit = 0; bit < 8; ++bit) {
       std::string changed = whole;
       changed[at] = static_cast<char>(changed[at] ^ (1 << bit));
-      decode_body(changed, "Pod");
+      std::ignore = decode_body(changed, "Pod");
     }
   }
   CHECK(protobuf_error(envelope("Pod", std::string(20, '\xff')), "Pod").find("malformed") != std::string::npos);

@@ -40,14 +40,14 @@ TEST_CASE("every verb sends the right method, path, content type and headers") {
       world.server,
       ClientIdentity{"kubelet-sim/node-1", "system:node:node-1", {"system:nodes", "system:authenticated"}});
   for (int i = 0; i < 8; ++i) world.server.reply(200, "{}");
-  world.run(client.get(api::kPods, "ns", "web", Cause(7)));
-  world.run(client.create(api::kPods, "ns", "{1}", Cause(8)));
-  world.run(client.create(api::kPods, "ns", "{2}", Cause(9), "web", "binding"));
-  world.run(client.update(api::kNodes, "", "n1", "{3}", Cause(), "status"));
-  world.run(client.patch(api::kPods, "ns", "web", PatchType::kStrategicMerge, "{4}", Cause(), "status"));
-  world.run(client.patch(api::kLeases, "ns", "web", PatchType::kMerge, "{5}", Cause()));
-  world.run(client.patch(api::kPods, "ns", "web", PatchType::kJson, "[6]", Cause()));
-  world.run(client.remove(api::kPods, "ns", "web", "{7}", Cause()));
+  std::ignore = world.run(client.get(api::kPods, "ns", "web", Cause(7)));
+  std::ignore = world.run(client.create(api::kPods, "ns", "{1}", Cause(8)));
+  std::ignore = world.run(client.create(api::kPods, "ns", "{2}", Cause(9), "web", "binding"));
+  std::ignore = world.run(client.update(api::kNodes, "", "n1", "{3}", Cause(), "status"));
+  std::ignore = world.run(client.patch(api::kPods, "ns", "web", PatchType::kStrategicMerge, "{4}", Cause(), "status"));
+  std::ignore = world.run(client.patch(api::kLeases, "ns", "web", PatchType::kMerge, "{5}", Cause()));
+  std::ignore = world.run(client.patch(api::kPods, "ns", "web", PatchType::kJson, "[6]", Cause()));
+  std::ignore = world.run(client.remove(api::kPods, "ns", "web", "{7}", Cause()));
   struct Row {
     std::string method, target, content_type, body, cause;
   };
@@ -99,7 +99,7 @@ TEST_CASE("selectors are escaped, and empty options are left out") {
   options.namespace_ = "ns";
   options.field_selector = "spec.nodeName=n 1,status.phase!=Failed";
   options.label_selector = "a in (b,c)";
-  world.run(client.list(api::kPods, options));
+  std::ignore = world.run(client.list(api::kPods, options));
   const auto& target = world.server.requests[0].target;
   CHECK(target.find(' ') == std::string::npos);
   auto url = http::parse_url(target);

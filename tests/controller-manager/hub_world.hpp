@@ -213,7 +213,8 @@ struct HubWorld {
       co_await sleep_for(env, 10s);
       if (!beating.contains(name)) continue;
       std::string body = fmt::format(R"({{"spec":{{"renewTime":"{}"}}}})", api::format_micro_time(loop.wall()));
-      co_await admin.patch(api::kLeases, "kube-node-lease", name, client::PatchType::kMerge, body, client::Cause());
+      std::ignore = co_await admin.patch(api::kLeases, "kube-node-lease", name, client::PatchType::kMerge, body,
+                                         client::Cause());
     }
   }
   void set_ready(const std::string& name, const std::string& status) {

@@ -75,11 +75,11 @@ class RecordedRun {
     world_.tasks.spawn("scheduler", scheduler_.run());
     world_.tasks.spawn("watches", watch_all());
     world_.run_for(500ms);
-    create({{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", kRunNamespace}}}});
+    std::ignore = create({{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", {{"name", kRunNamespace}}}});
     json in_zones;
     for (std::string n : {"1", "2", "3"})
       in_zones.push_back({{"name", "node-" + n}, {"labels", {{"topology.kubernetes.io/zone", "z" + n}}}});
-    for (const auto& node : recording.value("nodes", in_zones)) create(recorded_node(node));
+    for (const auto& node : recording.value("nodes", in_zones)) std::ignore = create(recorded_node(node));
     world_.run_for(2500ms);
   }
 

@@ -223,8 +223,8 @@ TEST_CASE("resource quota: the count is correct after many quick changes, in any
       auto created = world.try_run(world.admin.create(api::kPods, "default", pod.dump(), client::Cause()));
       made += created ? 1 : 0;
       if (round % 3 == 2) {
-        world.try_run(world.admin.remove(api::kPods, "default", "p" + std::to_string(round / 3),
-                                         R"({"gracePeriodSeconds":0})", client::Cause()));
+        std::ignore = world.try_run(world.admin.remove(api::kPods, "default", "p" + std::to_string(round / 3),
+                                                       R"({"gracePeriodSeconds":0})", client::Cause()));
       }
       client::ListOptions all;
       all.namespace_ = "default";

@@ -35,7 +35,7 @@ awaitable<void> act_later(const Env& env, double seconds, std::function<void()> 
 }
 
 awaitable<void> ignore_answer(awaitable<Result<std::string>> request) {
-  co_await std::move(request);
+  std::ignore = co_await std::move(request);
 }
 
 }  // namespace
@@ -60,14 +60,16 @@ awaitable<void> ScriptedKubelets::keep_alive(api::ObjectMeta node) {
   auto& hub = world_.admin;
   json lease = {{"apiVersion", "coordination.k8s.io/v1"}, {"kind", "Lease"}, {"metadata", {{"name", node.name}}}};
   co_await sleep_for(world_.env, 100ms);
-  co_await hub.create(api::kLeases, "kube-node-lease", lease.dump(), 0);
+  std::ignore = co_await hub.create(api::kLeases, "kube-node-lease", lease.dump(), 0);
   for (bool was_silent = true; nodes_.contains(node.name);) {
     bool is_silent = silent_.contains(node.name);
     if (was_silent && !is_silent) {
-      co_await hub.patch(api::kNodes, "", node.name, kStrategicPatch, healthy_node_status(now()), 0, "status");
+      std::ignore = co_await hub.patch(api::kNodes, "", node.name, kStrategicPatch, healthy_node_status(now()),
+                                       0, "status");
     }
     lease["spec"]["renewTime"] = api::format_micro_time(world_.loop.wall());
-    if (!is_silent) co_await hub.patch(api::kLeases, "kube-node-lease", node.name, kStrategicPatch, lease.dump(), 0);
+    if (!is_silent)
+      std::ignore = co_await hub.patch(api::kLeases, "kube-node-lease", node.name, kStrategicPatch, lease.dump(), 0);
     was_silent = is_silent;
     co_await sleep_for(world_.env, 2s);
   }

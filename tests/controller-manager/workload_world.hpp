@@ -110,8 +110,8 @@ struct WorkloadWorld : HubWorld {
     std::string body = fmt::format(R"({{"status":{{"phase":"Running","conditions":[{{"type":"Ready","status":"True",)"
                                    R"("lastTransitionTime":"{}"}}]}}}})",
                                    api::format_time(loop.wall()));
-    change(admin.patch(api::kPods, "default", name_of(pod), client::PatchType::kStrategicMerge, body, client::Cause(),
-                       "status"));
+    std::ignore = change(admin.patch(api::kPods, "default", name_of(pod), client::PatchType::kStrategicMerge, body,
+                                     client::Cause(), "status"));
   }
   // Plays the kubelets: makes every pod ready, except those with the image "bad".
   void play(Duration duration) {

@@ -67,7 +67,7 @@ struct SocketToPod {
   }
 
   http::Duplex& stream() { return *std::get<std::unique_ptr<http::Duplex>>(response.body); }
-  awaitable<void> write(std::string bytes) { co_await stream().write(std::move(bytes)); }
+  awaitable<void> write(std::string bytes) { std::ignore = co_await stream().write(std::move(bytes)); }
   awaitable<void> read_all() {
     for (;;) {
       auto piece = co_await stream().read();

@@ -257,7 +257,7 @@ TEST_CASE("a cancelled watch ends its subscription") {
     SimWorld other;
     auto scene = [](SimWorld* w, WatchHub* hub) -> awaitable<void> {
       auto subscription = subscribe(*hub, "/registry/", 0);
-      co_await subscription->next(w->env, 1, w->loop.now() + 1h);
+      std::ignore = co_await subscription->next(w->env, 1, w->loop.now() + 1h);
     };
     other.spawn(scene(&other, &feed.hub));
     other.loop.run_ready();

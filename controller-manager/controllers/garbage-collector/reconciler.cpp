@@ -90,9 +90,7 @@ awaitable<void> GarbageCollector::rediscover_periodically() {
   while (true) {
     co_await ticks.sleep();
     may_have_new_kinds_ = false;
-    // g++ 12 miscompiles a co_await in a condition, if the coroutine has no variable.
-    const bool is_discovered = co_await kinds_.refresh(client::Cause());
-    if (!is_discovered || !kinds_.kinds().failed.empty()) may_have_new_kinds_ = true;
+    if (!co_await kinds_.refresh(client::Cause()) || !kinds_.kinds().failed.empty()) may_have_new_kinds_ = true;
   }
 }
 

@@ -354,7 +354,8 @@ awaitable<Result<int>> exam_stop(LabCall& call) {
 
 awaitable<Result<int>> exam_finish(LabCall& call) {
   auto exam = load_exam();
-  if (!path_exists(exam_file())) co_await end_exam_clusters(call, ReopenedTasks::kStay);  // left by an interruption
+  if (!path_exists(exam_file()))
+    std::ignore = co_await end_exam_clusters(call, ReopenedTasks::kStay);  // left by an interruption
   if (!exam) co_return failure(exam.error());
   switch_open_task(*exam, 0, seconds_now(call));
   const auto late = seconds_now(call) - exam->ends;

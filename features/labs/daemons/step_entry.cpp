@@ -60,7 +60,7 @@ class StepEntry {
     if (done) done = sync_path(directory_.path());
     if (!done) co_return done;
     std::remove(mark_.c_str());
-    for (std::size_t i = 0; i < scripts_.size(); ++i) co_await on_node_of(i, kRemoveScriptRecord);
+    for (std::size_t i = 0; i < scripts_.size(); ++i) std::ignore = co_await on_node_of(i, kRemoveScriptRecord);
     co_return done;
   }
 
@@ -90,7 +90,7 @@ class StepEntry {
     if (done || !end) co_return done;
     // The script has failed by itself. The learner stays in the present step, and may remove the cause.
     std::remove(mark_.c_str());
-    co_await on_node_of(script, kRemoveScriptRecord);
+    std::ignore = co_await on_node_of(script, kRemoveScriptRecord);
     co_return done;
   }
 

@@ -42,11 +42,11 @@ awaitable<Duration> run_every_command(LabCluster& cluster, std::string script, D
   Duration longest{};
   for (const auto& command : commands_of(script)) {
     if (ends_step(command.text)) {
-      co_await pass_step(cluster, careless);
+      std::ignore = co_await pass_step(cluster, careless);
       continue;
     }
     const Instant began = env.clock.now();
-    co_await cluster.run_as_learner(with_kept_variables(command.text), patience);
+    std::ignore = co_await cluster.run_as_learner(with_kept_variables(command.text), patience);
     longest = std::max(longest, env.clock.now() - began);
   }
   co_return longest;

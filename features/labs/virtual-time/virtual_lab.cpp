@@ -206,7 +206,7 @@ awaitable<Result<void>> VirtualLab::start_components(std::vector<std::string> fl
   if (!flags.empty()) {
     if (lab().is_kubeadm) co_return failure(400, "BadRequest", "--apiserver-flag cannot be used with --kubeadm");
     if (auto changed = change_server_flags(std::move(flags), std::move(folder)); !changed) co_return changed;
-    if (cluster_.is_alive("apiserver")) co_await cluster_.kill_component("apiserver", "");
+    if (cluster_.is_alive("apiserver")) std::ignore = co_await cluster_.kill_component("apiserver", "");
   }
   dead_from_start_.clear();
   co_return co_await start_all_but(dead_from_start_);
@@ -215,7 +215,7 @@ awaitable<Result<void>> VirtualLab::start_components(std::vector<std::string> fl
 awaitable<void> VirtualLab::stop_components() {
   for (const std::string component : std::views::reverse(simulator::kDaemons)) {
     if (!is_launched_in(lab(), component)) continue;
-    if (cluster_.is_alive(component)) co_await cluster_.kill_component(component, "");
+    if (cluster_.is_alive(component)) std::ignore = co_await cluster_.kill_component(component, "");
   }
 }
 
@@ -225,8 +225,8 @@ awaitable<Result<void>> VirtualLab::start_all_but(std::set<std::string> left_out
     if (!is_launched_in(lab(), component) || left_out.contains(component) || cluster_.is_alive(component)) continue;
     // A new leader need not wait until the lease of the dead one has expired.
     if (component == "scheduler" || component == "controller-manager") {
-      co_await client.raw("PATCH", api::kLeases.path("kube-system", "kube-" + component),
-                          "application/merge-patch+json", kLeaseRelease, client::Cause());
+      std::ignore = co_await client.raw("PATCH", api::kLeases.path("kube-system", "kube-" + component),
+                                        "application/merge-patch+json", kLeaseRelease, client::Cause());
     }
     auto started = co_await cluster_.start_component(component);
     if (!started) co_return started;

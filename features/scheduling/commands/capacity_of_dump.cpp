@@ -22,7 +22,7 @@ awaitable<Result<void>> count_on_dump(const ExplainCommand* command, const std::
   // Admission needs this account. A dump without the namespace "default" lacks it; for others, the request fails.
   client::ApiClient client(asked.hub, {.actor = "kubeloop"});
   const std::string account = R"({"metadata": {"name": "default"}})";
-  co_await client.create(api::kServiceAccounts, "default", account, client::Cause());
+  std::ignore = co_await client.create(api::kServiceAccounts, "default", account, client::Cause());
   *answer = *manifests;
   if (counts_stored_workload(*command))
     *answer = co_await simulator::read_workload(asked.hub, command->file, command->question.namespace_);

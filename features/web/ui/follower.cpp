@@ -138,7 +138,7 @@ class ClusterConnection {
       co_await follow_merged_flow(env_, std::move(hubs_), take);
     } else {
       const std::string query = fmt::format("follow=true&from={}", next_event_);
-      co_await read_flow_lines(*hubs_.front().transport, query, take_line);
+      std::ignore = co_await read_flow_lines(*hubs_.front().transport, query, take_line);
     }
     has_ended_ = true;
     woken_.notify();

@@ -84,7 +84,7 @@ awaitable<void> post_note(NodeContext* context, std::string note, client::Cause 
     note.shrink_to_fit();
     co_await slot.wait();
   }
-  co_await context->client.raw("POST", "/kubeloop/v1/flow", "application/json", std::move(note), cause);
+  std::ignore = co_await context->client.raw("POST", "/kubeloop/v1/flow", "application/json", std::move(note), cause);
 }
 
 }  // namespace

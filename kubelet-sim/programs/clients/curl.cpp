@@ -134,7 +134,7 @@ class CurlTransfer {
   }
 
   bool save(const std::string& path, const std::string& text) {
-    if (options_.has("create-dirs") && path != "-") shell_.make_folders(path + "/..");
+    if (options_.has("create-dirs") && path != "-") std::ignore = shell_.make_folders(path + "/..");
     const auto file =
         path == "-" ? shell_.process().streams[1] : shell_.open(path, Process::Open::kTruncate).value_or(nullptr);
     return file && shell_.process().write(*file, text) == Stream::Written::kOk;

@@ -266,7 +266,7 @@ int play_gzip(Shell& shell, const Words& line) {
     status |= for_each_input(shell, line, {path}, [&](Stream& stream) {
       if (replaces) print_to_file(shell, line, target, Process::Open::kTruncate);
       print_through_zlib(shell, stream, expands);
-      if (replaces && !options.has('k')) shell.remove_file(path);
+      if (replaces && !options.has('k')) std::ignore = shell.remove_file(path);
     });
   }
   return status;

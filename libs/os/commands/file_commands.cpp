@@ -32,7 +32,7 @@ FileResult<void> add_link(Shell& shell, const std::string& target, const std::st
 
 // Makes room for a file or link.
 void remove_unless_folder(Shell& shell, const std::string& path) {
-  if (const auto old = shell.find_file(path, false); old && !old->is_folder()) shell.remove_file(path);
+  if (const auto old = shell.find_file(path, false); old && !old->is_folder()) std::ignore = shell.remove_file(path);
 }
 
 struct FileCopy {
@@ -264,7 +264,7 @@ int play_copy(Shell& shell, const Words& line) {
     if (is_within(shell.absolute(to), shell.absolute(from)))
       return report_problem(shell, line, "copy", from, "the target is the same file, or lies below it");
     if (copy.keeps(from, to)) return 0;
-    if (options.has("parents")) shell.make_folders(to + "/..");
+    if (options.has("parents")) std::ignore = shell.make_folders(to + "/..");
     if (copy.copy(from, to, true) != 0) return 1;
     if (options.has('v') && moves)
       shell.print(fmt::format("{}'{}' -> '{}'\n", shell.has_busybox() ? "" : "renamed ", from, to));
@@ -288,9 +288,9 @@ int play_install_files(Shell& shell, const Words& line) {
     }
     return status;
   }
-  if (options.has('D') && options.has('t')) shell.make_folders(options.value('t'));
+  if (options.has('D') && options.has('t')) std::ignore = shell.make_folders(options.value('t'));
   return for_each_destination(shell, line, options, [&](const std::string& from, const std::string& to) {
-    if (options.has('D')) shell.make_folders(to + "/..");
+    if (options.has('D')) std::ignore = shell.make_folders(to + "/..");
     return play_copy(shell, {"cp", "--remove-destination", "--", from, to}) != 0 ? 1 : finish(to);
   });
 }

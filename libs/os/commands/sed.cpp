@@ -291,7 +291,7 @@ int play_sed(Shell& shell, const Words& line) {
     const auto old = shell.find_file(file);
     const bool replaces_link = old && old != shell.find_file(file, false) && !options.has("follow-symlinks");
     if (!backup.empty()) play_copy(shell, {"cp", replaces_link ? "-P" : "-L", "--", file, file + backup});
-    if (replaces_link) shell.remove_file(file);
+    if (replaces_link) std::ignore = shell.remove_file(file);
     if (!shell.write_file(file, edited->text())) return shell.has_busybox() ? 1 : 4;
     if (const auto copy = replaces_link ? shell.find_file(file) : nullptr) copy->mode = old->mode;
   }

@@ -86,10 +86,10 @@ struct Archive {
                       : type == TarHeader::kLink ? File::Kind::kLink
                                                  : File::Kind::kRegular;
     if (options.has("skip-old-files") && shell.find_file(path, false)) return read_data(header.size, nullptr);
-    shell.make_folders(path + "/..");
+    std::ignore = shell.make_folders(path + "/..");
     if (type == TarHeader::kFolder && shell.has_folder(path)) return adjust_folder(header, path);
     if (type == TarHeader::kHardLink) return void(status |= play_ln(shell, {"ln", "-f", "--", header.target, path}));
-    if (const auto old = shell.find_file(path, false); old && !old->is_folder()) shell.remove_file(path);
+    if (const auto old = shell.find_file(path, false); old && !old->is_folder()) std::ignore = shell.remove_file(path);
     const auto made = shell.create(path, kind);
     if (!made) report(path, made.error());
     const auto output =

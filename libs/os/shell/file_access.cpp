@@ -107,7 +107,7 @@ void Shell::make_assumed_parent(const std::string& path) {
 
 FileResult<StreamPointer> Shell::open(std::string_view path, Process::Open how) {
   if (path.empty()) return std::unexpected(kNoSuchFile);
-  if (how != Process::Open::kRead && !find_file(path)) create(path, File::Kind::kRegular);
+  if (how != Process::Open::kRead && !find_file(path)) std::ignore = create(path, File::Kind::kRegular);
   auto stream = process_->open(absolute(path), how);
   if (stream || how != Process::Open::kRead || !is_assumed(path)) return stream;
   Pipe unknown;

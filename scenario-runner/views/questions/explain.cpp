@@ -133,7 +133,7 @@ awaitable<std::string> external_binding(http::Transport& hub, client::ApiClient&
     return true;
   };
   const std::string binding = fmt::format("pods/{}/{}/binding", question.namespace_, question.pod);
-  co_await read_flow_lines(hub, "kinds=commit&object=" + http::url_encode(binding), take);
+  std::ignore = co_await read_flow_lines(hub, "kinds=commit&object=" + http::url_encode(binding), take);
   if (binder.empty()) co_return "";
   co_return fmt::format("the client {} bound it to {}, and its schedulerName is {}", binder,
                         api::text_at(spec, "nodeName"), api::text_at(spec, "schedulerName"));
