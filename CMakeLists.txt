@@ -2,19 +2,12 @@
 # Who may link whom follows the table in ARCHITECTURE.md; tools/tidy checks the includes.
 cmake_minimum_required(VERSION 4.4)
 
-# clang 19 compiles this code fastest. Where there is none, or the user names a compiler, CMake chooses as usual.
-if(NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT DEFINED CMAKE_TOOLCHAIN_FILE)
-  find_program(clang_cxx clang++-19 NO_CACHE)
-  find_program(clang_c clang-19 NO_CACHE)
-  if(clang_cxx AND clang_c)
-    set(CMAKE_CXX_COMPILER ${clang_cxx} CACHE FILEPATH "the C++ compiler")
-    set(CMAKE_C_COMPILER ${clang_c} CACHE FILEPATH "the C compiler")
-  endif()
-endif()
-project(kubeloop CXX C)
+include(cmake/compiler.cmake)
+project(kubeloop CXX)
 
 option(KUBELOOP_TESTS "build the tests too" OFF)
 option(KUBELOOP_FEATURES "build features/ too; without them, only the core" ON)
+option(KUBELOOP_QUICK "build from nothing as fast as possible: no hot files, and only the suites of ./check" OFF)
 option(KUBELOOP_COVERAGE "count which lines run; needs clang" OFF)
 set(KUBELOOP_PROFILE "" CACHE STRING "for tools/package --profile-guided: generate, or the file of a profile")
 set(KUBELOOP_UNIT 160 CACHE STRING "how many source files are compiled at once, at most")
@@ -34,12 +27,20 @@ if("${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES "sanitize")
   set(has_sanitizers ON)
 endif()
 
-add_compile_options(-Wall -Wextra -Wno-unused-parameter -Wno-missing-field-initializers -Wno-deprecated-declarations
-                    -ffp-contract=off -fno-plt -ffunction-sections
+if(NOT KUBELOOP_QUICK)
+  add_compile_options(-Wall -Wextra -Wno-unused-parameter -Wno-missing-field-initializers)
+endif()
+add_compile_options(-Wno-deprecated-declarations -ffp-contract=off -fno-plt -ffunction-sections
                     -fno-omit-frame-pointer -momit-leaf-frame-pointer)  # so that `perf record -g` finds the callers
 # g++ takes the files of a unit for headers, and would warn about each coroutine with a local type.
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wno-subobject-linkage>)
+  add_compile_options(-Wno-subobject-linkage -ffold-simple-inlines)
+endif()
+# The C++ library would turn on its assertions in all cold code. Only the presets dev and debug, which lack NDEBUG, and
+# the sanitizers keep them.
+string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
+if(CMAKE_CXX_FLAGS_${build_type} MATCHES NDEBUG)
+  add_compile_definitions(_GLIBCXX_NO_ASSERTIONS)
 endif()
 # As on x86-64, so that hashes and the order of texts are the same.
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL aarch64)
@@ -59,6 +60,10 @@ if(EMSCRIPTEN)
   include(cmake/wasm_dependencies.cmake)
 else()
   include(cmake/dependencies.cmake)
+endif()
+# Like the warnings, the check of format strings is left to the other builds.
+if(KUBELOOP_QUICK AND fmt_VERSION VERSION_LESS 11)
+  add_compile_definitions(FMT_CONSTEVAL=)
 endif()
 if(KUBELOOP_PROFILE)
   include(cmake/profile_guided.cmake)
@@ -81,7 +86,7 @@ kubeloop_library(kubeloop_power_loss clusters/faults/sqlite_power_loss_vfs.cpp k
 foreach(name malloc daemon_malloc)
   add_library(kubeloop_${name} INTERFACE)
   if(JEMALLOC AND NOT has_sanitizers)
-    add_library(${name}_conf OBJECT cmake/malloc_conf.c)
+    add_library(${name}_conf OBJECT cmake/malloc_conf.cpp)
     target_compile_definitions(${name}_conf PRIVATE $<$<STREQUAL:${name},malloc>:KUBELOOP_VIRTUAL_TIME>)
     target_link_libraries(kubeloop_${name} INTERFACE $<TARGET_OBJECTS:${name}_conf> -Wl,-u,malloc ${JEMALLOC})
   endif()

@@ -15,6 +15,7 @@ ENV PATH=$PATH:/opt/clients/bin
 WORKDIR /src
 COPY tools/install_packages tools/toolchain.sh tools/
 COPY tools/installing tools/installing
+# GCC 16 and CMake come from conda-forge, and clang and the libraries from Debian.
 RUN tools/install_packages --packaging && cp -L ~/.cache/kubeloop/tools/bin/kubectl /opt/clients/bin/
 COPY . .
 RUN tools/package
@@ -32,8 +33,9 @@ USER learner
 WORKDIR /home/learner
 CMD ["bash"]
 
-# For .devcontainer/: with sudo, ./quickstart and ./check can install what they need.
+# For .devcontainer/: with sudo and micromamba, ./quickstart and ./check can install what they need.
 FROM runtime AS dev
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
 USER root
 RUN apt-get update && apt-get install -y --no-install-recommends git sudo \
  && echo 'learner ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/learner

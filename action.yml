@@ -52,6 +52,7 @@ runs:
       key: ${{ steps.plan.outputs.key }}
       path: ${{ steps.plan.outputs.prefix }}
   # The cache holds an unpacked package, which has its libraries, and kubectl. So a hit installs nothing.
+  # GCC 16 comes from conda-forge if the runner lacks it; GitHub's runners have conda for that.
   # Packages need apt. Without it, the libraries are the runner's own, or are from conda-forge and cached too.
   - id: install
     if: inputs.archive == ''
@@ -68,7 +69,7 @@ runs:
         tools/package --output "$RUNNER_TEMP/kubeloop-packages"
         mkdir -p "$KUBELOOP_PREFIX"
         tar -xzf "$RUNNER_TEMP"/kubeloop-packages/*.tar.gz -C "$KUBELOOP_PREFIX" --strip-components=1
-        rm -rf "$XDG_CACHE_HOME"/kubeloop/cxx-runtime-*
+        rm -rf "$XDG_CACHE_HOME"/kubeloop/{cxx-runtime-*,gcc,cmake}
       else
         (($? == 3))
         ./install "$KUBELOOP_PREFIX"

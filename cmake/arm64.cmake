@@ -1,17 +1,14 @@
 # A toolchain file: builds for 64-bit ARM on another Debian machine. `tools/install_packages --arm64` provides the
-# libraries and qemu.
+# libraries, among them those of GCC, and qemu.
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
-set(cache "$ENV{XDG_CACHE_HOME}")
-if(NOT cache)
-  set(cache $ENV{HOME}/.cache)
-endif()
-set(CMAKE_SYSROOT ${cache}/kubeloop/arm64)
-set(CMAKE_C_COMPILER clang-19)
-set(CMAKE_CXX_COMPILER clang++-19)
+include(${CMAKE_CURRENT_LIST_DIR}/compiler.cmake)
+set(CMAKE_SYSROOT ${user_cache}/kubeloop/arm64)
+set(CMAKE_CXX_COMPILER clang++-${clang_version})
+file(GLOB gcc_directory ${user_cache}/kubeloop/gcc-arm64/lib/gcc/aarch64-conda-linux-gnu/${gcc_version}.*)
 # As flags, so that the precompiled headers get them too.
-set(CMAKE_C_FLAGS_INIT "--target=aarch64-linux-gnu --sysroot=\"${CMAKE_SYSROOT}\"")
-set(CMAKE_CXX_FLAGS_INIT ${CMAKE_C_FLAGS_INIT})
+set(CMAKE_CXX_FLAGS_INIT
+    "--target=aarch64-linux-gnu \"--sysroot=${CMAKE_SYSROOT}\" \"--gcc-install-dir=${gcc_directory}\"")
 set(CMAKE_EXE_LINKER_FLAGS_INIT -fuse-ld=lld)
 set(CMAKE_STRIP aarch64-linux-gnu-strip CACHE FILEPATH "")
 set(CMAKE_CROSSCOMPILING_EMULATOR qemu-aarch64 -L ${CMAKE_SYSROOT})

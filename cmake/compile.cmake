@@ -11,6 +11,11 @@ if(CCACHE)
        CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
 
+# g++ needs much more memory than clang for the same unit.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND KUBELOOP_UNIT GREATER 100)
+  set(KUBELOOP_UNIT 100)
+endif()
+
 # Each compiler is allowed 3 GB, so a machine with many cores and little memory compiles fewer units at once.
 cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
 math(EXPR compilers "${megabytes} / 3000 + 1")

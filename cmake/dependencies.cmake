@@ -47,30 +47,48 @@ if(NOT CMAKE_SYSTEM_NAME STREQUAL Linux)
   list(APPEND missing "Linux: this is ${CMAKE_SYSTEM_NAME}, where kubeloop runs in a container or a virtual machine")
 endif()
 
-if("cxx_std_23" IN_LIST CMAKE_CXX_COMPILE_FEATURES)
-  check_cxx_source_compiles([[
-    #include <coroutine>
-    #include <expected>
-    #include <ranges>
-    int main() { return std::expected<int, std::suspend_never>(0).value(); }
-  ]] KUBELOOP_COMPILER_WILL_DO)
-endif()
-if(NOT KUBELOOP_COMPILER_WILL_DO)
-  unset(KUBELOOP_COMPILER_WILL_DO CACHE)
-  list(APPEND missing "g++ 12 or clang 19, or newer: ${CMAKE_CXX_COMPILER} (${CMAKE_CXX_COMPILER_VERSION}) \
-has no C++23 with std::expected. Set CXX, and use a new build folder (Debian: g++ or clang-19)")
-  # The searches below compile small programs too.
-  unset(CMAKE_CXX_STANDARD)
+# By itself, clang takes the C++ library of the system's GCC, which may be older.
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND KUBELOOP_GXX AND NOT CMAKE_CXX_FLAGS MATCHES "--gcc-")
+  execute_process(COMMAND ${KUBELOOP_GXX} -print-libgcc-file-name OUTPUT_VARIABLE libgcc OUTPUT_STRIP_TRAILING_WHITESPACE)
+  cmake_path(GET libgcc PARENT_PATH gcc_directory)
+  cmake_path(NORMAL_PATH gcc_directory)
+  string(APPEND CMAKE_CXX_FLAGS " \"--gcc-install-dir=${gcc_directory}\"")
 endif()
 
-if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  check_linker_flag(CXX -fuse-ld=lld KUBELOOP_HAS_LLD)
-  if(KUBELOOP_HAS_LLD)
-    add_link_options(-fuse-ld=lld)
-    # The compiler's runtime libraries lack the tables for it, and lld would warn about each of their files.
-    if(NOT has_sanitizers AND NOT KUBELOOP_COVERAGE AND NOT KUBELOOP_PROFILE STREQUAL generate)
-      add_link_options(LINKER:--icf=safe)
-    endif()
+set(remedy "tools/install_packages installs it, or set CXX; then use a new build folder")
+if(NOT (CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL gcc_version) AND
+   NOT (CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL clang_version))
+  list(APPEND missing "g++ ${gcc_version} or clang ${clang_version}, or newer: found only ${CMAKE_CXX_COMPILER} \
+${CMAKE_CXX_COMPILER_VERSION} (${remedy})")
+  # The searches below compile small programs too.
+  unset(CMAKE_CXX_STANDARD)
+else()
+  check_cxx_source_compiles("#include <version>\nstatic_assert(_GLIBCXX_RELEASE >= ${gcc_version});\nint main() {}"
+                            KUBELOOP_HAS_RECENT_LIBRARY)
+  if(NOT KUBELOOP_HAS_RECENT_LIBRARY)
+    unset(KUBELOOP_HAS_RECENT_LIBRARY CACHE)
+    list(APPEND missing "the C++ library of GCC ${gcc_version} or newer: ${CMAKE_CXX_COMPILER} uses another (${remedy})")
+  endif()
+endif()
+
+# With GCC's libraries inside, the programs run on machines that have an older GCC. The sanitizers need the shared ones.
+check_linker_flag(CXX "-static-libstdc++;-static-libgcc" KUBELOOP_HAS_STATIC_LIBRARY)
+if(KUBELOOP_HAS_STATIC_LIBRARY AND NOT has_sanitizers)
+  add_link_options(-static-libstdc++ -static-libgcc)
+elseif(KUBELOOP_GXX)
+  execute_process(COMMAND ${KUBELOOP_GXX} -print-file-name=libstdc++.so OUTPUT_VARIABLE library
+                  OUTPUT_STRIP_TRAILING_WHITESPACE)
+  file(REAL_PATH ${library} library)
+  cmake_path(GET library PARENT_PATH CMAKE_BUILD_RPATH)
+endif()
+
+check_linker_flag(CXX -fuse-ld=lld KUBELOOP_HAS_LLD)
+if(KUBELOOP_HAS_LLD)
+  add_link_options(-fuse-ld=lld)
+  # Only clang writes the tables for it. Its runtime libraries lack them, and lld would warn about each of their files.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT has_sanitizers AND NOT KUBELOOP_COVERAGE AND NOT KUBELOOP_QUICK
+     AND NOT KUBELOOP_PROFILE STREQUAL generate)
+    add_link_options(LINKER:--icf=safe)
   endif()
 endif()
 

@@ -1,8 +1,8 @@
-# Makes a library of a directory. Its hot files, which tools/hot_files lists, are optimised. The others are compiled in
-# the same way by ./quickstart, ./install and ./check, and so only once.
+# Makes a library of a directory. Its hot files, which tools/hot_files lists, are optimised. With KUBELOOP_QUICK, all
+# files are cold, so that a library needs fewer units.
 
 set(KUBELOOP_HOT_FILES ${CMAKE_CURRENT_LIST_DIR}/hot_files.txt CACHE FILEPATH "lists the files to optimise; may be empty")
-if(KUBELOOP_HOT_FILES)
+if(KUBELOOP_HOT_FILES AND NOT KUBELOOP_QUICK)
   file(STRINGS ${KUBELOOP_HOT_FILES} hot_files REGEX "^[^#]")
   list(APPEND hot_files ${KUBELOOP_MORE_HOT_FILES})
   list(TRANSFORM hot_files PREPEND ${CMAKE_SOURCE_DIR}/)
@@ -41,14 +41,14 @@ function(kubeloop_library name path dependency)
   endif()
 
   # The tests replace the files with planted mistakes (libs/base/planted.hpp), so those need units of their own in any
-  # build that tests may be added to. Most of them are hot anyway.
+  # build that such tests may be added to. Most of them are hot anyway.
   foreach(file IN LISTS sources)
     file(STRINGS ${file} has_mistake REGEX "is_planted\\(" LIMIT_COUNT 1)
-    if(NOT hot_files AND NOT KUBELOOP_TESTS)
+    if(KUBELOOP_QUICK OR (NOT hot_files AND NOT KUBELOOP_TESTS))
       list(APPEND cold_sources ${file})
-    elseif(has_mistake AND (KUBELOOP_OPTIMISE OR KUBELOOP_TESTS))
+    elseif(has_mistake)
       list(APPEND planted_sources ${file})
-    elseif(has_mistake OR file IN_LIST hot_files)
+    elseif(file IN_LIST hot_files)
       list(APPEND hot_sources ${file})
     else()
       list(APPEND cold_sources ${file})

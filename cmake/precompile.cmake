@@ -1,19 +1,23 @@
-# Precompiled headers, with clang; with g++ they take more time than they save. A library may have a precompiled.hpp,
-# which continues that of its first dependency. Each is built for cold code, and once more if hot code is optimised.
+# Precompiled headers. A library may have a precompiled.hpp, which includes that of its first dependency. Each is built
+# for cold code, and once more if hot code is optimised.
 
-# The functions in a precompiled header are compiled once, into an object of its library, instead of in every unit.
-# Not for coverage, which counts a function where it is used.
-if(NOT KUBELOOP_COVERAGE)
-  set(pch_codegen -fpch-codegen)
+if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+  set(pch_suffix pch)
+  # The functions in a precompiled header are compiled once, into an object of its library, instead of in every unit.
+  # Not for coverage, which counts a function where it is used.
+  if(NOT KUBELOOP_COVERAGE)
+    set(pch_codegen -fpch-codegen)
+  endif()
+else()
+  set(pch_suffix hpp.gch)
 endif()
 
-# kubeloop_precompile(library header below kind): builds precompiled/<library>_<kind>.pch, which continues the one of
-# the library `below`, and sets `precompiled_object`. `kind` is cold or hot. Also writes the preprocessed text to
-# .pch.sum: the compiler cache recognises the header by it, because unlike the .pch file it has no paths and times.
+# kubeloop_precompile(library header below kind): builds precompiled/<library>_<kind>.<pch_suffix>, and sets
+# `precompiled_object`. With clang, it continues the one of the library `below`. `kind` is cold or hot. Also writes the
+# preprocessed text to a .sum file: the compiler cache recognises the header by it, because it has no paths and times.
 # Call it from the top directory only: CMake reads the relative paths of the depfile from the caller's build directory.
 function(kubeloop_precompile library header below kind)
-  string(TOUPPER "${CMAKE_BUILD_TYPE}" type)
-  separate_arguments(flags NATIVE_COMMAND "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${type}}")
+  separate_arguments(flags NATIVE_COMMAND "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}")
   get_directory_property(options COMPILE_OPTIONS)
   if(kind STREQUAL hot)
     list(APPEND options ${KUBELOOP_OPTIMISE})
@@ -26,12 +30,20 @@ function(kubeloop_precompile library header below kind)
   list(TRANSFORM definitions PREPEND -D)
   list(TRANSFORM KUBELOOP_HEADER_FOLDERS PREPEND -isystem OUTPUT_VARIABLE folders)
   set(compiler ${CMAKE_CXX_COMPILER} ${flags} ${options})
-  set(parse ${KUBELOOP_LAUNCHER} ${compiler} ${definitions} -std=c++2b -I${CMAKE_SOURCE_DIR} ${folders} -x c++-header
-            ${CMAKE_SOURCE_DIR}/${header})
-  set(out precompiled/${library}_${kind}.pch)
+  set(parse ${KUBELOOP_LAUNCHER} ${compiler} ${definitions} -std=c++23 -I${CMAKE_SOURCE_DIR} ${folders} -x c++-header)
+  set(out precompiled/${library}_${kind}.${pch_suffix})
   file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/precompiled)
+  if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+    list(APPEND parse ${CMAKE_SOURCE_DIR}/${header})
+    set(precompile -fpch-instantiate-templates ${pch_codegen} -Xclang -fno-pch-timestamp)
+  else()
+    # g++ is given this header, and finds the precompiled one beside it.
+    file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/precompiled/${library}_${kind}.hpp CONTENT "#include \"${header}\"\n")
+    list(APPEND parse precompiled/${library}_${kind}.hpp)
+    set(below "")
+  endif()
   if(below)
-    set(continues -include-pch precompiled/${below}_${kind}.pch)
+    list(APPEND precompile -include-pch precompiled/${below}_${kind}.pch)
     set(prerequisite ${CMAKE_BINARY_DIR}/precompiled/${below}_${kind}.pch)
   elseif(NOT CMAKE_CROSSCOMPILING AND IS_DIRECTORY /usr/include)
     # Upgraded system headers keep their package's time, so only their directory shows that they have changed.
@@ -39,8 +51,7 @@ function(kubeloop_precompile library header below kind)
   endif()
   add_custom_command(
     OUTPUT ${CMAKE_BINARY_DIR}/${out}
-    COMMAND ${parse} ${continues} -fpch-instantiate-templates ${pch_codegen} -Xclang -fno-pch-timestamp -o ${out}
-            -MD -MT ${out} -MF ${out}.d
+    COMMAND ${parse} ${precompile} -o ${out} -MD -MT ${out} -MF ${out}.d
     COMMAND ${parse} -E -P -o ${out}.sum
     DEPENDS ${CMAKE_SOURCE_DIR}/${header} ${prerequisite}
     DEPFILE ${CMAKE_BINARY_DIR}/${out}.d
@@ -68,7 +79,7 @@ endfunction()
 # the one of its dependency. The property PRECOMPILED names the library whose header it is.
 function(kubeloop_precompile_library library header dependency)
   get_property(below TARGET ${dependency} PROPERTY PRECOMPILED)
-  if(NOT CMAKE_CXX_COMPILER_ID MATCHES Clang OR NOT EXISTS ${CMAKE_SOURCE_DIR}/${header})
+  if(NOT EXISTS ${CMAKE_SOURCE_DIR}/${header})
     set_property(TARGET ${library} PROPERTY PRECOMPILED ${below})
     return()
   endif()
@@ -94,8 +105,12 @@ function(kubeloop_compile target kind library)
     return()
   endif()
   # The compiler runs in the build directory: a path from there is the same in every checkout.
-  set(header precompiled/${owner}_${kind}.pch)
-  target_compile_options(${target} PRIVATE "SHELL:-include-pch ${header}")
+  set(header precompiled/${owner}_${kind}.${pch_suffix})
+  if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+    target_compile_options(${target} PRIVATE "SHELL:-include-pch ${header}")
+  else()
+    target_compile_options(${target} PRIVATE "SHELL:-include precompiled/${owner}_${kind}.hpp" -Winvalid-pch)
+  endif()
   add_dependencies(${target} precompiled_${owner}_${kind})
   get_target_property(sources ${target} SOURCES)
   list(FILTER sources INCLUDE REGEX "\\.cpp$")

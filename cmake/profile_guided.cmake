@@ -22,7 +22,7 @@ list(APPEND KUBELOOP_OPTIMISE -mllvm=-static-func-full-module-prefix=false)
 
 if(KUBELOOP_PROFILE STREQUAL generate)
   list(APPEND KUBELOOP_OPTIMISE -fprofile-generate)
-  add_library(profile_name OBJECT cmake/profile_name.c)
+  add_library(profile_name OBJECT cmake/profile_name.cpp)
   target_compile_definitions(profile_name PRIVATE KUBELOOP_PROFILE_DIRECTORY="${CMAKE_BINARY_DIR}/profiles")
   add_link_options(-fprofile-generate)
   link_libraries($<TARGET_OBJECTS:profile_name>)

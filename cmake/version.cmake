@@ -1,6 +1,6 @@
 # The version of kubeloop, and the library kubeloop_version, which defines libs/base/version.hpp. Each build runs this
 # file once more as a script, which looks up the commit and rewrites the source only if that has changed.
-set(KUBELOOP_VERSION 0.2.0)
+set(KUBELOOP_VERSION 0.3.0)
 
 if(CMAKE_SCRIPT_MODE_FILE)
   set(commit "")

@@ -2,22 +2,25 @@
 # may use, and virtual time.
 # Tests are cold code: they take little of the time when they run.
 
-# ./check leaves these suites to CI, which runs them if their inputs have changed: they take long, or need what
-# `tools/install_packages --ci` installs.
-set(left_to_ci e2e/html_page web/diagnosis web/live web/picture web/recording web/sharing web/story
-               tools/benchmark tools/coverage tools/lint e2e/beside_kubectl e2e/kubectl_reading e2e/kubectl_writing
-               persistence/crash_life persistence/crash_snapshots persistence/crash_labs persistence/crash_upgrades)
+include(suites.cmake)
 
-# kubeloop_suite(name label command...)
-function(kubeloop_suite name labels)
-  string(REGEX REPLACE "/[0-9]$" "" whole ${name})
-  if(whole IN_LIST left_to_ci)
-    set(launcher ${CMAKE_SOURCE_DIR}/.ci/if_changed ${name})
-    list(APPEND labels ci)
-  endif()
-  add_test(NAME ${name} COMMAND ${launcher} ${ARGN})
-  set_tests_properties(${name} PROPERTIES LABELS "${labels}" COST 100)
-endfunction()
+# With clang, doctest 2.4 includes <ciso646>, which has a #warning.
+add_compile_options(-Wno-cpp)
+
+# The programs and the test programs that ./check needs.
+set(programs kubeloop apiserver scheduler controller-manager kubelet-sim)
+add_custom_target(check_programs)
+add_dependencies(check_programs ${programs})
+
+# The test programs whose suites ./check leaves out, with their label.
+set(label_of_e2e e2e)
+set(label_of_etcd e2e)
+set(label_of_contract e2e)
+set(label_of_simulation simulation)
+# The same for single suites of other test programs.
+foreach(suite labs/keep_healthy labs/lab labs/transcript labs/virtual_lab labs/virtual_trials)
+  set(label_of_${suite} simulation)
+endforeach()
 
 add_library(kubeloop_test_main STATIC support/doctest_main.cpp support/command.cpp support/folders.cpp
             support/etcd_process.cpp)
@@ -34,13 +37,18 @@ function(kubeloop_test_program folder)
   kubeloop_units(units ${name} ${sources})
   add_executable(${name} ${units})
   kubeloop_link(${name} cold ${ARGN} kubeloop_test_main)
+  if(NOT label_of_${folder})
+    add_dependencies(check_programs ${name})
+  elseif(KUBELOOP_QUICK)
+    set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL ON)
+  endif()
 endfunction()
 
 # kubeloop_test(folder libraries...): one program, one suite.
 function(kubeloop_test folder)
   kubeloop_test_program(${folder} ${ARGN})
   string(REPLACE "-" "_" name test_${folder})
-  add_test(NAME ${folder} COMMAND ${name})
+  kubeloop_suite(${folder} "${label_of_${folder}}" $<TARGET_FILE:${name}>)
 endfunction()
 
 # kubeloop_long_test(folder libraries...): one program, a suite for each of its files, which run side by side.
@@ -51,7 +59,8 @@ function(kubeloop_long_test folder)
   foreach(file IN LISTS files)
     get_filename_component(suite ${file} NAME_WE)
     string(REPLACE "_test" "" suite ${suite})
-    kubeloop_suite(${folder}/${suite} ${folder} $<TARGET_FILE:${name}> "--source-file=*/${suite}_test.cpp")
+    set(label ${label_of_${folder}} ${label_of_${folder}/${suite}})
+    kubeloop_suite(${folder}/${suite} "${label}" $<TARGET_FILE:${name}> "--source-file=*/${suite}_test.cpp")
   endforeach()
 endfunction()
 
@@ -96,9 +105,7 @@ kubeloop_link(kill_writer cold kubeloop_apiserver)
 add_dependencies(test_storage kill_writer)
 
 if(NOT KUBELOOP_FEATURES)
-  add_test(NAME core COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/core/core_test.py)
-  get_directory_property(suites TESTS)
-  set_tests_properties(${suites} PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT KUBELOOP=$<TARGET_FILE:kubeloop>)
+  kubeloop_suite(core "e2e;check" ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/core/core_test.py)
   return()
 endif()
 
@@ -106,17 +113,18 @@ endif()
 add_library(with_features OBJECT support/with_features.cpp)
 target_include_directories(with_features PRIVATE ${CMAKE_SOURCE_DIR})
 set(product kubeloop_feature_commands with_features)
-foreach(feature labs operators scheduling web)
-  kubeloop_test(${feature} ${product})
-endforeach()
+kubeloop_long_test(labs ${product})
+kubeloop_test(operators ${product})
+kubeloop_test(scheduling ${product})
+kubeloop_test(web ${product})
 kubeloop_long_test(toolbox ${product})
 kubeloop_test(kubeloop ${product})
 kubeloop_long_test(simulation ${product} kubeloop_malloc kubeloop_mistakes)
 kubeloop_long_test(e2e ${product})
-add_executable(kubeloop-with-mistakes ${CMAKE_SOURCE_DIR}/kubeloop/main.cpp)
+add_executable(kubeloop-with-mistakes EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/kubeloop/main.cpp)
 kubeloop_link(kubeloop-with-mistakes cold kubeloop_feature_commands kubeloop_malloc kubeloop_mistakes)
 target_compile_definitions(kubeloop-with-mistakes PRIVATE KUBELOOP_FEATURES)
-add_dependencies(test_e2e apiserver scheduler controller-manager kubelet-sim kubeloop kubeloop-with-mistakes)
+add_dependencies(test_e2e ${programs} kubeloop-with-mistakes)
 
 # Benchmarks: `ninja -C build benchmarks` builds them, nothing runs them by itself.
 add_custom_target(benchmarks)
@@ -136,7 +144,8 @@ kubeloop_link(read_manifests cold kubeloop_api kubeloop_malloc)
 
 # The fuzzer of the API server; .ci/run and .ci/nightly build and run it.
 file(GLOB fuzz_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/*.cpp)
-add_executable(fuzz_apiserver EXCLUDE_FROM_ALL ${fuzz_sources} support/command.cpp support/folders.cpp
+kubeloop_units(fuzz_units fuzz_apiserver ${fuzz_sources})
+add_executable(fuzz_apiserver EXCLUDE_FROM_ALL ${fuzz_units} support/command.cpp support/folders.cpp
                ${CMAKE_SOURCE_DIR}/clusters/launcher/process.cpp)
 kubeloop_link(fuzz_apiserver hot kubeloop_api kubeloop_malloc)
 add_dependencies(fuzz_apiserver apiserver)
@@ -156,108 +165,79 @@ if(CMAKE_CXX_FLAGS_DEBUG MATCHES "fuzzer-no-link")
   target_link_options(fuzz_parsers PRIVATE -fsanitize=fuzzer)
 endif()
 
-# kubeloop_script_test(suite [FILE file] [ARGS arguments...] [ENVIRONMENT variables...]): a suite in Python that runs the
-# programs. Its file is <suite>_test.py, unless another is named. A long suite runs in parts: SUITE, SUITE/2 and SUITE/3.
-set(long_suites manifests/diagnosis e2e/all_heartbeats e2e/programs persistence/restart released/formats
-                scheduling/whatif web/live web/picture web/recording)
-set(python_tests ${Python3_EXECUTABLE} -B -W ignore)
-function(kubeloop_script_test suite)
-  cmake_parse_arguments(PARSE_ARGV 1 "" "" FILE "ARGS;ENVIRONMENT")
-  if(NOT _FILE)
-    set(_FILE ${suite}_test.py)
-  endif()
-  list(APPEND _ENVIRONMENT KUBELOOP=$<TARGET_FILE:kubeloop> APISERVER=$<TARGET_FILE:apiserver>)
-  set(parts 1)
-  if(suite IN_LIST long_suites)
-    set(parts 3)
-  endif()
-  foreach(part RANGE 1 ${parts})
-    string(REGEX REPLACE "/1$" "" name ${suite}/${part})
-    kubeloop_suite(${name} e2e ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/${_FILE} ${_ARGS})
-    set_tests_properties(${name} PROPERTIES ENVIRONMENT "${_ENVIRONMENT};SUITE_PART=${part}/${parts}")
-  endforeach()
-endfunction()
-
 # `./check GROUP` builds the target test_GROUP.
-foreach(group authentication etcd_store manifests persistence released tools)
+foreach(group authentication ci etcd_store manifests persistence released tools)
   add_custom_target(test_${group})
 endforeach()
-foreach(group authentication etcd etcd_store labs manifests os persistence released scheduling web)
-  add_dependencies(test_${group} apiserver scheduler controller-manager kubelet-sim kubeloop)
+foreach(group authentication ci etcd etcd_store labs manifests os persistence released scheduling web)
+  add_dependencies(test_${group} ${programs})
 endforeach()
+add_dependencies(test_ci fuzz_apiserver fuzz_shell)
 
-file(GLOB suites CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tools/*_test.py)
-list(TRANSFORM suites REPLACE _test.py "")
-foreach(suite IN LISTS suites)
-  kubeloop_suite(${suite} tools ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
+# Each NAME_test.py in these directories is a suite. Those of tools/ start none of our programs.
+set(script_directories e2e etcd etcd-store manifests os persistence released scheduling tools web)
+set(python_tests ${Python3_EXECUTABLE} -B -W ignore)
+list(TRANSFORM script_directories APPEND /*_test.py OUTPUT_VARIABLE patterns)
+file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${patterns})
+foreach(file IN LISTS files)
+  string(REPLACE _test.py "" suite ${file})
+  set(command ${python_tests} ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+  if(suite MATCHES "^tools/(benchmark|coverage|lint)$")
+    kubeloop_suite(${suite} ci ${command})
+  elseif(suite MATCHES ^tools/)
+    kubeloop_suite(${suite} check ${command})
+  elseif(suite STREQUAL e2e/purposes)
+    kubeloop_suite(${suite} "e2e;check" ${command})
+  elseif(suite STREQUAL scheduling/mutants)
+    kubeloop_suite(${suite} e2e ${command} Configurations)  # the other class needs a scheduler in Go
+  elseif(suite STREQUAL persistence/crash)
+    foreach(cases Life Snapshots Labs Upgrades)
+      string(TOLOWER ${suite}_${cases} name)
+      kubeloop_suite(${name} e2e ${command} ${cases})
+    endforeach()
+  else()
+    kubeloop_suite(${suite} e2e ${command})
+  endif()
 endforeach()
-
-file(GLOB suites CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} e2e/*_test.py etcd/*_test.py
-     etcd-store/*_test.py os/*_test.py released/*_test.py scheduling/*_test.py)
-list(TRANSFORM suites REPLACE _test.py "")
-list(REMOVE_ITEM suites scheduling/mutants)
-foreach(suite IN LISTS suites)
-  kubeloop_script_test(${suite})
-endforeach()
-kubeloop_script_test(scheduling/mutants ARGS Configurations)
-kubeloop_script_test(manifests/diagnosis)
-kubeloop_script_test(manifests/places)
-kubeloop_script_test(manifests/findings)
-kubeloop_script_test(manifests/deploy)
-kubeloop_script_test(manifests/references)
-kubeloop_script_test(manifests/provided)
-
-add_test(NAME authentication COMMAND ${python_tests} -m unittest credentials_test hostile_test)
-set_tests_properties(authentication PROPERTIES LABELS e2e ENVIRONMENT
-                     "APISERVER=$<TARGET_FILE:apiserver>;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/authentication")
-
-add_test(NAME web/model COMMAND node --test ${CMAKE_CURRENT_SOURCE_DIR}/web/model_test.mjs)
-foreach(suite web/diagnosis web/recording web/live web/picture web/sharing web/story)
-  kubeloop_script_test(${suite} ENVIRONMENT SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots)
-endforeach()
-
-file(GLOB labs CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/labs/[a-z]*/lab.yaml)
-list(TRANSFORM labs REPLACE /lab.yaml "")
-# Every lab runs in virtual time. A sample also runs on daemons: it covers node scripts, kubeadm, credentials, flags,
-# questions, history, Helm and Kustomize. .ci/nightly runs all on daemons.
-set(labs_on_daemons api-server-is-gone audit-log-shows-passwords encrypt-secrets-at-rest nothing-new-starts
-                    onboard-a-user pod-keeps-coming-back restore-etcd switch-to-green install-a-chart write-an-overlay)
-foreach(lab IN LISTS labs)
-  add_test(NAME ${lab} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/lint_lab ${CMAKE_SOURCE_DIR}/${lab} --virtual)
-endforeach()
-foreach(lab IN LISTS labs_on_daemons)
-  add_test(NAME labs/daemons/${lab} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/lint_lab ${CMAKE_SOURCE_DIR}/labs/${lab})
-  list(APPEND labs labs/daemons/${lab})
-endforeach()
-set_tests_properties(${labs} PROPERTIES LABELS "e2e;ci" ENVIRONMENT "KUBELOOP=$<TARGET_FILE:kubeloop>")
-# The sample for ./check.
-set_tests_properties(labs/back-up-etcd labs/services-do-not-answer PROPERTIES LABELS e2e)
 
 add_library(faulty_disk MODULE persistence/faulty_disk.cpp)
 add_dependencies(test_persistence faulty_disk)
-set(faulty_disk FAULTY_DISK_LIBRARY=$<TARGET_FILE:faulty_disk>)
-kubeloop_script_test(persistence/restart ENVIRONMENT ${faulty_disk})
-kubeloop_script_test(persistence/exactly_once)
-kubeloop_script_test(persistence/interruption ENVIRONMENT ${faulty_disk})
-foreach(cases Life Snapshots Labs Upgrades)
-  string(TOLOWER persistence/crash_${cases} suite)
-  kubeloop_script_test(${suite} FILE persistence/crash_test.py ARGS ${cases} ENVIRONMENT ${faulty_disk})
+kubeloop_suite_properties("persistence/.*" ENVIRONMENT FAULTY_DISK_LIBRARY=$<TARGET_FILE:faulty_disk>)
+
+foreach(file authentication/credentials_test.py authentication/hostile_test.py)
+  cmake_path(GET file STEM module)
+  list(APPEND modules ${module})
+endforeach()
+kubeloop_suite(authentication e2e ${python_tests} -m unittest ${modules})
+kubeloop_suite_properties(authentication ENVIRONMENT PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/authentication)
+
+kubeloop_suite(web/model check node --test ${CMAKE_CURRENT_SOURCE_DIR}/web/model_test.mjs)
+kubeloop_suite_properties("web/.*" ENVIRONMENT SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots)
+
+# Every lab runs in virtual time. A sample also runs on daemons: it covers node scripts, kubeadm, credentials, flags,
+# questions, history, Helm and Kustomize. .ci/nightly runs all on daemons.
+file(GLOB labs CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/labs/[a-z]*/lab.yaml)
+list(TRANSFORM labs REPLACE /lab.yaml "")
+foreach(lab IN LISTS labs)
+  kubeloop_suite(${lab} e2e ${CMAKE_CURRENT_SOURCE_DIR}/labs/lint_lab ${CMAKE_SOURCE_DIR}/${lab} --virtual)
+endforeach()
+foreach(lab api-server-is-gone audit-log-shows-passwords encrypt-secrets-at-rest nothing-new-starts onboard-a-user
+            pod-keeps-coming-back restore-etcd switch-to-green install-a-chart write-an-overlay)
+  kubeloop_suite(labs/daemons/${lab} e2e ${CMAKE_CURRENT_SOURCE_DIR}/labs/lint_lab ${CMAKE_SOURCE_DIR}/labs/${lab})
 endforeach()
 
+kubeloop_suite(ci/linters ci ${CMAKE_SOURCE_DIR}/tools/lint --changed --build ${CMAKE_BINARY_DIR})
+kubeloop_suite(ci/included_lines ci ${CMAKE_SOURCE_DIR}/tools/tidy --included-lines)
+kubeloop_suite(ci/packages ci ${CMAKE_CURRENT_SOURCE_DIR}/package/run ${CMAKE_BINARY_DIR})
+kubeloop_suite(ci/clients ci ${CMAKE_CURRENT_SOURCE_DIR}/e2e/clients/run python python35 kr8s kopf javascript fabric8)
+kubeloop_suite(ci/consistency ci ${CMAKE_CURRENT_SOURCE_DIR}/consistency/run -seconds 35)
+kubeloop_suite_properties("ci/.*" ENVIRONMENT KUBELOOP_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+# Always the same inputs; .ci/nightly looks for new findings. The limit of CPU time is wide, so that the result does not
+# depend on the machine: it catches work that grows faster than its input.
+kubeloop_suite(ci/fuzz_apiserver ci $<TARGET_FILE:fuzz_apiserver> --requests 60000 --seconds 180 --cpu-limit 3000)
+kubeloop_suite(ci/fuzz_shell ci $<TARGET_FILE:fuzz_shell> ${CMAKE_CURRENT_SOURCE_DIR}/golden/shell/scripts.txt 1 15)
+# These keep both cores of a small machine busy.
+kubeloop_suite_properties("ci/(linters|consistency)" PROCESSORS 3)
+
 # These start clusters on the default port, which another one could take while their API server restarts.
-set_tests_properties(e2e/cluster_life e2e/commands e2e/kubeconfig e2e/ports e2e/restart etcd/cluster
-                     e2e/guides e2e/recipes e2e/tutorials PROPERTIES RESOURCE_LOCK port-6443)
-
-# A suite that could not run all of its tests ends with this code (support/skip.hpp).
-get_directory_property(suites TESTS)
-set_tests_properties(${suites} PROPERTIES SKIP_RETURN_CODE 77)
-
-# Where tools/install_packages puts the programs that the machine lacks. With GOGC, kubectl needs less CPU.
-set(user_cache "$ENV{XDG_CACHE_HOME}")
-if(NOT user_cache)
-  set(user_cache $ENV{HOME}/.cache)
-endif()
-set_tests_properties(${suites} PROPERTIES ENVIRONMENT_MODIFICATION
-                     "PATH=path_list_prepend:${user_cache}/kubeloop/tools/bin;GOGC=set:400")
-# Each keeps a core busy for a minute in one command, which has a time limit.
-set_tests_properties(e2e/html_page e2e/kubectl_writing PROPERTIES RUN_SERIAL ON)
+kubeloop_suite_properties("e2e/(cluster_life|commands|kubeconfig|ports)" RESOURCE_LOCK port-6443)

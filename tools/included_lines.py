@@ -7,11 +7,11 @@ import collections
 import functools
 import pathlib
 import re
-import shutil
 import subprocess
 
-COMPILER = [shutil.which("clang++-19") or "c++", "-std=c++23",
-            "-DBOOST_ASIO_SEPARATE_COMPILATION", "-DBOOST_BEAST_SEPARATE_COMPILATION"]
+from compilers import gxx
+
+COMPILER = [gxx(), "-std=c++23", "-DBOOST_ASIO_SEPARATE_COMPILATION", "-DBOOST_BEAST_SEPARATE_COMPILATION"]
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include\s*([<"])([^>"]+)[>"]', re.M)
 LINE_MARKER = re.compile(r'^# \d+ "([^"]+)"')
 

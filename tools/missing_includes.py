@@ -1,6 +1,6 @@
 """Finds files that use a library without including its header, for tools/tidy.
 
-A precompiled header, or an earlier file of the same unit, would hide that until somebody builds with g++, with another
+A precompiled header, or an earlier file of the same unit, would hide that until somebody builds with another
 version of the library, or with another list of hot files. A header counts if one of our included headers includes it.
 """
 import collections.abc

@@ -4,6 +4,8 @@ cache=${XDG_CACHE_HOME:-$HOME/.cache}/kubeloop
 toolchain=$cache/toolchain
 test_programs=$cache/test-programs
 recent_cmake=$cache/cmake
+# shellcheck disable=SC2034
+own_gcc=$cache/gcc
 
 # On another system than Linux, names the alternatives and fails.
 require_linux() {
@@ -28,7 +30,6 @@ use_toolchain() {
   fi
   if has_environment "$toolchain"; then
     export PATH=$toolchain/bin:$PATH
-    export CC=$toolchain/bin/gcc
     export CXX=$toolchain/bin/g++
     export CMAKE_PREFIX_PATH=$toolchain
   fi

@@ -79,7 +79,7 @@ jobs:
     - if: inputs.pages
       id: pages
       uses: actions/configure-pages@v5
-    - run: tools/install_packages --tests && source tools/toolchain.sh && use_toolchain && echo "$PATH" >>"$GITHUB_PATH"
+    - run: tools/install_packages --playground && source tools/toolchain.sh && use_toolchain && echo "$PATH" >>"$GITHUB_PATH"
       shell: bash
     - run: ./quickstart && echo "KUBELOOP=$PWD/build/bin/kubeloop" >>"$GITHUB_ENV"  # for the manual's page of the commands
     - run: tools/playground

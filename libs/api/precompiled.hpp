@@ -15,6 +15,7 @@
 #include "libs/base/precompiled.hpp"
 #include "libs/http/transport.hpp"
 
+#ifdef __clang__  // g++ would instantiate these templates again in every unit
 namespace kubeloop::precompiled {
 
 // Never called. The templates that it uses are instantiated once, here, instead of in every unit.
@@ -22,6 +23,8 @@ inline void use_views(std::pair<api::Pod, api::Node> views) {
   auto copy = views;
   views = copy;
   views = std::move(copy);
+  (void)api::view_detail::view_type<api::Pod>();
+  (void)api::view_detail::view_type<api::Node>();
 }
 
 inline void use_responses(const Env& env) {
@@ -29,3 +32,4 @@ inline void use_responses(const Env& env) {
 }
 
 }  // namespace kubeloop::precompiled
+#endif

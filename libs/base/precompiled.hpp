@@ -43,6 +43,7 @@
 #include "libs/base/result.hpp"
 #include "libs/base/task_group.hpp"
 
+#ifdef __clang__  // g++ would instantiate these templates again in every unit
 namespace kubeloop::precompiled {
 
 template <std::size_t Length>
@@ -80,6 +81,22 @@ void use_in_containers(const T& value) {
   (void)use_value<Result<T>>({}, result);
 }
 
+template <class T>
+void use_copies_of(const T& value) {
+  std::vector<T> list = {value};
+  list.push_back(T(value));
+  list.insert(list.end(), list.cbegin(), list.cend());
+  list = std::vector<T>(list);
+  Result<T> result = value;
+  result = Result<T>(failure(Status()));
+}
+
+// For structs, whose implicit copying and moving would otherwise be compiled in every unit that does it.
+template <class... Types>
+void use_copies() {
+  (use_copies_of(Types{}), ...);
+}
+
 inline void use_texts(const std::string& text, std::string_view view, std::vector<std::string> list,
                       std::set<std::string> set, std::vector<std::string_view> views) {
   list.push_back(fmt::format("{} {} {} {}", fmt::join(list, ""), fmt::join(std::as_const(list), ""), fmt::join(set, ""),
@@ -96,6 +113,11 @@ inline void use_texts(const std::string& text, std::string_view view, std::vecto
   set = std::set(set);
   views.push_back(view);
   views.push_back(text);
+  list = {views.begin(), views.end()};
+  std::erase(list, text);
+  (void)(std::ranges::count(list, text) + std::ranges::count(std::as_const(list), text) +
+         std::ranges::count(std::as_const(list), view) + std::ranges::count(std::as_const(views), view));
+  (void)(std::span<const std::string>(list).size() + std::span<const std::string_view>(views).size());
 }
 
 inline void use_tasks(Env& env, boost::asio::io_context& context) {
@@ -153,3 +175,4 @@ inline boost::asio::awaitable<void> use_common_templates(const std::string& text
 }
 
 }  // namespace kubeloop::precompiled
+#endif

@@ -4,6 +4,7 @@
 #include "libs/api/precompiled.hpp"
 #include "libs/client/informer.hpp"
 
+#ifdef __clang__  // g++ would instantiate these templates again in every unit
 namespace kubeloop::precompiled {
 
 template <class View>
@@ -30,3 +31,4 @@ inline void use_informers(const Env& env, const client::ApiClient& client) {
 }
 
 }  // namespace kubeloop::precompiled
+#endif

@@ -61,9 +61,7 @@ Kubectl ask(const std::string& path) {
   return kubectl;
 }
 
-}  // namespace
-
-std::vector<Kubectl> find_kubectls() {
+std::vector<Kubectl> search_kubectls() {
   std::map<std::string, Kubectl> by_version;
   for (const auto& folder : folders()) {
     std::error_code ec;
@@ -80,6 +78,13 @@ std::vector<Kubectl> find_kubectls() {
   for (auto& [version, kubectl] : by_version) all.push_back(std::move(kubectl));
   std::ranges::sort(all, {}, &Kubectl::minor);
   return all;
+}
+
+}  // namespace
+
+std::vector<Kubectl> find_kubectls() {
+  static const std::vector<Kubectl> kAll = search_kubectls();  // which starts each of them
+  return kAll;
 }
 
 std::vector<Kubectl> sample_kubectls() {

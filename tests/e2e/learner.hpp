@@ -30,10 +30,10 @@ struct Learner {
     CHECK_MESSAGE(contains(output, pattern), script, "\n", output);
   }
   bool has_kubectl() const {
-    static const auto kAll = find_kubectls();
-    if (kAll.empty()) skip_test(kNoRecentKubectl);
-    if (!kAll.empty()) std::filesystem::create_symlink(kAll.back().path, home.file("kubectl"));
-    return !kAll.empty();
+    const auto all = find_kubectls();
+    if (all.empty()) skip_test(kNoRecentKubectl);
+    if (!all.empty()) std::filesystem::create_symlink(all.back().path, home.file("kubectl"));
+    return !all.empty();
   }
 
   Home home;

@@ -1,4 +1,4 @@
-"""Tests how ./check ends: tools/check_summary on what the real ctest reports."""
+"""Tests how ./check ends: tools/check_summary and tools/suite_costs on what the real ctest reports."""
 import pathlib
 import subprocess
 import sys
@@ -14,12 +14,21 @@ SKIPS = ('add_test(skips sh -c "seq 9999; echo skipped: apply: no kubectl; exit 
 IS_MISSING = "add_test(missing ./no-such-program)\n"
 
 
+def measured(name, script):
+    return f'add_test({name} "{sys.executable}" "{suite.ROOT}/tests/tools/measure_cpu.py" bash -c [[{script}]])\n'
+
+
+def report_of(tests, folder):
+    (pathlib.Path(folder) / "CTestTestfile.cmake").write_text(tests)
+    report = folder + "/report.xml"
+    subprocess.run(["ctest", "--test-dir", folder, "--output-junit", report, "--test-output-truncation", "head"],
+                   capture_output=True)
+    return report
+
+
 def summary(tests, *arguments):
     with tempfile.TemporaryDirectory() as folder:
-        (pathlib.Path(folder) / "CTestTestfile.cmake").write_text(tests)
-        report = folder + "/report.xml"
-        subprocess.run(["ctest", "--test-dir", folder, "--output-junit", report, "--test-output-truncation", "head"],
-                       capture_output=True)
+        report = report_of(tests, folder)
         run = subprocess.run([sys.executable, suite.ROOT / "tools/check_summary", "--suites", report, *arguments],
                              capture_output=True, text=True)
         return run.returncode, run.stdout
@@ -39,6 +48,24 @@ class SummaryTest(unittest.TestCase):
 
     def test_no_suites_at_all_fail(self):
         self.assertEqual(summary(""), (1, "failed: suites (ctest has run none)\n0 passed, 1 failed, 0 skipped\n"))
+
+
+class CostTest(unittest.TestCase):
+    # The daemon leaves its parent, and uses CPU time until the kernel ends it after a second of that.
+    DAEMON = "pid=$( (ulimit -t 1; while :; do :; done) >/dev/null & echo $!); while kill -0 $pid; do sleep 0.1; done"
+
+    def test_the_dearest_suites_are_listed_with_the_time_of_their_daemons(self):
+        code, printed = summary(measured("idle", "true") + measured("busy", self.DAEMON) + measured("killed", "kill $$"))
+        self.assertEqual(code, 1)
+        self.assertRegex(printed, r"CPU +wall\n +(0\.9|[1-9]\.\d) +[\d.]+  busy\n(.*(idle|killed)\n){2}failed: killed\n2 passed")
+
+    def test_the_table_gets_the_suites_that_passed_and_keeps_its_other_rows(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        table = pathlib.Path(folder) / "costs.tsv"
+        table.write_text("# header\nfails\t7.0\t8.0\nother\t1.0\t2.0\npasses\t500.0\t600.0\n")
+        report = report_of(PASSES + FAILS + SKIPS + measured("added", "true"), folder)
+        subprocess.run([suite.ROOT / "tools/suite_costs", "--table", table, report], check=True)
+        self.assertRegex(table.read_text(), r"seconds\nadded\t.*\nfails\t7.0\t8.0\nother\t1.0\t2.0\npasses\t0.0\t.*\n$")
 
 
 if __name__ == "__main__":

@@ -9,6 +9,8 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 FILES = {
     "CMakeLists.txt": f"""cmake_minimum_required(VERSION 4.4)
+set(KUBELOOP_COMPILER clang CACHE STRING "")
+include("{ROOT}/cmake/compiler.cmake")
 project(small CXX)
 include("{ROOT}/cmake/coverage.cmake")
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY bin)
@@ -26,7 +28,7 @@ class CoverageTest(unittest.TestCase):
             (self.root / path).parent.mkdir(parents=True, exist_ok=True)
             (self.root / path).write_text(text)
         build = self.root / "build-coverage"
-        subprocess.run(["cmake", "-GNinja", "-DCMAKE_CXX_COMPILER=clang++-19", "-B", build, self.root], check=True)
+        subprocess.run(["cmake", "-GNinja", "-B", build, self.root], check=True)
         subprocess.run(["ninja", "-C", build], check=True)
         self.program = build / "bin/kubeloop"
         for name in ["apiserver", "scheduler", "controller-manager", "kubelet-sim"]:

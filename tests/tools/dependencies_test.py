@@ -2,10 +2,14 @@
 import pathlib
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 
 import suite
+
+sys.path.insert(0, str(suite.ROOT / "tools"))
+from compilers import gxx  # noqa: E402
 
 
 class DependenciesTest(unittest.TestCase):
@@ -25,15 +29,22 @@ class DependenciesTest(unittest.TestCase):
     def test_one_message_names_all_that_is_missing_or_too_old(self):
         self.write("include/boost/version.hpp", '#define BOOST_LIB_VERSION "1_74"\n')
         self.write("include/CLI/Version.hpp", '#define CLI11_VERSION "1.9.1"\n')
-        self.write("old-compiler/expected", "")
+        self.write("old-library/version", "#define _GLIBCXX_RELEASE 15\n")
         hidden = [f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON" for name in ("spdlog", "SQLite3", "doctest")]
-        run = self.configure(f"-DCMAKE_CXX_FLAGS=-I{self.folder}/old-compiler", "-DKUBELOOP_TESTS=ON", *hidden)
+        run = self.configure(f"-DCMAKE_CXX_FLAGS=-I{self.folder}/old-library", "-DKUBELOOP_TESTS=ON", *hidden)
         self.assertEqual(run.stderr.count("CMake Error"), 1, run.stderr)
-        for line in ("g++ 12 or clang 19, or newer", "Boost 1.81 or newer: found only 1.74",
+        for line in ("the C++ library of GCC 16 or newer", "Boost 1.81 or newer: found only 1.74",
                      "CLI11 2.1 or newer: found only 1.9.1", "spdlog 1.10 or newer: not found", "SQLite 3: not found",
                      "for the tests, doctest"):
             self.assertIn(line, run.stderr)
         self.assertNotIn("OpenSSL", run.stderr)
+
+    def test_an_older_compiler_is_refused_by_name(self):
+        self.write("g++", f'#!/bin/sh\nexec {gxx()} -U__GNUC__ -D__GNUC__=15 "$@"\n')
+        (self.folder / "g++").chmod(0o755)
+        run = self.configure(f"-DCMAKE_CXX_COMPILER={self.folder}/g++")
+        self.assertEqual(run.stderr.count("CMake Error"), 1, run.stderr)
+        self.assertRegex(run.stderr, r"g\+\+ 16 or clang 22, or newer: found only \S+/g\+\+ 15\.")
 
     def test_the_programs_need_no_doctest_jemalloc_or_lld_and_find_headers_elsewhere(self):
         self.write("include/boost/version.hpp", '#define BOOST_LIB_VERSION "1_88"\n')
@@ -43,6 +54,7 @@ class DependenciesTest(unittest.TestCase):
                                   capture_output=True, text=True, check=True).stdout
         for absent in ("jemalloc", "-fuse-ld"):
             self.assertNotIn(absent, commands)
+        self.assertIn("-static-libstdc++", commands.splitlines()[-1])
         compiling = [line for line in commands.splitlines() if " -std=c++" in line]
         self.assertTrue(compiling)
         for line in compiling:

@@ -21,11 +21,17 @@ MOCKS = {
     "sudo": 'case $1 in -n | -v) exit 0 ;; esac; exec "$@"',
     "uname": 'case $1 in -s) echo Linux ;; -m) echo aarch64 ;; esac',
     "getconf": 'echo "glibc ${GLIBC:-2.36}"',
-    "apt-cache": """[ "$1" = policy ] || { [ "$2" != "$NOT_OFFERED" ] && grep "^apt-get update" "$HOME/calls"; exit; }
-        version=1; [ "$2" = "$UPDATED" ] && [ "$(grep -c "^apt-get install.* $2" "$HOME/calls")" -lt 2 ] && version=2
-        printf '%s:\\n  Installed: 1\\n  Candidate: %s\\n' "$2" $version""",
+    "apt-cache": """if [ "$1" = show ]; then
+          case " ${NOT_OFFERED-g++-16} " in *" $2 "*) exit 100 ;; esac; exec grep "^apt-get update" "$HOME/calls"
+        fi
+        shift; for name; do
+          version=1; [ "$name" = "$UPDATED" ] && [ "$(grep -c "^apt-get install.* $name" "$HOME/calls")" -lt 2 ] && version=2
+          printf '%s:\\n  Installed: 1\\n  Candidate: %s\\n  Version table:\\n' "$name" $version
+        done""",
     "dpkg": "echo amd64",
-    "dpkg-query": 'grep -q "^apt-get install.* $3" "$HOME/calls" && echo installed',
+    "dpkg-query": """installed=" $(grep "^apt-get install" "$HOME/calls" | sed 's/$/ /')"
+        for name; do case $installed in *" $name "*) echo "installed $name" ;; esac; done""",
+    "g++": 'echo "${GCC:-16.1.0}"',
     "apt-get": """[ "$1" != "$FAILING" ] || { echo "E: $1 failed"; exit 100; }
         case $1 in
           indextargets) echo "${MIRROR-file:/mirror/}" ;;
@@ -103,7 +109,7 @@ class InstallPackagesTest(unittest.TestCase):
 
     def test_each_option_adds_only_its_own_packages(self):
         steps = [([], {"ninja-build"}), (["--tests"], {"doctest-dev"}), (["--packaging"], {"patchelf"}),
-                 (["--profiling"], {"llvm-19", "libclang-rt-19-dev"}),
+                 (["--profiling"], {"llvm-22", "libclang-rt-22-dev"}), (["--playground"], {"gcc", "dpkg-dev"}),
                  (["--ci"], {"clang-tidy-22", "shellcheck"})]
         for arguments, packages in steps:
             self.assertFalse(packages & self.installed(), arguments)
@@ -114,7 +120,7 @@ class InstallPackagesTest(unittest.TestCase):
     def test_ci_includes_tests_packaging_and_a_recent_go(self):
         self.mock("go", "echo go version go1.19.8 linux/amd64")
         self.install("--ci")
-        self.assertLessEqual({"doctest-dev", "patchelf", "llvm-19", "libclang-rt-19-dev"}, self.installed())
+        self.assertLessEqual({"doctest-dev", "patchelf", "llvm-22", "libclang-rt-22-dev"}, self.installed())
         self.assertEqual(self.cached()["go"], "go1.27.1")
         self.assertIn("eslint", self.calls("npm install")[0])
 
@@ -199,7 +205,7 @@ class InstallPackagesTest(unittest.TestCase):
         (self.home / "bin/cmake").unlink()
         self.mock("patchelf", "")
         for candidate, code in (("$(case $2 in libssl*) echo 2 ;; *) echo 1 ;; esac)", 1), ("1", 0)):
-            self.mock("apt-cache", f'echo "  Installed: 1"; echo "  Candidate: {candidate}"')
+            self.mock("apt-cache", f'echo "$2:"; echo "  Installed: 1"; echo "  Candidate: {candidate}"')
             run = subprocess.run(["cmake", f"-DCPACK_TEMPORARY_DIRECTORY={self.home}/package", "-DCPACK_KUBELOOP_STRIP=strip",
                                   "-P", suite.ROOT / "cmake/package_contents.cmake"], capture_output=True, text=True,
                                  env={"HOME": self.home, "PATH": f"{self.home}/bin:{os.environ['PATH']}"})
@@ -222,13 +228,28 @@ class InstallPackagesTest(unittest.TestCase):
         self.assertRegex(self.install(code=3), "missing packages: .*ninja-build")
         self.assertEqual(self.calls("apt-get"), [])
 
-    def test_the_compiler_and_boost_suit_the_release(self):
-        clang = {"clang-19", "lld-19"}
-        for glibc, absent, wanted in [("2.36", "", {*clang, "libboost1.81-dev"}), ("2.41", "", {*clang, "libboost-dev"}),
-                                      ("2.39", "clang-19", {"g++", "libboost-dev"}), ("2.43", "", {"g++", "libboost-dev"})]:
+    def test_the_compilers_and_boost_suit_the_release(self):
+        clang = {"clang-22", "lld-22"}
+        self.mock("kubectl", "echo v1.36.0")
+        self.mock("micromamba", MICROMAMBA)
+        for variables, wanted in [({"GLIBC": "2.36", "NOT_OFFERED": ""}, {*clang, "libboost1.81-dev"}),
+                                  ({"GLIBC": "2.39", "NOT_OFFERED": "clang-22"}, {"lld", "libboost-dev"}),
+                                  ({"GLIBC": "2.41", "CXX": "g++"}, {"lld", "libboost-dev"}),
+                                  ({"GLIBC": "2.43", "NOT_OFFERED": "", "GCC": "15.2.0"}, {*clang, "g++-16", "libboost-dev"})]:
             (self.home / "calls").write_text("")
-            self.install(GLIBC=glibc, NOT_OFFERED=absent)
-            self.assertEqual(self.installed() & {*clang, "g++", "libboost-dev", "libboost1.81-dev"}, wanted, glibc)
+            self.install(**variables)
+            self.assertEqual(self.installed() & {*clang, "lld", "g++-16", "libboost-dev", "libboost1.81-dev"}, wanted, variables)
+
+    def test_an_old_gcc_is_named_or_a_new_one_comes_from_conda_forge_for_the_libraries_of_the_system(self):
+        self.assertIn("no GCC 16 or newer", self.install(code=3, GCC="12.2.0"))
+        self.mock("micromamba", MAKE_PROGRAM + """make "$4/bin/aarch64-conda-linux-gnu-g++" '16.2.0 "$@"'
+            make "$4/lib/gcc/aarch64/16.2.0/specs" """)
+        for _ in range(2):
+            self.install(GCC="12.2.0")
+        self.assertEqual([call.split()[-1] for call in self.calls("micromamba") if "gxx" in call], ["gxx_impl_linux-aarch64=16"])
+        gcc = self.home / ".cache/kubeloop/gcc"
+        self.assertEqual(subprocess.check_output([gcc / "wrappers/g++-16", "a.cpp"], text=True), "16.2.0 --sysroot=/ a.cpp\n")
+        self.assertEqual(list(gcc.rglob("specs")), [])
 
     def test_an_old_release_and_a_mac_are_told_before_anything_is_installed(self):
         self.assertRegex(self.install(code=3, GLIBC="2.35"), "(?s)too old.*Containerfile.*micromamba")
@@ -298,10 +319,10 @@ class InstallPackagesTest(unittest.TestCase):
                                   f"-DCMAKE_DISABLE_FIND_PACKAGE_ZLIB={hidden}"], capture_output=True, text=True)
             self.assertEqual(run.returncode, code, run.stderr)
 
-    def test_ci_gets_the_newest_headers_or_says_that_it_has_none(self):
-        self.assertIn("no Boost, OpenSSL and fmt", self.install("--ci"))
+    def test_the_nightly_run_gets_the_newest_headers_or_says_that_it_has_none(self):
+        self.assertIn("no Boost, OpenSSL and fmt", self.install("--nightly"))
         self.mock("micromamba", MICROMAMBA)
-        self.install("--ci")
+        self.install("--nightly")
         self.assertRegex("\n".join(self.calls("micromamba create")), "newest-headers .* openssl=4")
 
     def test_a_downloaded_kubectl_runs_only_if_it_has_the_published_checksum(self):

@@ -11,6 +11,7 @@ import unittest
 import suite
 
 sys.path.insert(0, str(suite.ROOT / "tools"))
+from compilers import llvm  # noqa: E402
 from linting import cpp, files, programs  # noqa: E402
 
 DIVISION = "inline double half(int n) { return 1.0 * (n / 2); }\n"
@@ -45,7 +46,7 @@ FAULTS = {
     "loose/loose.go": ("package loose\n\nfunc Same(n int) int {\n\tn = n\n\treturn n\n}\n", "self-assignment"),
 }
 FAULTY = {path: text for path, (text, _) in FAULTS.items()}
-LINTERS = ["clang-tidy-22", "clang-scan-deps-22", "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"]
+LINTERS = [llvm("clang-tidy"), llvm("clang-scan-deps"), "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"]
 
 
 class Repository:
@@ -54,7 +55,7 @@ class Repository:
     def __init__(self, folder, old):
         self.folder = pathlib.Path(folder)
         self.root = self.folder / "repository"
-        commands = json.dumps([{"command": "clang++-19 -DANSWER=42 -c a.cpp"}])
+        commands = json.dumps([{"command": "c++ -Wall -DANSWER=42 -c a.cpp"}])
         self.write({".gitignore": "/build/\n", "build/compile_commands.json": commands, "build/made.py": "import os\n",
                     "client/go.mod": "module client\n\ngo 1.19\n", files.OLDER_FILES: "\n".join(old), **old})
         self.git("init")
@@ -162,6 +163,24 @@ class FindingsTest(RepositoryTest):
         repository.write({"a.cpp": local, "b.cpp": local + DIVISION, "c.cpp": local})
         self.expect(repository, 1, "b.cpp:2:", "3 files, 1 findings")
 
+    def test_what_has_changed_since_a_release_goes_to_clang_tidy_and_gcc(self):
+        repository = self.repository({"old.cpp": "int old();\n", "kept.cpp": "int kept() {}\n", ".clang-tidy": ""})
+        repository.write({"released.cpp": DIVISION})
+        repository.commit()
+        repository.git("tag", "release")
+
+        def found():
+            run = repository.lint("--changed", "release")
+            names = {line.partition(".cpp:")[0] for line in run.stdout.splitlines() if ".cpp:" in line}
+            self.assertEqual(run.returncode, 1 if names else 0, run.stdout + run.stderr)
+            return names
+
+        self.assertEqual(found(), set())
+        repository.write({"old.cpp": "int old() {}\n", "added.cpp": COPY})
+        self.assertEqual(found(), {"old", "added"})
+        repository.write({"old.cpp": "int* _Nonnull only_clang_takes_this();\n", "added.cpp": "", ".clang-tidy": "#"})
+        self.assertEqual(found(), {"old", "released"})
+
     def test_code_that_does_not_compile_fails(self):
         for path, text in {"a.cpp": '#include "missing.hpp"\n', "client/a.go": "package client\n\nvar A = b\n"}.items():
             repository = self.repository({})
@@ -209,7 +228,7 @@ class ChoiceOfFilesTest(RepositoryTest):
         nothing = str(repository.folder / "nothing")
         run = repository.lint(environment={**os.environ, "PATH": nothing, "XDG_CACHE_HOME": nothing})
         self.assertEqual(run.returncode, 1)
-        for name in ("clang-tidy-22", "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"):
+        for name in (llvm("clang-tidy"), "ruff", "mypy", "eslint", "tsc", "shellcheck", "go"):
             self.assertIn(f"{name} is not installed", run.stdout)
 
     def test_every_listed_old_file_exists(self):
@@ -222,7 +241,7 @@ class ChoiceOfFilesTest(RepositoryTest):
         units = cpp.plan_units([*paths, "main.cpp"], {"main.cpp"}, jobs=2)
         self.assertEqual(units.pop(), ["main.cpp"])
         self.assertEqual([path for unit in units for path in unit], paths)
-        self.assertEqual({len(unit) for unit in units}, {50})
+        self.assertEqual({len(unit) for unit in units}, {75})
 
 
 if __name__ == "__main__":

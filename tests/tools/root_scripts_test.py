@@ -15,7 +15,9 @@ MOCKS = ["tools/install_packages", "tools/configure", "tools/tidy", "tools/lint"
 SUITES = ["api/json", "api/json_writer", "apiserver/pods", "clusters/etcd", "scenario-runner/story", "labs/a-b"]
 SKIPS = ('add_test(skips sh -c "seq 9999; echo skipped: no kubectl; exit 77")\n'
          "set_tests_properties(skips PROPERTIES SKIP_RETURN_CODE 77)\n")
-LABELS = "set_tests_properties(labs/a-b PROPERTIES LABELS not-in-dev)\n"
+LABELS = ("set_tests_properties(labs/a-b PROPERTIES LABELS not-in-dev)\n"
+          'add_test(ci/slow sh -c "echo ran ci/slow >>../calls")\n'
+          'set_tests_properties(ci/slow PROPERTIES LABELS "ci;not-in-release")\n')
 PRESETS = {"release": "build", "dev": "build-dev"}
 
 
@@ -24,7 +26,7 @@ class RootScriptsTest(unittest.TestCase):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for path in MOCKS:
             self.mock(path)
-        for path in [*SCRIPTS, "tools/check_summary", "tools/toolchain.sh"]:
+        for path in [*SCRIPTS, "tools/check_summary", "tools/suite_report.py", "tools/toolchain.sh"]:
             shutil.copy(suite.ROOT / path, self.root / path)
         tests = "".join(f'add_test({name} sh -c "echo ran {name} >>../calls")\n' for name in SUITES)
         for directory in PRESETS.values():
@@ -34,7 +36,7 @@ class RootScriptsTest(unittest.TestCase):
             "version": 3,
             "configurePresets": [{"name": name, "binaryDir": directory} for name, directory in PRESETS.items()],
             "testPresets": [{"name": name, "configurePreset": name, "filter": {"exclude": {"label": f"not-in-{name}"}}}
-                            for name in PRESETS]}))
+                            for name in PRESETS] + [{"name": "all", "configurePreset": "release"}]}))
 
     def write(self, path, text):
         (self.root / path).parent.mkdir(parents=True, exist_ok=True)
@@ -71,6 +73,33 @@ class RootScriptsTest(unittest.TestCase):
                          ["skipped: skips", "    no kubectl", "8 passed, 0 failed, 1 skipped"])
         self.assertEqual(self.calls("install_packages "), ["--tests"])
         self.assertEqual(self.calls("lint"), [])
+
+    def test_check_adds_to_the_build_that_is_there(self):
+        for build_type, preset in [("Debug", "quick"), ("Release", "release")]:
+            self.write("build/CMakeCache.txt", f"CMAKE_BUILD_TYPE:STRING={build_type}\n")
+            self.script("check")
+            self.assertEqual(self.calls("configure ") + self.calls("ninja "),
+                             [f"{preset} -DKUBELOOP_TESTS=ON", "-C build check_programs"])
+
+    def test_check_all_optimises_and_runs_every_suite_whose_packages_it_can_get(self):
+        self.script("check", "--all")
+        self.assertEqual(self.calls("configure "), ["release -DKUBELOOP_TESTS=ON"])
+        self.assertCountEqual(self.calls("ran "), [*SUITES, "ci/slow"])
+        self.mock("tools/install_packages", code=3)
+        self.assertIn("are left out", self.script("check", "--all").stderr)
+        self.assertCountEqual(self.calls("ran "), SUITES)
+        self.script("check", "--all", "api", code=2)
+
+    def test_ci_runs_each_suite_once_and_fails_on_a_warning_or_with_check(self):
+        shutil.copytree(suite.ROOT / ".ci", self.root / ".ci")
+        with (self.root / "build/CTestTestfile.cmake").open("a") as tests:
+            tests.write(f"set_tests_properties(skips {' '.join(SUITES)} PROPERTIES LABELS check)\n")
+        self.script(".ci/run")
+        self.assertCountEqual(self.calls("ran "), [*SUITES, "ci/slow"])
+        self.mock("tools/tidy", code=1)
+        self.assertIn("failed: ./check", self.script(".ci/run", code=1).stdout)
+        self.write("tools/ninja", "#!/bin/sh\necho 'a.cpp:1:2: warning: unused'\n")
+        self.assertIn("the build has warnings", self.script(".ci/run", code=1).stdout)
 
     def test_a_finding_of_tidy_fails_and_the_suites_still_run(self):
         self.mock("tools/tidy", code=1)

@@ -17,16 +17,8 @@ def sample_of(cases, step, first=0):
     return cases if IS_THOROUGH else cases[first::step]
 
 
-class PartLoader(unittest.TestLoader):
-    """With SUITE_PART=2/3, loads the second of every three tests of a class, so that a long suite can use three cores."""
-
-    def getTestCaseNames(self, case):
-        part, parts = map(int, os.environ.get("SUITE_PART", "1/1").split("/"))
-        return super().getTestCaseNames(case)[part - 1::parts]
-
-
 def main():
-    result = unittest.main(exit=False, testLoader=PartLoader()).result
+    result = unittest.main(exit=False).result
     for test, reason in result.skipped:
         print(f"skipped: {test.id().removeprefix('__main__.')}: {reason}")
     if not result.wasSuccessful():

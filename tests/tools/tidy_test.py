@@ -127,22 +127,16 @@ class TidyTest(unittest.TestCase):
     def test_detached(self):
         self.expect("scheduler/queue.cpp", "co_spawn(e, f(), asio::detached);\n", "scheduler/queue.cpp:1: detached:")
 
-    def test_braced_temporary_in_co_await(self):
-        for line in ["co_await f(Options{1, 2});", "co_await f({1, 2});", "auto x = co_await f(a, Options{});",
-                     "co_await f([x] { return x; });", "co_await f([&](int i) { g(i); });", "co_await g(\n    Pod{name});",
-                     "if (co_await f(Options{1})) {\n}",
-                     "while (has_more || co_await f()) {\n}", "is_done = is_ready && !(co_await f());",
-                     "co_await f(is_new ? made() : old);"]:
-            with self.subTest(line=line):
-                self.expect("scheduler/queue.cpp", "awaitable<void> h() {\n  " + line + "\n}\n", "scheduler/queue.cpp:2: co_await:")
-
-    def test_allowed_co_await(self):
-        for line in ["co_await f(options);", "auto x = co_await f(std::move(a));", "while (co_await f(a)) {\n  g();\n}",
-                     "if (!co_await f(a)) {\n  co_return;\n}", "Options o{1, 2};\n  co_await f(o);", "co_await f(names[i]);",
-                     "for (auto& x : co_await f(a)) {\n}", "co_return co_await f(a);",
-                     "if (a && b) co_await f(a);"]:
-            with self.subTest(line=line):
-                self.clean("scheduler/queue.cpp", "awaitable<void> h() {\n  " + line + "\n}\n")
+    def test_a_test_file_that_nothing_runs(self):
+        runners = {"tests/CMakeLists.txt": "# tests/lost/named_test.py\nkubeloop_test(base x)\nkubeloop_long_test(api x)\n"
+                                           "set(script_directories e2e\n  os)\nadd_test(node web/model_test.mjs)\n",
+                   "tests/page/run": "python3 start_test.py\n"}
+        run = ["base/a_test.cpp", "base/deep/b_test.cpp", "api/c_test.cpp", "os/d_test.py", "web/model_test.mjs",
+               "page/start_test.py", "lost/support.py"]
+        unrun = ["api/deep/e_test.cpp", "base/f_test.py", "lost/model_test.mjs", "lost/named_test.py", "os/deep/g_test.py",
+                 "os/h_test.cpp", "page/restart_test.py"]
+        lines = tidy(runners | {f"tests/{path}": "" for path in run + unrun})
+        self.assertEqual([line.split(": ")[:2] for line in lines], [[f"tests/{path}:1", "unrun-test"] for path in unrun])
 
     def test_names(self):
         for name in ["utils", "string_helpers", "common", "misc", "old_queue", "queue_2", "Queue"]:

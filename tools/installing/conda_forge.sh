@@ -1,10 +1,10 @@
 # Part of tools/install_packages: conda environments in the cache, from conda-forge.
-: "${cache:?}" "${toolchain:?}" "${test_programs:?}" "${recent_cmake:?}"
+: "${cache:?}" "${toolchain:?}" "${test_programs:?}" "${recent_cmake:?}" "${own_gcc:?}" "${gcc_version:?}"
 : "${oldest_cmake:?}" "${oldest_python:?}" "${oldest_node:?}"
 # conda-gcc-specs makes g++ write the environment's lib/ into the rpath of each program.
 # An older spdlog bundles its own fmt, and the solver would choose it whenever that allows a newer fmt.
 readonly toolchain_packages=(
-  gcc gxx conda-gcc-specs binutils cmake ninja ccache pkg-config libboost-headers openssl libsqlite zlib yaml
+  "gxx>=$gcc_version" conda-gcc-specs binutils cmake ninja ccache pkg-config libboost-headers openssl libsqlite zlib yaml
   'spdlog>=1.12' fmt nlohmann_json cli11 re2 libnghttp2 jemalloc libzip cmark-gfm tomlplusplus doctest
 )
 readonly test_program_packages=("python>=$oldest_python" "nodejs>=$oldest_node" git curl openssl procps-ng jq)
@@ -45,6 +45,25 @@ provide_toolchain() {
   quietly "$conda" install -y -p "$toolchain" --override-channels -c conda-forge --freeze-installed "${added[@]}"
   echo "${toolchain_packages[*]}" >"$toolchain/kubeloop-packages"
 }
+
+# GCC alone, for the system's libraries. conda-forge's g++ would use a C library of its own, and its specs would make
+# programs load libraries from the environment. So a wrapper names the system's root, and the specs are deleted.
+provide_gcc() {
+  local machine wrapper=$own_gcc/wrappers/g++-$gcc_version
+  machine=$(uname -m)
+  create_environment "$own_gcc" "gxx_impl_linux-${machine/x86_64/64}=$gcc_version"
+  rm -f "$own_gcc"/lib/gcc/*/*/specs
+  mkdir -p "${wrapper%/*}"
+  printf '#!/usr/bin/env bash\nexec %q --sysroot=/ "$@"\n' "$own_gcc/bin/$machine-conda-linux-gnu-g++" >"$wrapper"
+  chmod +x "$wrapper"
+}
+
+# GCC's headers and static libraries for arm64, which cmake/arm64.cmake gives to clang.
+provide_arm64_gcc_library() {
+  require_conda "GCC $gcc_version for arm64"
+  create_environment "$cache/gcc-arm64" {libstdcxx,libgcc}-devel_linux-aarch64="$gcc_version"
+}
+
 provide_cmake() { create_environment "$recent_cmake" "cmake>=$oldest_cmake"; }
 provide_test_programs() { create_environment "$test_programs" "${test_program_packages[@]}"; }
 

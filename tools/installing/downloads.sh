@@ -171,7 +171,7 @@ Dir::Cache "$state";
 END
   quietly apt-get update -c "$state/apt.conf"
   quietly apt-get install -c "$state/apt.conf" -y --download-only --no-install-recommends \
-    libstdc++-12-dev libboost1.81-dev "${libraries[@]}"
+    libc6-dev libboost1.81-dev "${libraries[@]}"
   for archive in "$state"/archives/*.deb; do
     quietly dpkg-deb -x "$archive" "$state/root"
   done

@@ -1,5 +1,5 @@
 # Part of tools/install_packages: installs the system's packages with apt, or prints the command that does.
-: "${purpose?}"
+: "${purpose?}" "${gcc_version:?}" "${clang_version:?}"
 readonly libraries=(
   libssl-dev libsqlite3-dev libyaml-dev libspdlog-dev libfmt-dev nlohmann-json3-dev libcli11-dev zlib1g-dev
   libjemalloc-dev libre2-dev libnghttp2-dev libzip-dev libcmark-gfm-dev libcmark-gfm-extensions-dev libtomlplusplus-dev
@@ -7,7 +7,6 @@ readonly libraries=(
 # The minor version of glibc dates a release of Debian, of Ubuntu or of a derivative, even before apt has any lists.
 # Ubuntu 22.04 has 35, and 24.04 has 39.
 readonly debian_12_glibc=36
-readonly debian_13_glibc=41
 glibc=0
 if [[ $(getconf GNU_LIBC_VERSION 2>/dev/null) =~ \ 2\.([0-9]+) ]]; then
   glibc=${BASH_REMATCH[1]}
@@ -15,9 +14,9 @@ fi
 
 # For each other package manager: the command that installs what the build needs, and the packages for the tests.
 declare -rA build_commands=(
-  [dnf]="dnf install gcc-c++ cmake ninja-build ccache pkgconf-pkg-config boost-devel openssl-devel sqlite-devel \
-zlib-devel libyaml-devel spdlog-devel fmt-devel json-devel cli11-devel re2-devel libnghttp2-devel jemalloc-devel \
-libzip-devel cmark-gfm-devel tomlplusplus-devel"
+  [dnf]="dnf install gcc-c++ libstdc++-static cmake ninja-build ccache pkgconf-pkg-config boost-devel openssl-devel \
+sqlite-devel zlib-devel libyaml-devel spdlog-devel fmt-devel json-devel cli11-devel re2-devel libnghttp2-devel \
+jemalloc-devel libzip-devel cmark-gfm-devel tomlplusplus-devel"
   [pacman]="pacman -S --needed gcc cmake ninja ccache pkgconf boost openssl sqlite zlib libyaml spdlog fmt \
 nlohmann-json cli11 re2 libnghttp2 jemalloc libzip cmark-gfm tomlplusplus"
   [zypper]="zypper install gcc-c++ cmake ninja ccache pkgconf-pkg-config boost-devel libopenssl-devel sqlite3-devel \
@@ -32,18 +31,20 @@ declare -rA test_packages=(
 
 has_apt() { has apt-get && has dpkg-query; }
 has_recent_apt() { has_apt && ((glibc >= debian_12_glibc)); }
-is_installed() { [[ $(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null) == installed ]]; }
-is_offered() { is_installed "$1" || [[ -n $(apt-cache show "$1" 2>/dev/null) ]]; }
+# installed_among PACKAGE...: prints those that are installed, one a line.
+installed_among() { dpkg-query -W -f='${db:Status-Status} ${Package}\n' "$@" 2>/dev/null | sed -n 's/^installed //p'; }
+is_offered() { [[ -n $(installed_among "$1") || -n $(apt-cache show "$1" 2>/dev/null) ]]; }
 
 # No package here may bring a daemon or a timer, because Debian enables them. Use unpack_packages for those.
 list_packages() {
-  local packages=(ninja-build ccache pkg-config "${libraries[@]}")
+  local packages=(libc6-dev ninja-build ccache pkg-config "${libraries[@]}")
   has curl || packages+=(curl ca-certificates) # for kubectl
-  # clang 19 builds much faster than g++, but is older than the libstdc++ of releases after Debian 13.
-  if ((glibc <= debian_13_glibc)) && is_offered clang-19; then
-    packages+=(clang-19 lld-19)
+  has_gcc || ! is_offered "g++-$gcc_version" || packages+=("g++-$gcc_version")
+  # clang is optional, but builds twice as fast as g++. Only it builds for arm64, with a profile, and with sanitizers.
+  if needs_ci || [[ $purpose =~ ^--(arm64|profiling)$ ]] || { [[ -z ${CXX:-} ]] && is_offered "clang-$clang_version"; }; then
+    packages+=({clang,lld}-"$clang_version")
   else
-    packages+=(g++)
+    packages+=(lld)
   fi
   if ((glibc == debian_12_glibc)); then
     packages+=(libboost1.81-dev)
@@ -52,8 +53,10 @@ list_packages() {
   fi
   if needs_tests; then
     packages+=(doctest-dev python3 git curl openssl procps dash mawk jq xxd bsdextrautils)
-    packages+=(dpkg-dev gcc make python3-venv libdeflate-tools)  # for tools/playground
     has busybox || packages+=(busybox) # it conflicts with busybox-static, which ubuntu-standard needs
+  fi
+  if [[ $purpose == --playground ]]; then
+    packages+=(dpkg-dev gcc make python3-venv libdeflate-tools)
   fi
   if needs_packaging; then
     packages+=(binutils patchelf python3)
@@ -61,21 +64,20 @@ list_packages() {
   if [[ $purpose == --arm64 ]]; then
     packages+=(qemu-user binutils-aarch64-linux-gnu)
   fi
-  if [[ $purpose == --profiling ]]; then
-    packages+=(clang-19 lld-19 libclang-rt-19-dev llvm-19 openssl)
+  if needs_ci || [[ $purpose == --profiling ]]; then
+    packages+=("libclang-rt-$clang_version-dev" "llvm-$clang_version" openssl)
   fi
-  if [[ $purpose == --ci ]]; then
-    packages+=(clang-19 clang-tidy-22 clang-tools-22 shellcheck libclang-rt-19-dev llvm-19)
-    packages+=(g++ iproute2 chromium-headless-shell fonts-dejavu-core vim)
+  if needs_ci; then
+    packages+=({clang-tidy,clang-tools}-"$clang_version" shellcheck)
+    packages+=(python3-venv iproute2 chromium-headless-shell fonts-dejavu-core vim)
   fi
   printf '%s\n' "${packages[@]}" | sort -u
 }
 
 list_missing_packages() {
-  local package
-  for package in $(list_packages); do
-    is_installed "$package" || echo "$package"
-  done
+  local packages
+  mapfile -t packages < <(list_packages)
+  printf '%s\n' "${packages[@]}" | grep -vxF -f <(installed_among "${packages[@]}") || true
   # tools/package bundles no library that has an update. A -dev package brings its library along.
   if needs_packaging; then
     installing/outdated_packages "${libraries[@]}" libboost1.81-dev libboost-dev libstdc++6 libgcc-s1
@@ -126,8 +128,8 @@ print_install_command() {
     printf 'Run this, and try again:\n  sudo %s\n' "$line"
     return
   done
-  cat <<'END'
-Install these with your own package manager, the libraries with their headers: g++ 12 or clang 19 or newer, CMake 4.4,
+  cat <<END
+Install these with your own package manager, the libraries with their headers: g++ $gcc_version or newer, CMake 4.4,
 Ninja, Boost 1.81, OpenSSL 3, SQLite, zlib, libyaml, spdlog, fmt, nlohmann-json, CLI11, RE2, nghttp2, libzip,
 cmark-gfm and toml++.
 CMake names whatever is missing; see docs/guides/installing.md.

@@ -1,10 +1,11 @@
-"""Remembers which C++ files clang-tidy found clean, by their content and that of every header that they include."""
+"""Remembers which C++ files clang-tidy or g++ found clean, by their content and that of every header that they include."""
 import hashlib
 import json
 import os
 import pathlib
 import tempfile
 
+from compilers import llvm
 from linting.programs import breakdown, run
 
 
@@ -13,12 +14,12 @@ def read_includes(root: pathlib.Path, paths: list[str], flags: list[str], jobs: 
 
     A file that cannot be preprocessed is left out.
     """
-    commands = [{"directory": str(root), "file": path, "arguments": ["clang++-22", *flags, "-x", "c++", "-c", path]}
+    commands = [{"directory": str(root), "file": path, "arguments": [llvm("clang++"), *flags, "-x", "c++", "-c", path]}
                 for path in paths]
     with tempfile.NamedTemporaryFile("w", suffix=".json") as database:
         json.dump(commands, database)
         database.flush()
-        ended = run(["clang-scan-deps-22", f"--compilation-database={database.name}", "--format=experimental-full",
+        ended = run([llvm("clang-scan-deps"), f"--compilation-database={database.name}", "--format=experimental-full",
                      "-j", str(jobs)], root)
     try:
         units = json.loads(ended.stdout)["translation-units"]

@@ -111,3 +111,13 @@ def new_files(root: pathlib.Path, base: str) -> list[str]:
     print(f"lint: git does not have commit {base} here, so {OLDER_FILES} says which files are old. "
           "An old file that got another name counts as new until it is listed there.", file=sys.stderr)
     return sorted(present - old_by_list(listed, present))
+
+
+def changed_since(root: pathlib.Path, commit: str) -> set[str]:
+    """The files that the commit lacks, or has with another content. All files if git does not have the commit."""
+    present = present_files(root)
+    if not git_knows(root, commit):
+        return present
+    same = set(git(root, "ls-tree", "-z", "-r", "--name-only", commit))
+    same -= set(git(root, "diff", "-z", "--no-renames", "--name-only", commit, "--"))
+    return present - same

@@ -6,7 +6,8 @@ import pathlib
 import re
 import subprocess
 
-from linting.programs import CACHE, CHECKOUT, PINNED_PROGRAMS, Job, Result, breakdown, find_program, run
+from compilers import CACHE
+from linting.programs import CHECKOUT, PINNED_PROGRAMS, Job, Result, breakdown, find_program, run
 
 LAB_PLACEHOLDER = re.compile(r"\{\{[^{}\n]*\}\}")
 GO_CONSTRAINT = re.compile(r"^//go:build (.*)", re.M)

@@ -1,16 +1,16 @@
 """What all linters have in common: what they get, what they return, and how their programs are found and run."""
 import dataclasses
-import os
 import pathlib
 import shutil
 import subprocess
 
+from compilers import CACHE
+
 CHECKOUT = pathlib.Path(__file__).resolve().parents[2]
-CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "kubeloop"
 # tools/install_packages puts the linters there that Debian does not have.
 PINNED_PROGRAMS = CACHE / "linters" / "bin"
 UNPACKED_PROGRAMS = CACHE / "tools" / "bin"
-MAX_SECONDS = 1800  # for one run of a linter, which in CI gets only the time that the tests leave
+MAX_SECONDS = 1800  # for one run of a linter, which in CI shares the cores with the tests
 MAX_SHOWN_CHARACTERS = 3000  # of the output of a linter that broke down
 
 

@@ -1,10 +1,7 @@
 # Configures only if this system has all that the build needs. tools/install_packages asks before it uses conda-forge.
 cmake_minimum_required(VERSION 4.4)
-if(NOT DEFINED ENV{CXX})
-  find_program(CMAKE_CXX_COMPILER NAMES clang++-19 c++ g++ clang++)
-  find_program(CMAKE_C_COMPILER NAMES clang-19 cc gcc clang)
-endif()
-project(probe CXX C)
+include(../../../cmake/compiler.cmake)
+project(probe CXX)
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 include(../../../cmake/dependencies.cmake)

@@ -1,13 +1,16 @@
 // Makes an instrumented program add its counts to a file with its own name when it exits, so that the training can tell
 // which programs have left a profile. The directory is compiled in, because daemons start with few variables.
-#define _GNU_SOURCE
-#include <errno.h>
-#include <limits.h>
-#include <stdio.h>
+#include <cerrno>
+#include <climits>
+#include <cstdio>
 
-void __llvm_profile_set_filename(const char* pattern);
+#ifndef KUBELOOP_PROFILE_DIRECTORY  // as for the linters
+#define KUBELOOP_PROFILE_DIRECTORY "."
+#endif
 
-__attribute__((constructor)) static void name_profile(void) {
+extern "C" void __llvm_profile_set_filename(const char* pattern);  // NOLINT(bugprone-reserved-identifier): LLVM's
+
+__attribute__((constructor)) static void name_profile() {
   static char pattern[PATH_MAX];
   snprintf(pattern, sizeof pattern, "%s/%s.%%m.profraw", KUBELOOP_PROFILE_DIRECTORY, program_invocation_short_name);
   __llvm_profile_set_filename(pattern);
