@@ -1,7 +1,6 @@
 // Translates expressions for RE2, and bounds std::regex for those that RE2 does not take.
 #include "scenario-runner/language/pattern.hpp"
 
-#include <cstdint>
 #include <iterator>
 #include <optional>
 #include <regex>
@@ -12,8 +11,8 @@
 namespace kubeloop::simulator {
 namespace {
 
-constexpr std::size_t kMaxBacktrackedPatternBytes = 4096;   // the parser of std::regex is recursive
-constexpr std::uintptr_t kMaxBacktrackingStack = 5u << 20;  // and so is its search; the usual stack has 8 MiB
+constexpr std::size_t kMaxBacktrackedPatternBytes = 4096;  // the parser of std::regex is recursive
+constexpr std::size_t kMaxKeptPositions = 500'000;         // to which a search may return; about 40 MB
 constexpr std::string_view kSoGivenUp = ", so matching was stopped";
 constexpr std::string_view kGivenUp = "needs too much backtracking; write it without lookahead and back references";
 
@@ -58,33 +57,41 @@ std::optional<std::string> translate_for_re2(std::string_view expression) {
   return translated;
 }
 
-std::uintptr_t stack_position() {
-  return reinterpret_cast<std::uintptr_t>(__builtin_frame_address(0));
-}
-
-class SearchBudget {
- public:
-  explicit SearchBudget(const std::string& expression) : expression_(expression) {}
+struct SearchBudget {
+  const std::string& expression;
+  std::size_t steps = 0;
+  std::size_t kept_positions = 0;
 
   void spend_step() {
-    const std::uintptr_t now = stack_position();
-    const bool is_too_deep = now < stack_start_ && stack_start_ - now > kMaxBacktrackingStack;
-    if (++steps_ > kMaxBacktrackingSteps || is_too_deep) throw PatternTooCostly(expression_);
+    if (++steps > kMaxBacktrackingSteps || kept_positions > kMaxKeptPositions) throw PatternTooCostly(expression);
   }
-
- private:
-  const std::string& expression_;
-  std::size_t steps_ = 0;
-  std::uintptr_t stack_start_ = stack_position();
 };
 
 // std::regex cannot be interrupted, but on every path that it tries it compares its position with the end of the text.
+// And its memory grows with the copies of positions that it keeps.
 struct BudgetIterator {
   using iterator_category = std::bidirectional_iterator_tag;
   using value_type = char;
   using difference_type = std::ptrdiff_t;
   using pointer = const char*;
   using reference = const char&;
+
+  BudgetIterator() = default;
+  BudgetIterator(std::string_view::const_iterator at, SearchBudget* budget) : at(at), budget(budget) {
+    if (budget) ++budget->kept_positions;
+  }
+  BudgetIterator(const BudgetIterator& other) : BudgetIterator(other.at, other.budget) {}
+  BudgetIterator& operator=(const BudgetIterator& other) {
+    if (this == &other) return *this;
+    if (other.budget) ++other.budget->kept_positions;
+    if (budget) --budget->kept_positions;
+    at = other.at;
+    budget = other.budget;
+    return *this;
+  }
+  ~BudgetIterator() {
+    if (budget) --budget->kept_positions;
+  }
 
   reference operator*() const { return *at; }
   BudgetIterator& operator++() {
@@ -145,7 +152,7 @@ Result<Pattern> Pattern::parse(const std::string& expression) {
 
 bool Pattern::is_found_in(std::string_view text) const {
   if (compiled_->linear) return compiled_->linear->is_found_in(text);
-  SearchBudget budget(compiled_->expression);
+  SearchBudget budget{compiled_->expression};
   const BudgetIterator begin{text.begin(), &budget};
   const BudgetIterator end{text.end(), &budget};
   return std::regex_search(begin, end, compiled_->backtracking);

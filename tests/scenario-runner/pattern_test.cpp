@@ -51,9 +51,10 @@ TEST_CASE("nested repetitions and long texts get their answer") {
   CHECK(check_text({.matches = "^(?!x)serv"}, log, "the log").empty());
 }
 
-TEST_CASE("backtracking is given up before it exhausts time or stack") {
+TEST_CASE("backtracking is given up before it exhausts time or memory") {
   CHECK_THROWS_AS(Pattern::parse("^(?!b)(a+)+$")->is_found_in(std::string(60, 'a') + "."), PatternTooCostly);
   CHECK_THROWS_AS(Pattern::parse("^(?!b)(a|b)*$")->is_found_in(std::string(1'000'000, 'a')), PatternTooCostly);
+  CHECK(Pattern::parse("^(?!b)(a|b)*$")->is_found_in(std::string(20'000, 'a')));
 }
 
 TEST_CASE("a search that was given up passes no check, not even a negated one") {
