@@ -22,7 +22,8 @@ MOCKS = {
     "uname": 'case $1 in -s) echo Linux ;; -m) echo aarch64 ;; esac',
     "getconf": 'echo "glibc ${GLIBC:-2.36}"',
     "apt-cache": """if [ "$1" = show ]; then
-          case " ${NOT_OFFERED-g++-16} " in *" $2 "*) exit 100 ;; esac; exec grep "^apt-get update" "$HOME/calls"
+          grep -q "^apt-get update" "$HOME/calls" || exit 100
+          case " ${NOT_OFFERED-g++-16} " in *" $2 "*) echo "Package: like-$2" ;; *) echo "Package: $2" ;; esac; exit
         fi
         shift; for name; do
           version=1; [ "$name" = "$UPDATED" ] && [ "$(grep -c "^apt-get install.* $name" "$HOME/calls")" -lt 2 ] && version=2
@@ -242,6 +243,7 @@ class InstallPackagesTest(unittest.TestCase):
 
     def test_an_old_gcc_is_named_or_a_new_one_comes_from_conda_forge_for_the_libraries_of_the_system(self):
         self.assertIn("no GCC 16 or newer", self.install(code=3, GCC="12.2.0"))
+        self.assertNotIn("g++-16", self.installed())
         self.mock("micromamba", MAKE_PROGRAM + """make "$4/bin/aarch64-conda-linux-gnu-g++" '16.2.0 "$@"'
             make "$4/lib/gcc/aarch64/16.2.0/specs" """)
         for _ in range(2):

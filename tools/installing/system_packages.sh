@@ -33,7 +33,8 @@ has_apt() { has apt-get && has dpkg-query; }
 has_recent_apt() { has_apt && ((glibc >= debian_12_glibc)); }
 # installed_among PACKAGE...: prints those that are installed, one a line.
 installed_among() { dpkg-query -W -f='${db:Status-Status} ${Package}\n' "$@" 2>/dev/null | sed -n 's/^installed //p'; }
-is_offered() { [[ -n $(installed_among "$1") || -n $(apt-cache show "$1" 2>/dev/null) ]]; }
+# apt takes an unknown name for a regular expression: g++-16 matches clang-16.
+is_offered() { [[ -n $(installed_among "$1") || -n $(apt-cache show "$1" 2>/dev/null | grep -xF "Package: $1") ]]; }
 
 # No package here may bring a daemon or a timer, because Debian enables them. Use unpack_packages for those.
 list_packages() {
