@@ -61,7 +61,12 @@ class Crashes(unittest.TestCase):
             draw = random.Random(f"{SEED} {self.id()} {fault.name}")
             for step in sorted(draw.sample(range(1, count + 1), min(STEPS or count, count))):
                 with self.subTest(fault=fault.name, step=step):
-                    struck += self.try_once(command, prepare, verify, fault, step)[1]
+                    taken, has_struck = self.try_once(command, prepare, verify, fault, step)
+                    # The number of steps varies. A trial that ended before its fault has tested no crash.
+                    while not has_struck and 0 < taken < step:
+                        step = draw.randint(1, taken)
+                        taken, has_struck = self.try_once(command, prepare, verify, fault, step)
+                    struck += has_struck
         print(f"{self.id()}: {count} steps, {struck} faults survived", flush=True)
         self.assertGreater(struck, 0)
 
