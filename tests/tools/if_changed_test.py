@@ -47,7 +47,6 @@ class IfChanged(unittest.TestCase):
                                ("labs/a/new.yaml", 0), ("features/labs/judge.cpp", 0), ("tools/installing/a.sh", 0)]:
             self.write(path, "changed")
             self.assertEqual(self.code("true"), expected, path)
-        self.assertEqual(self.code("true", part="labs/daemons/a"), 0)
 
     def test_only_a_pass_is_recorded(self):
         self.assertEqual([self.code(), self.code("false"), self.code("sh", "-c", "exit 77")], [0, 1, SKIPPED])

@@ -1,12 +1,16 @@
 #!/usr/bin/env python3
 """Tests tools/tidy: it must report each violation with its rule and line, and nothing in files without violations."""
+import contextlib
+import io
 import pathlib
-import subprocess
+import runpy
 import sys
 import tempfile
-import unittest
+import unittest.mock
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
+sys.path.insert(0, str(ROOT / "tools"))
+TIDY = runpy.run_path(str(ROOT / "tools/tidy"))  # in this process, because a start costs more than a case
 HEAD = "// What it is.\n// What it guarantees.\n#pragma once\n"
 
 
@@ -17,9 +21,11 @@ def tidy(files, *options):
             file = pathlib.Path(folder) / path
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_text(text)
-        run = subprocess.run([str(ROOT / "tools/tidy"), "--root", folder, *options], capture_output=True, text=True)
-        lines = run.stdout.splitlines()
-        assert (run.returncode == 1) == bool(lines), (run.returncode, lines)
+        with (unittest.mock.patch("sys.argv", ["tidy", "--root", folder, *options]),
+              contextlib.redirect_stdout(io.StringIO()) as output, contextlib.redirect_stderr(io.StringIO())):
+            code = TIDY["main"]()
+        lines = output.getvalue().splitlines()
+        assert (code == 1) == bool(lines), (code, lines)
         return lines
 
 
