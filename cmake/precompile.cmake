@@ -79,7 +79,8 @@ endfunction()
 # the one of its dependency. The property PRECOMPILED names the library whose header it is.
 function(kubeloop_precompile_library library header dependency)
   get_property(below TARGET ${dependency} PROPERTY PRECOMPILED)
-  if(NOT EXISTS ${CMAKE_SOURCE_DIR}/${header})
+  # The playground compiles the code above libs/ for the smallest size, and that of a precompiled header would not be.
+  if(NOT EXISTS ${CMAKE_SOURCE_DIR}/${header} OR (EMSCRIPTEN AND NOT header MATCHES ^libs/))
     set_property(TARGET ${library} PROPERTY PRECOMPILED ${below})
     return()
   endif()
