@@ -32,9 +32,10 @@ if(NOT KUBELOOP_QUICK)
 endif()
 add_compile_options(-Wno-deprecated-declarations -ffp-contract=off -fno-plt -ffunction-sections
                     -fno-omit-frame-pointer -momit-leaf-frame-pointer)  # so that `perf record -g` finds the callers
-# g++ takes the files of a unit for headers, and would warn about each coroutine with a local type.
+# g++ takes the files of a unit for headers, and would warn about each coroutine with a local type. It also suspects every
+# reference that comes through a temporary view or key. tools/linting/cpp.py turns off the same two warnings.
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  add_compile_options(-Wno-subobject-linkage -ffold-simple-inlines)
+  add_compile_options(-Wno-subobject-linkage -Wno-dangling-reference -ffold-simple-inlines)
 endif()
 # The C++ library would turn on its assertions in all cold code. Only the presets dev and debug, which lack NDEBUG, and
 # the sanitizers keep them.

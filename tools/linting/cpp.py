@@ -142,4 +142,5 @@ def clang_tidy(job: Job) -> Result:
 
 def gcc(job: Job) -> Result:
     """Finds what g++ rejects or warns about, without generating code. CI builds with clang."""
-    return check_files(job, lambda flags: lambda source: [gxx(), "-fsyntax-only", *flags, "-Wno-subobject-linkage", source])
+    false_alarms = ["-Wno-subobject-linkage", "-Wno-dangling-reference"]  # CMakeLists.txt has the reasons
+    return check_files(job, lambda flags: lambda source: [gxx(), "-fsyntax-only", *flags, *false_alarms, source])
