@@ -71,10 +71,13 @@ else()
   endif()
 endif()
 
-# With GCC's libraries inside, the programs run on machines that have an older GCC. The sanitizers need the shared ones.
-check_linker_flag(CXX "-static-libstdc++;-static-libgcc" KUBELOOP_HAS_STATIC_LIBRARY)
+# With GCC's C++ library and helper functions inside, the programs run on machines that have an older GCC. Only the
+# unwinder of exceptions stays the system's, because Debian's C++ libraries use that one: with -static-libgcc, an
+# exception from toml++ aborts on arm64. The sanitizers need the shared C++ library.
+check_linker_flag(CXX -l:libstdc++.a KUBELOOP_HAS_STATIC_LIBRARY)
 if(KUBELOOP_HAS_STATIC_LIBRARY AND NOT has_sanitizers)
-  add_link_options(-static-libstdc++ -static-libgcc)
+  add_link_options(-static-libstdc++)
+  string(APPEND CMAKE_CXX_STANDARD_LIBRARIES " -l:libstdc++.a -lgcc")
 elseif(KUBELOOP_GXX)
   execute_process(COMMAND ${KUBELOOP_GXX} -print-file-name=libstdc++.so OUTPUT_VARIABLE library
                   OUTPUT_STRIP_TRAILING_WHITESPACE)

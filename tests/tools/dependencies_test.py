@@ -54,7 +54,8 @@ class DependenciesTest(unittest.TestCase):
                                   capture_output=True, text=True, check=True).stdout
         for absent in ("jemalloc", "-fuse-ld"):
             self.assertNotIn(absent, commands)
-        self.assertIn("-static-libstdc++", commands.splitlines()[-1])
+        self.assertRegex(commands.splitlines()[-1], r"-static-libstdc\+\+ .* -l:libstdc\+\+\.a -lgcc")
+        self.assertNotIn("-static-libgcc", commands)
         compiling = [line for line in commands.splitlines() if " -std=c++" in line]
         self.assertTrue(compiling)
         for line in compiling:
