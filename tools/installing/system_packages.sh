@@ -34,7 +34,7 @@ has_recent_apt() { has_apt && ((glibc >= debian_12_glibc)); }
 # installed_among PACKAGE...: prints those that are installed, one a line.
 installed_among() { dpkg-query -W -f='${db:Status-Status} ${Package}\n' "$@" 2>/dev/null | sed -n 's/^installed //p'; }
 # apt takes an unknown name for a regular expression: g++-16 matches clang-16.
-is_offered() { [[ -n $(installed_among "$1") || -n $(apt-cache show "$1" 2>/dev/null | grep -xF "Package: $1") ]]; }
+is_offered() { [[ -n $(installed_among "$1") ]] || grep -qxF "Package: $1" <(apt-cache show "$1" 2>/dev/null); }
 
 # No package here may bring a daemon or a timer, because Debian enables them. Use unpack_packages for those.
 list_packages() {
