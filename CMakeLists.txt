@@ -62,7 +62,7 @@ if(EMSCRIPTEN)
 else()
   include(cmake/dependencies.cmake)
 endif()
-# Like the warnings, the check of format strings is left to the other builds.
+# The quick build saves time by not checking fmt's format strings while it compiles. All other builds check them.
 if(KUBELOOP_QUICK AND fmt_VERSION VERSION_LESS 11)
   add_compile_definitions(FMT_CONSTEVAL=)
 endif()

@@ -88,7 +88,8 @@ endif()
 check_linker_flag(CXX -fuse-ld=lld KUBELOOP_HAS_LLD)
 if(KUBELOOP_HAS_LLD)
   add_link_options(-fuse-ld=lld)
-  # Only clang writes the tables for it. Its runtime libraries lack them, and lld would warn about each of their files.
+  # Merges identical functions. That needs tables of the functions whose address is used, which only clang writes. The
+  # runtime libraries of sanitizers, coverage and profiles lack them, and lld would warn about each of their files.
   if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT has_sanitizers AND NOT KUBELOOP_COVERAGE AND NOT KUBELOOP_QUICK
      AND NOT KUBELOOP_PROFILE STREQUAL generate)
     add_link_options(LINKER:--icf=safe)

@@ -4,7 +4,7 @@
 #include <climits>
 #include <cstdio>
 
-#ifndef KUBELOOP_PROFILE_DIRECTORY  // as for the linters
+#ifndef KUBELOOP_PROFILE_DIRECTORY  // the linters compile this file without it
 #define KUBELOOP_PROFILE_DIRECTORY "."
 #endif
 

@@ -91,7 +91,7 @@ void use_copies_of(const T& value) {
   result = Result<T>(failure(Status()));
 }
 
-// For structs, whose implicit copying and moving would otherwise be compiled in every unit that does it.
+// Instantiates the copying and moving of these structs, so that units need not compile that again.
 template <class... Types>
 void use_copies() {
   (use_copies_of(Types{}), ...);

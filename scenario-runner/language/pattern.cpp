@@ -12,7 +12,7 @@ namespace kubeloop::simulator {
 namespace {
 
 constexpr std::size_t kMaxBacktrackedPatternBytes = 4096;  // the parser of std::regex is recursive
-constexpr std::size_t kMaxKeptPositions = 500'000;         // to which a search may return; about 40 MB
+constexpr std::size_t kMaxKeptPositions = 500'000;         // that a search keeps for backtracking; about 40 MB
 constexpr std::string_view kSoGivenUp = ", so matching was stopped";
 constexpr std::string_view kGivenUp = "needs too much backtracking; write it without lookahead and back references";
 
@@ -67,8 +67,9 @@ struct SearchBudget {
   }
 };
 
-// std::regex cannot be interrupted, but on every path that it tries it compares its position with the end of the text.
-// And its memory grows with the copies of positions that it keeps.
+// A position in the text that limits the time and the memory of a search by std::regex, which cannot be interrupted.
+// Each comparison of two positions counts as a step, because every path that the search tries makes one. The copies
+// that exist at once measure its memory, because it keeps one for each place to which it may backtrack.
 struct BudgetIterator {
   using iterator_category = std::bidirectional_iterator_tag;
   using value_type = char;

@@ -9,15 +9,15 @@ namespace {
 
 using SecretNumber = Owned<BIGNUM, BN_clear_free>;
 
-// Computations with such a number take the same time, whatever its value.
+// Returns a number for a part of a private key, with which OpenSSL computes in constant time. Null without memory.
 SecretNumber make_secret_number() {
   SecretNumber number(BN_secure_new());
   if (number) BN_set_flags(number.get(), BN_FLG_CONSTTIME);
   return number;
 }
 
-// Sets `prime` to one of 1024 bits that suits the exponent, and `totient` to one less. OpenSSL sets the two highest
-// bits, so that the product of two such primes has 2048.
+// Draws a random prime of 1024 bits for an RSA key with the public exponent 65537, and sets `totient` to prime - 1.
+// Returns false if OpenSSL fails. The prime's two highest bits are set, so the product of two has 2048 bits.
 bool draw_rsa_prime(BIGNUM* prime, BIGNUM* totient) {
   constexpr int kPrimeBits = 1024;
   do {
