@@ -173,6 +173,18 @@ class Terminal(Case):
         self.assertIn("oldnew", self.type("cat a.txt", prompt))
         self.assert_host_is_unchanged()
 
+    def test_a_saved_text_is_on_the_node_while_the_editor_is_still_open(self):
+        self.write_program("editors/vi", f'for last; do :; done; echo saved > "$last"; echo waiting; cat {self.root}/gate')
+        os.mkfifo(self.root / "gate")
+        self.open_shell()
+        self.read_until("(task 1) learner$ ")
+        self.type("ssh node-1", "root@node-1:~# ")
+        self.type("vi /tmp/a", "waiting")
+        script = "until grep saved /tmp/a; do sleep 0.1; done"
+        self.assertIn("saved", self.kubeloop("ssh --name exam-1 node-1", script))
+        (self.root / "gate").write_text("")
+        self.read_until("root@node-1:~# ")
+
     def test_the_pager_runs_no_commands(self):
         self.write_program("editors/less", 'cat > /dev/null; echo "restricted: $LESSSECURE."')
         self.environment |= {"TERM": "xterm", "PAGER": "swapoff"}
@@ -202,7 +214,13 @@ class Terminal(Case):
         self.type("exit", second)
         self.assertIn("systemctl restart kubelet", self.type("history", second))
         self.type("ssh task-1", "\ntask-1$ ")
-        self.assertIn("not passed", self.type("kubeloop exam finish", "your own computer."))
+        self.type("sudo -i", "# ")
+        self.assertIn("I am root", self.type("echo I am $(whoami)", "root\r\n"))
+        self.type("exit", "task-1$ ")
+        # An unsolved task gets a minute after its last command, whose time is that of this file.
+        for lock in self.state.glob("exam-*/lock"):
+            os.utime(lock, (0, 0))
+        self.assertIn("not passed", self.type("kubeloop exam finish", "You have LEFT the simulated machine"))
         self.assertEqual(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]), 4)
         self.assert_host_is_unchanged()
 

@@ -8,6 +8,7 @@
 #include "features/labs/learner/standing.hpp"
 #include "features/labs/results/class_report.hpp"
 #include "features/labs/results/csv.hpp"
+#include "features/labs/results/handed_in.hpp"
 #include "libs/base/whole_files.hpp"
 #include "tests/support/command.hpp"
 
@@ -166,6 +167,17 @@ TEST_CASE("a class's tables flag an edited lab, accuse no older result, and coun
   CHECK(state_of_labs(outcomes[0], originals) == LabState::kSame);
   CHECK(state_of_labs(outcomes[2], originals) == LabState::kOtherRelease);
   CHECK(state_of_labs(outcomes[2], {}) == LabState::kUnknown);
+}
+
+TEST_CASE("two results without a name stay two, and two with the same name are pointed out") {
+  const tests::TemporaryFolder folder;
+  for (const auto& [file, learner] : {std::pair{"a", ""}, {"b", ""}, {"c", "ada"}, {"d", "ada"}})
+    REQUIRE(write_file(folder.path() + "/" + file + ".json", to_json_text(result_of(learner, "good", true))));
+  const HandedIn found = read_handed_in(folder.path());
+  REQUIRE(found.outcomes.size() == 4);
+  CHECK(found.outcomes[0].learner != found.outcomes[1].learner);
+  CHECK(found.outcomes[1].learner.contains("b.json"));
+  CHECK(found.merged.size() == 1);
 }
 
 TEST_CASE("the CSV for Excel has numbers as numbers, and text that stays text") {

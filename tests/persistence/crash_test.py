@@ -5,6 +5,7 @@ By default, each command meets a full disk at one step, and one of the two kinds
 With CRASH_STEPS, it meets each kind of fault at that many steps; 0 means all, as does KUBELOOP_THOROUGH=1.
 A killed process loses no data that the kernel has, so this does not show a missing fsync.
 """
+import datetime
 import os
 import random
 import re
@@ -21,6 +22,7 @@ SEED = os.environ.get("CRASH_SEED", "1")
 FAULTS = [Fault[name] for name in os.environ.get("CRASH_FAULTS", "KILL_PROCESS KILL_ALL DISK_FULL").split()]
 TRIES_EACH_FAULT = suite.IS_THOROUGH or "CRASH_STEPS" in os.environ or "CRASH_FAULTS" in os.environ
 LAB = "note-on-a-node"
+FINISH = ("exam", "finish", "--report", "json=result.json")
 needs_etcd = unittest.skipUnless(shutil.which("etcd"), "there is no etcd (install etcd-server)")
 
 
@@ -313,18 +315,46 @@ class Labs(Crashes):
         self.box.kubeloop("exam", "start", "--track=cka")
         self.sweep(["exam", "task", "1"], verify)
 
-    def test_exam_finish(self):
-        def verify(has_succeeded):
-            if not has_succeeded:
-                self.box.attempt(*command)
-            self.assertEqual(self.box.read("result.json")["percent"], 100)
-            self.assertEqual((self.box.attempt("exam", "status")[0], self.box.processes()), (1, {}))
-
-        command = ["exam", "finish", "--report", "json=result.json"]
+    def solve_exam(self):
         self.box.kubeloop("exam", "start", "--track=cka")
         self.box.kubeloop("exam", "task", "1")
         self.solve("exam-1")
-        self.sweep(command, verify)
+
+    def assert_one_full_grade(self, handed_in):
+        (review,) = [self.box.read(path) for path in self.box.root.glob("state/exam.reviews/*.json")]
+        (past,) = self.box.read("state/past-exams.json")["exams"]
+        for result in (self.box.read("result.json"), review, past):
+            self.assertEqual(result["percent"], 100)
+            self.assertIn(int(datetime.datetime.fromisoformat(result["finished"]).timestamp()), handed_in)
+        self.assertEqual((self.box.attempt("exam", "status")[0], self.box.processes()), (1, {}))
+
+    def test_exam_finish(self):
+        def verify(has_succeeded):
+            handed_in = range(began[0], int(time.time()) + TIMEOUT_SECONDS)
+            for mark in [] if has_succeeded else list(self.box.root.glob("state/exam.finished-*.json")):
+                second = int(re.search(r"-(\d+)", mark.name)[1])
+                if mark.stat().st_size > 0:  # it has the grade, so the repeat must not need the work
+                    self.box.kill_all()
+                    shutil.rmtree(self.box.root / "state/exam-1", ignore_errors=True)
+                else:  # as if the repeat came a second later
+                    second -= 1
+                    mark.rename(mark.with_name(f"exam.finished-{second}.json"))
+                handed_in = [second]
+            if not has_succeeded:
+                self.box.attempt(*FINISH)
+            self.assert_one_full_grade(handed_in)
+
+        began = []
+        self.solve_exam()
+        self.sweep(FINISH, verify, lambda: began.insert(0, int(time.time())))
+
+    def test_exam_finish_twice_at_once(self):
+        self.solve_exam()
+        began = int(time.time())
+        both = [self.box.start(*FINISH) for _ in range(2)]
+        outputs = [one.communicate(timeout=TIMEOUT_SECONDS)[0] for one in both]
+        self.assertEqual(sorted(one.returncode for one in both), [0, 1], outputs)
+        self.assert_one_full_grade(range(began, began + TIMEOUT_SECONDS))
 
 
 if __name__ == "__main__":

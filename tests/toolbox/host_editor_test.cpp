@@ -5,9 +5,16 @@
 
 #include <filesystem>
 #include <fstream>
+#include <thread>
 
 namespace kubeloop::cli {
 namespace {
+
+kubelet_sim::EditMessage edit_on_host(const kubelet_sim::EditMessage& request) {
+  for (HostEdit edit(request);; std::this_thread::yield()) {
+    if (const auto answer = edit.poll(); answer && answer->name != kubelet_sim::kEditGoesOn) return *answer;
+  }
+}
 
 TEST_CASE("the copy for an editor has a harmless name") {
   CHECK(name_of_edited_copy("kube-apiserver.yaml") == "kube-apiserver.yaml");

@@ -14,10 +14,6 @@
 namespace kubeloop::cli {
 namespace {
 
-std::string folder_of_reviews() {
-  return lab::state_folder() + "/exam.reviews";
-}
-
 std::string file_of_review(std::int64_t number) {
   return fmt::format("{}/{}.json", folder_of_reviews(), number);
 }
@@ -78,6 +74,10 @@ Result<ChosenReview> chosen_review(const LabCommand& command) {
 }
 
 }  // namespace
+
+std::string folder_of_reviews() {
+  return lab::state_folder() + "/exam.reviews";
+}
 
 Result<void> keep_review(const lab::Outcome& exam) {
   const auto numbers = numbers_of_reviews();

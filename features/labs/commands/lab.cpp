@@ -8,6 +8,7 @@
 #include "features/labs/commands/lab_commands.hpp"
 #include "features/labs/commands/lab_history.hpp"
 #include "features/labs/commands/lab_steps.hpp"
+#include "features/labs/commands/settled_grade.hpp"
 #include "features/labs/contents/lab_contents.hpp"
 #include "features/labs/daemons/handover.hpp"
 #include "features/labs/daemons/step_entry.hpp"
@@ -235,16 +236,14 @@ lab::Outcome fitted_to_screen(lab::Outcome outcome) {
   return outcome;
 }
 
-void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t started) {
-  const WallTime now = call.host.env.clock.wall();
-  outcome.learner = call.command.learner.empty() ? environment_value("USER", "anonymous") : call.command.learner;
+void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t started, std::int64_t finished) {
+  outcome.learner = call.command.learner.empty() ? environment_value("USER", lab::kNoName) : call.command.learner;
   outcome.release = lab::release_in_results();
-  outcome.finished = api::format_time(now);
-  outcome.seconds = now.time_since_epoch() / 1s - started;
+  outcome.finished = api::format_time(WallTime(std::chrono::seconds(finished)));
+  outcome.seconds = finished - started;
 }
 
-Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started, bool is_recorded) {
-  sign_outcome(call, outcome, started);
+Result<void> hand_in(LabCall& call, const lab::Outcome& outcome, bool is_recorded) {
   if (auto kept = outcome.pass_percent > 0 ? keep_review(outcome) : Result<void>(); !kept) return kept;
   const lab::Outcome told = is_recorded ? with_earlier_solution(call, outcome) : outcome;
   if (call.command.output == "json") {
@@ -415,10 +414,11 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
     shown = text;
     return is_open;
   };
-  lab::GoesOn goes_on;
-  if (call.command.is_watching && !is_repeated)
-    goes_on = [&show](const lab::TaskResult& task, Instant) { return show(task); };
-  const auto task = co_await lab::grade(call.host, attempt, goes_on);
+  const lab::GoesOn goes_on = [&show](const lab::TaskResult& task, Instant) { return show(task); };
+  auto grading = call.command.is_watching && !is_repeated
+                     ? lab::grade(call.host, attempt, goes_on)
+                     : grade_when_settled(call, attempt, lab::Patience::kForRollout);
+  const auto task = co_await std::move(grading);
   if (!task) co_return failure(task.error());
   const bool is_done = !show(*task);
   const bool is_finished = is_done && !lab::has_next_step(attempt.lab, attempt.progress.steps);
@@ -436,7 +436,8 @@ awaitable<Result<int>> lab_check(LabCall& call, Attempt& attempt) {
   std::fflush(stdout);
   lab::Outcome outcome{.id = task->id, .title = task->title, .seed = attempt.progress.seed, .tasks = {*task}};
   outcome.tasks[0].digest = lab::digest_of_lab(attempt.lab.folder);
-  const auto kept = hand_in(call, outcome, attempt.progress.started, !attempt.is_reopened());
+  sign_outcome(call, outcome, attempt.progress.started, seconds_now(call));
+  const auto kept = hand_in(call, outcome, !attempt.is_reopened());
   if (!kept) co_return failure(kept.error());
   if (is_repeated) co_return 0;
   if (is_done && !is_finished) co_return co_await show_next_step(call, attempt, true);

@@ -1,6 +1,6 @@
 // `kubeloop lab`, `exam` and `quiz`: their options, and a function for each of their verbs, which returns the exit
-// code. lab_options.cpp lists them; lab.cpp has those for learners, lab_authoring.cpp those for teachers, exam.cpp the
-// exam, quiz.cpp the quiz.
+// code. lab_options.cpp lists them; lab.cpp has those for learners, lab_authoring.cpp those for teachers, exam*.cpp
+// the exam, quiz.cpp the quiz.
 #pragma once
 #include "features/labs/attempt.hpp"
 #include "kubeloop/command_runtime.hpp"
@@ -88,6 +88,8 @@ std::uint64_t seed_of(const LabCommand& command);
 
 // The file that exists while an exam is running.
 std::string exam_file();
+// The directory with the results and the stored tasks of finished exams, and the lock of the running one.
+std::string folder_of_reviews();
 // "exam-2" for 2, and the reverse. `cluster` must be that of a task.
 std::string cluster_of_task(int number);
 std::string task_of_cluster(const std::string& cluster);
@@ -110,15 +112,15 @@ Result<void> keep_review(const lab::Outcome& exam);
 // Stops the tasks of the exam whose review was just stored, and keeps them for `exam task --reopen`. If there is no
 // room for all, those that come first stay. A problem is only a warning.
 awaitable<void> keep_tasks(LabCall& call, std::vector<lab::Attempt> tasks);
-// Adds the learner, the release and the time.
-void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t started);
+// Adds the learner, the release and the times, which are seconds since 1970.
+void sign_outcome(const LabCall& call, lab::Outcome& outcome, std::int64_t started, std::int64_t finished);
 const ReportFormats& lab_report_formats();
 // Checks the files of --report. On failure, prints the error and returns the exit code.
 std::expected<Reports, int> open_outcome_reports(const LabCommand& command);
 // Writes them.
 Result<void> write_outcome_reports(LabCall& call, const lab::Outcome& outcome);
-// Does both, prints and stores the result of an exam, and keeps any result if it is the best so far. Unless
-// `is_recorded`, the history and the best results stay as they are.
-Result<void> hand_in(LabCall& call, lab::Outcome& outcome, std::int64_t started, bool is_recorded = true);
+// Writes the reports of a signed result, prints and stores that of an exam, and keeps any result if it is the best so
+// far. Unless `is_recorded`, the history and the best results stay as they are.
+Result<void> hand_in(LabCall& call, const lab::Outcome& outcome, bool is_recorded = true);
 
 }  // namespace kubeloop::cli

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "clusters/launcher/cluster_health.hpp"
+#include "features/labs/commands/exam_state.hpp"
 #include "features/labs/commands/lab_commands.hpp"
 #include "features/labs/commands/lab_history.hpp"
 #include "features/labs/commands/lab_steps.hpp"
@@ -27,6 +28,8 @@ awaitable<Result<int>> on_attempt(LabCall& call) {
   if (attempt->is_in_exam() && !is_allowed_in_exam) {
     co_return failure(403, "Forbidden", "an exam has no checks, hints or solutions; `kubeloop exam finish` grades it");
   }
+  if (auto is_open = attempt->is_in_exam() ? check_not_handed_in() : Result<void>(); !is_open)
+    co_return failure(is_open.error());
   auto code = co_await verb(call, *attempt);
   remember_help(call, *cluster, AttemptState::kGoesOn);
   co_return code;

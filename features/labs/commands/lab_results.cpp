@@ -59,6 +59,7 @@ std::string class_excel(const std::vector<lab::Outcome>& outcomes, const lab::Or
 awaitable<Result<int>> lab_results(LabCall& call) {
   const auto found = lab::read_handed_in(call.command.folder);
   for (const auto& line : found.others) call.terminal.line("note: " + line);
+  for (const auto& line : found.merged) call.terminal.line("note: " + printable_line(line));
   for (const auto& line : found.damaged) call.terminal.error(line);
   if (found.outcomes.empty())
     co_return failure(404, "NotFound",

@@ -124,7 +124,7 @@ Result<quiz::MockExam> begin_or_resume_mock_exam(const LabCall& call) {
 // The reports come first: if one cannot be written, the exam stays open, and its answers stay hidden.
 Result<int> finish_mock_exam(LabCall& call, const quiz::MockExam& exam) {
   lab::Outcome outcome = quiz::outcome_of_mock_exam(exam);
-  sign_outcome(call, outcome, exam.started);
+  sign_outcome(call, outcome, exam.started, seconds_now(call));
   outcome.seconds = std::min(outcome.seconds, exam.ends - exam.started);
   if (const auto written = write_outcome_reports(call, outcome); !written) return failure(written.error());
   print_text(quiz::exam_review_text(exam, bank_options(call.command)));

@@ -1,7 +1,11 @@
 // Reads the folder of a class.
 #include "features/labs/results/handed_in.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include "libs/base/text.hpp"
@@ -47,11 +51,17 @@ HandedIn read_handed_in(const std::string& path) {
   if (is_folder) list_handed_in(path, paths);
   if (!is_folder) paths.insert(path);
   HandedIn found;
+  std::map<std::pair<std::string, std::string>, std::vector<std::string>> files_of_cell;  // by learner and id
   for (const auto& file : paths) {
     const auto text = read_user_file(file, {.pipes = is_folder ? Pipes::kRefuse : Pipes::kRemember});
     auto outcome = outcome_in(text, file);
     const std::string name = to_lower(fs::path(file).filename().string());
     if (outcome) {
+      if (outcome->learner == kNoName) {
+        const fs::path within = is_folder ? fs::path(file).lexically_relative(path) : fs::path(file).filename();
+        outcome->learner = fmt::format("{} ({})", kNoName, within.string());
+      }
+      files_of_cell[{outcome->learner, outcome->id}].push_back(file);
       found.outcomes.push_back(std::move(*outcome));
     } else if (!is_folder || name.contains(".json") || (text && text->contains("\"checksum\""))) {
       found.damaged.push_back(left_out_line(file, outcome.error().message()));
@@ -60,6 +70,11 @@ HandedIn read_handed_in(const std::string& path) {
     } else if (!paths.contains(fs::path(file).replace_extension(".json"))) {
       found.others.push_back(left_out_line(file, "the table needs the result of --report json=FILE"));
     }
+  }
+  for (const auto& [cell, files] : files_of_cell) {
+    if (files.size() == 1) continue;
+    found.merged.push_back(fmt::format("these results of {} all have the name {}, so only the best one counts: {}",
+                                       cell.second, cell.first, fmt::join(files, ", ")));
   }
   return found;
 }

@@ -41,6 +41,8 @@ struct TaskResult {
   int constraint_cost() const;
 };
 
+inline constexpr const char* kNoName = "anonymous";  // the learner of a result that was written without a name
+
 struct Outcome {
   std::string id, title;  // of the lab, or "exam-ckad"
   std::string learner, finished;

@@ -6,6 +6,7 @@
 
 #include <filesystem>
 
+#include "features/labs/grading/settling.hpp"
 #include "features/labs/steps.hpp"
 #include "features/labs/trials/script_commands.hpp"
 #include "libs/base/text.hpp"
@@ -14,7 +15,6 @@
 namespace kubeloop::lab {
 namespace {
 
-constexpr Duration kSettleTimeout = 1min;
 // After a wrong solution: how long nothing must change, and how long that is waited for.
 constexpr Duration kRest = 2s, kLongRest = 6s, kLongestUnrest = 10s;
 

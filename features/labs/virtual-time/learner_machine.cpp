@@ -28,8 +28,9 @@ constexpr std::pair<kubelet_sim::NodeProgram*, std::string_view> kLearnerTools[]
     {kubelet_sim::run_help, "help"},
     {kubelet_sim::run_man, "man"},
     {kubelet_sim::run_scripted_tool, "arch column reset tree"},
-    {nullptr, "envsubst sudo"},
-    {nullptr, "jq hexdump xxd curl wget nc watch ps pgrep pkill"},
+    {kubelet_sim::run_su, "su"},
+    {kubelet_sim::run_sudo, "sudo"},
+    {nullptr, "envsubst jq hexdump xxd curl wget nc watch ps pgrep pkill"},
 };
 
 // A process that somebody waits for. It does not outlive the wait, but what it has left in the background does.

@@ -1,4 +1,4 @@
-// Finds an editor, runs it on a copy at the user's terminal, and reads the copy again.
+// Finds an editor, runs it on a copy at the user's terminal, and reads the copy whenever that is saved.
 #include "features/toolbox/commands/host_editor.hpp"
 
 #include <fmt/format.h>
@@ -8,7 +8,6 @@
 #include <filesystem>
 #include <fstream>
 
-#include "features/toolbox/commands/host_terminal.hpp"
 #include "libs/base/text.hpp"
 
 namespace kubeloop::cli {
@@ -55,19 +54,6 @@ kubelet_sim::EditMessage refused_edit(std::string why) {
   return {std::move(why), "", ""};
 }
 
-kubelet_sim::EditMessage edit_copy(const fs::path& editor, const fs::path& copy, const std::string& before) {
-  std::error_code error;
-  if (!(std::ofstream(copy, std::ios::binary) << before << std::flush))
-    return refused_edit("the copy cannot be written on your machine");
-  if (!run_at_terminal(editor_command(editor, copy))) return refused_edit("the editor cannot be started");
-  const bool is_file = fs::is_regular_file(fs::symlink_status(copy, error));
-  if (!is_file || fs::file_size(copy, error) > kubelet_sim::kMaxEditedBytes)
-    return refused_edit("the copy is gone or larger than 1 MiB, so the file stays as it was");
-  auto text = read_text_file(copy);
-  if (!text) return refused_edit("the copy cannot be read, so the file stays as it was");
-  return {"", "", std::move(*text)};
-}
-
 }  // namespace
 
 std::string name_of_edited_copy(std::string_view name) {
@@ -82,17 +68,63 @@ std::string name_of_edited_copy(std::string_view name) {
   return concatenated({stem.empty() ? "_" : stem, ".", is_plain ? *extension : "txt"});
 }
 
-kubelet_sim::EditMessage edit_on_host(const kubelet_sim::EditMessage& request) {
-  if (request.name.empty()) return refused_edit("the request names no file");
+HostEdit::HostEdit(const kubelet_sim::EditMessage& request) : sent_text_(request.text) {
+  refusal_ = start(request);
+}
+
+HostEdit::~HostEdit() {  // NOLINT(bugprone-exception-escape): only a lack of memory throws
+  if (editor_) {
+    editor_.reset();
+    if (const auto last = read_copy(); last.editor.empty() && last.text != sent_text_) {
+      std::fputs(("kubeloop: the connection has ended; your text is in " + copy_.string() + "\n").c_str(), stderr);
+      return;
+    }
+  }
+  std::error_code ignored;
+  if (!folder_.empty()) fs::remove_all(folder_, ignored);
+}
+
+std::string HostEdit::start(const kubelet_sim::EditMessage& request) {
+  if (request.name.empty()) return "the request names no file";
   const fs::path editor = find_host_editor(request.editor);
-  if (editor.empty()) return refused_edit("no editor found on your machine: install Vim or nano");
+  if (editor.empty()) return "no editor found on your machine: install Vim or nano";
   std::error_code error;
   std::string folder = fs::absolute(fs::temp_directory_path(error) / "kubeloop-edit-XXXXXX", error);
-  if (error || !mkdtemp(folder.data())) return refused_edit("cannot create a temporary directory on your machine");
-  const std::string name = name_of_edited_copy(fs::path(request.name).filename().string());
-  auto answer = edit_copy(editor, fs::path(folder) / name, request.text);
-  fs::remove_all(folder, error);
-  return answer;
+  if (error || !mkdtemp(folder.data())) return "cannot create a temporary directory on your machine";
+  folder_ = folder;
+  copy_ = folder_ / name_of_edited_copy(fs::path(request.name).filename().string());
+  if (!(std::ofstream(copy_, std::ios::binary) << request.text << std::flush))
+    return "the copy cannot be written on your machine";
+  editor_.emplace(editor_command(editor, copy_), "");
+  return "";
+}
+
+kubelet_sim::EditMessage HostEdit::read_copy() const {
+  std::error_code error;
+  const bool is_file = fs::is_regular_file(fs::symlink_status(copy_, error));
+  if (!is_file || fs::file_size(copy_, error) > kubelet_sim::kMaxEditedBytes)
+    return refused_edit("the copy is gone or larger than 1 MiB, so the file stays as it was");
+  auto text = read_text_file(copy_);
+  if (!text) return refused_edit("the copy cannot be read, so the file stays as it was");
+  return {"", "", std::move(*text)};
+}
+
+std::optional<kubelet_sim::EditMessage> HostEdit::poll() {
+  if (!editor_) return refused_edit(refusal_);
+  if (editor_->has_ended()) {
+    const bool has_run = editor_->wait().has_value();
+    editor_.reset();
+    return has_run ? read_copy() : refused_edit("the editor cannot be started");
+  }
+  std::error_code ignored;
+  const Version version{fs::last_write_time(copy_, ignored), fs::file_size(copy_, ignored)};
+  // While the version changes from one call to the next, the editor may still be writing.
+  if (std::exchange(seen_version_, version) != version || std::exchange(sent_version_, version) == version)
+    return std::nullopt;
+  auto saved = read_copy();
+  if (!saved.editor.empty() || std::exchange(sent_text_, saved.text) == saved.text) return std::nullopt;
+  saved.name = kubelet_sim::kEditGoesOn;
+  return saved;
 }
 
 }  // namespace kubeloop::cli

@@ -4,13 +4,10 @@
 #include <fmt/format.h>
 #include <poll.h>
 #include <sys/ioctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include <csignal>
 #include <cstdio>
 
-#include "features/toolbox/commands/host_editor.hpp"
 #include "kubeloop/results/standard_streams.hpp"
 #include "scenario-runner/checks/exec_client.hpp"
 
@@ -18,6 +15,7 @@ namespace kubeloop::cli {
 namespace {
 
 constexpr auto kKeyboardPoll = std::chrono::milliseconds(10);
+constexpr std::size_t kMaxHeldOutputBytes = 1U << 20U;  // the rest is dropped
 
 bool has_stdin() {
   pollfd input{STDIN_FILENO, POLLIN, 0};
@@ -50,41 +48,13 @@ Result<void> print_remote(std::string_view bytes, bool is_error) {
   return failure(500, "", "the output cannot be written");
 }
 
-std::optional<int> run_at_terminal(std::vector<std::string> command, const std::string& folder) {
-  constexpr int kCannotRun = 127, kMostOpenFiles = 1024;
-  std::vector<char*> arguments;
-  arguments.reserve(command.size() + 1);
-  for (auto& word : command) arguments.push_back(word.data());
-  arguments.push_back(nullptr);
-  struct sigaction ignore{};
-  struct sigaction before{};
-  struct sigaction on_suspend{};
-  ignore.sa_handler = SIG_IGN;
-  sigaction(SIGINT, &ignore, &before);
-  sigaction(SIGTSTP, &ignore, &on_suspend);  // Ctrl-Z would lead to the prompt of the user's own computer
-  const pid_t child = fork();
-  if (child == 0) {
-    for (int descriptor = STDERR_FILENO + 1; descriptor < kMostOpenFiles; ++descriptor) close(descriptor);
-    std::signal(SIGINT, SIG_DFL);
-    std::signal(SIGPIPE, SIG_DFL);
-    if (folder.empty() || chdir(folder.c_str()) == 0) execv(arguments[0], arguments.data());
-    _exit(kCannotRun);
-  }
-  int status = 0;
-  while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) {
-  }
-  sigaction(SIGINT, &before, nullptr);
-  sigaction(SIGTSTP, &on_suspend, nullptr);
-  if (child < 0 || (WIFEXITED(status) && WEXITSTATUS(status) == kCannotRun)) return std::nullopt;
-  return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
-}
-
 RawTerminal::RawTerminal() {
   tcgetattr(STDIN_FILENO, &before_);
   make_raw();
 }
 
 RawTerminal::~RawTerminal() {
+  edit_.reset();
   tcsetattr(STDIN_FILENO, TCSANOW, &before_);
 }
 
@@ -92,12 +62,13 @@ awaitable<std::string> RawTerminal::read_message(const Env& env) {
   constexpr char kStdinChannel = 0, kSizeChannel = 4;
   for (;;) {
     if (const std::string size = window_size(); size != sent_size_) co_return kSizeChannel + (sent_size_ = size);
+    if (edit_answer_.empty()) poll_editor();
     if (!edit_answer_.empty()) {
       const std::string piece = edit_answer_.substr(0, simulator::kStdinMessageBytes);
       edit_answer_.erase(0, piece.size());
       co_return kubelet_sim::kEditChannel + piece;
     }
-    if (has_stdin()) break;
+    if (!edit_ && has_stdin()) break;
     co_await sleep_for(env, kKeyboardPoll);
   }
   const std::string typed = co_await read_stdin(env);
@@ -108,15 +79,31 @@ void RawTerminal::take_message(char channel, std::string_view bytes) {
   if (channel != kubelet_sim::kEditChannel) return;
   edit_request_ += bytes;
   const auto request = kubelet_sim::take_edit_message(edit_request_);
-  if (!request) return;
+  if (!request || edit_) return;
   tcsetattr(STDIN_FILENO, TCSANOW, &before_);
-  edit_answer_ = kubelet_sim::encode_edit_message(edit_on_host(*request));
+  edit_.emplace(*request);
+}
+
+Result<void> RawTerminal::print(std::string_view bytes, bool is_error) {
+  if (!edit_) return print_remote(bytes, is_error);
+  if (held_output_.size() < kMaxHeldOutputBytes) held_output_ += bytes;
+  return {};
+}
+
+void RawTerminal::poll_editor() {
+  const auto answer = edit_ ? edit_->poll() : std::nullopt;
+  if (!answer) return;
+  edit_answer_ = kubelet_sim::encode_edit_message(*answer);
+  if (answer->name == kubelet_sim::kEditGoesOn) return;
+  edit_.reset();
   make_raw();
+  std::ignore = print_remote(std::exchange(held_output_, ""), false);  // the next output reports a closed terminal
+  std::fflush(stdout);
 }
 
 std::optional<int> RawTerminal::lend_to(std::vector<std::string> command, const std::string& folder) {
   tcsetattr(STDIN_FILENO, TCSANOW, &before_);
-  const auto code = run_at_terminal(std::move(command), folder);
+  const auto code = ProgramAtTerminal(std::move(command), folder).wait();
   make_raw();
   return code;
 }

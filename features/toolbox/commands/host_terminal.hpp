@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "features/toolbox/commands/host_editor.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/result.hpp"
 
@@ -18,9 +19,6 @@ bool is_at_terminal();
 awaitable<std::string> read_stdin(const Env& env);
 // Fails when stdout has been closed.
 Result<void> print_remote(std::string_view bytes, bool is_error);
-// Blocks until the program has ended, and returns its exit code; nothing if it cannot be started. Ctrl-C goes only to
-// the program. `folder` is its working directory; "": ours.
-std::optional<int> run_at_terminal(std::vector<std::string> command, const std::string& folder = "");
 
 // While it lives, every key goes to the machine, which echoes it and handles Ctrl-C. It also tells the machine the size
 // of the window, and opens the user's editor when the machine asks for that.
@@ -30,18 +28,21 @@ class RawTerminal {
   ~RawTerminal();
   RawTerminal(const RawTerminal&) = delete;
 
-  // Both as simulator::ExecStreams wants them.
+  // These three are for simulator::ExecStreams. While the editor runs, it gets the keys, and print() holds back the
+  // machine's output.
   awaitable<std::string> read_message(const Env& env);
-  // The event loop stands still while the editor runs, so nobody else uses the terminal.
   void take_message(char channel, std::string_view bytes);
-  // run_at_terminal(), with the terminal as it was before.
+  Result<void> print(std::string_view bytes, bool is_error);
+  // Runs a ProgramAtTerminal to its end, with the terminal as it was before.
   std::optional<int> lend_to(std::vector<std::string> command, const std::string& folder);
 
  private:
   void make_raw() const;
+  void poll_editor();
 
   termios before_{};
-  std::string sent_size_, edit_request_, edit_answer_;
+  std::string sent_size_, edit_request_, edit_answer_, held_output_;
+  std::optional<HostEdit> edit_;
 };
 
 }  // namespace kubeloop::cli

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "clusters/launcher/credentials.hpp"
+#include "features/toolbox/commands/console_use.hpp"
 #include "features/toolbox/commands/host_terminal.hpp"
 #include "features/toolbox/commands/ssh.hpp"
 #include "kubeloop/command_runtime.hpp"
@@ -24,10 +25,13 @@ awaitable<Result<int>> run_on_node(const Env& env, boost::asio::io_context& cont
   streams.read_input = [&env] { return read_stdin(env); };
   streams.take_output = print_remote;
   if (raw) {
+    streams.take_output = std::bind_front(&RawTerminal::print, &*raw);
     streams.read_message = [&] { return raw->read_message(env); };
     streams.take_message = [&](char channel, std::string_view bytes) { raw->take_message(channel, bytes); };
   }
-  co_return co_await simulator::run_exec(env, *console->transport, std::move(console->request), streams);
+  const auto code = co_await simulator::run_exec(env, *console->transport, std::move(console->request), streams);
+  note_console_use(console->cluster);
+  co_return code;
 }
 
 awaitable<int> ssh(const Env& env, boost::asio::io_context& context, const SshCommand& command) {
@@ -56,7 +60,8 @@ Result<NodeConsole> find_console(const Env& env, boost::asio::io_context& contex
   const auto target = fmt::format("{}/console?input=1&output=1&{}=1",
                                   simulator::node_control_path(*directory, daemon->second.port, command.node),
                                   has_terminal ? "editor=1&tty" : "error");
-  return NodeConsole{std::move(*transport), simulator::exec_request(target, words)};
+  note_console_use(*directory);
+  return NodeConsole{std::move(*transport), simulator::exec_request(target, words), *directory};
 }
 
 int run_ssh(const SshCommand& command) {

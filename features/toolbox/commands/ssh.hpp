@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "clusters/launcher/cluster_directory.hpp"
 #include "libs/base/env.hpp"
 #include "libs/http/transport.hpp"
 
@@ -23,6 +24,7 @@ struct SshCommand {
 struct NodeConsole {
   std::unique_ptr<http::Transport> transport;
   http::Request request;
+  simulator::ClusterDirectory cluster;  // for note_console_use(), when the session ends
 };
 // 404 when there is no such cluster, 503 when its nodes are switched off.
 Result<NodeConsole> find_console(const Env& env, boost::asio::io_context& context, const SshCommand& command,

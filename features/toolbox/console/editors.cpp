@@ -76,13 +76,16 @@ int edit_at_terminal(Shell& shell, UserTerminal& terminal, const EditorCall& cal
   const auto place = shell.process().files->writable(shell.absolute(path), shell.container().credentials);
   if (!place && !call.is_read_only) return shell.fail(fmt::format("{}: {}: {}", call.program, path, place.error()));
   EditMessage request{call.program, call.is_read_only ? std::string(base_name(path)) : shell.absolute(path), shown};
-  auto after = terminal.edit(shell.process(), request);
+  const UserTerminal::OnSave save = [&](const std::string& text) {
+    if (!call.is_read_only && shell.write_file(path, text)) before = text;
+  };
+  auto after = terminal.edit(shell.process(), request, save);
   // A file that begins with the mark is not a command.
   while (after && after->starts_with(kEditCommandMark) && !request.text.starts_with(kEditCommandMark)) {
     request.editor = call.program + "\n" + run_for_editor(shell, after->substr(kEditCommandMark.size()));
     before = text_to_edit(shell, path).value_or("");
     request.text = before;
-    after = terminal.edit(shell.process(), request);
+    after = terminal.edit(shell.process(), request, save);
   }
   if (!after) return shell.fail("kubeloop: " + after.error());
   if (*after == before) return 0;

@@ -12,7 +12,7 @@ NodeProgram run_editor, run_pager;
 // manual.cpp, scripted_tools.cpp, visudo.cpp
 NodeProgram run_help, run_man, run_scripted_tool;
 // logins.cpp
-NodeProgram run_ssh;
+NodeProgram run_ssh, run_su, run_sudo;
 // Runs a process in another container with the streams of `shell`, passes Ctrl-C on, and returns its exit code.
 int run_in_container(Shell& shell, const std::shared_ptr<Container>& container, Process::Body body);
 // features/toolbox/kubectl/kubectl.cpp

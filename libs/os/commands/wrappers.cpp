@@ -132,6 +132,8 @@ int play_wrapper(Shell& shell, const Words& line) {
   const CommandLine options(shell, line);
   if (options.has("install") || options.has('l')) return not_simulated(shell);
   Words command = rest_of(options.operands, name == "gosu" ? 1 : 0);
+  if (command.empty() && name == "sudo" && (options.has('i') || options.has('s')))
+    command = {shell.has_program("bash") ? "bash" : "sh"};
   if (command.empty()) return 0;
   if (name == "gosu" || options.has('u')) {
     if (refuses_at_prompt(shell, "changing the user in a container")) return kRefusalExitCode;

@@ -15,11 +15,13 @@ inline constexpr std::size_t kMaxEditMessageBytes = 2 * kMaxEditedBytes;
 // it in its own directory, and repeats the request with the file's present text, and with "NAME\nEXIT CODE\nOUTPUT" as
 // `editor`. The playground's editor implements :w, :r and :! in this way.
 inline constexpr std::string_view kEditCommandMark{"\0!", 2};
+// The name in an answer that brings a text which the user has saved, while the editor stays open. More answers follow.
+inline constexpr std::string_view kEditGoesOn = "saved";
 
 // The receiver must trust none of its parts.
 struct EditMessage {
   std::string editor;  // of a request: the name that was typed. Of an answer: why there is no text, or ""
-  std::string name;    // of the file
+  std::string name;    // of a request: that of the file. Of an answer: kEditGoesOn, or ""
   std::string text;
 };
 

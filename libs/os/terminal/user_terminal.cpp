@@ -101,21 +101,34 @@ std::optional<std::string> UserTerminal::read_key(Process& process) {
 void UserTerminal::receive_edit_answer(std::string_view bytes) {
   if (!is_editing_) return;
   edit_bytes_ += bytes;
-  edit_answer_ = take_edit_message(edit_bytes_);
-  if (!edit_answer_) return;
-  is_editing_ = false;
-  edit_bytes_.clear();
-  changed_.notify();
+  while (auto answer = take_edit_message(edit_bytes_)) {
+    if (answer->editor.empty() && answer->name == kEditGoesOn) {
+      saved_text_ = std::move(answer->text);
+    } else {
+      edit_answer_ = std::move(answer);
+      is_editing_ = false;
+      edit_bytes_.clear();
+    }
+    changed_.notify();
+  }
 }
 
-std::expected<std::string, std::string> UserTerminal::edit(Process& process, const EditMessage& request) {
+std::expected<std::string, std::string> UserTerminal::edit(Process& process, const EditMessage& request,
+                                                           const OnSave& on_save) {
   if (request.text.size() > kMaxEditedBytes) return std::unexpected("a file above 1 MiB cannot be edited");
   if (is_editing_) return std::unexpected("another file is being edited");
   is_editing_ = true;
   edit_answer_.reset();
+  saved_text_.reset();
   edit_request_ = encode_edit_message(request);
   changed_.notify();
-  while (!edit_answer_ && !has_ended_) process.wait(changed_);
+  while (saved_text_ || (!edit_answer_ && !has_ended_)) {
+    if (const auto saved = std::exchange(saved_text_, std::nullopt)) {
+      on_save(*saved);
+    } else {
+      process.wait(changed_);
+    }
+  }
   auto answer = std::exchange(edit_answer_, std::nullopt);
   if (!answer) return std::unexpected("the terminal is closed");
   if (!answer->editor.empty()) return std::unexpected(answer->editor);

@@ -4,6 +4,7 @@
 #pragma once
 #include <deque>
 #include <expected>
+#include <functional>
 
 #include "libs/os/kernel/process.hpp"
 #include "libs/os/terminal/edit_message.hpp"
@@ -32,8 +33,10 @@ class UserTerminal final : public Stream {
   // A character, or a whole escape sequence; "\r" for Enter. Empty at the end; nothing if a handled signal interrupts.
   std::optional<std::string> read_key(Process& process);
   bool has_editor() const { return has_editor_; }
-  // Lets the user change the text in their own editor, and waits for that.
-  std::expected<std::string, std::string> edit(Process& process, const EditMessage& request);
+  // Lets the user change the text in their own editor, and returns it when that has ended. `on_save` gets what they
+  // save before that.
+  using OnSave = std::function<void(const std::string& text)>;
+  std::expected<std::string, std::string> edit(Process& process, const EditMessage& request, const OnSave& on_save);
 
   Written put(std::string_view bytes, WallTime now) override { return screen_->put(bytes, now); }
   bool is_full() const override { return screen_->is_full(); }
@@ -52,6 +55,7 @@ class UserTerminal final : public Stream {
   Terminal lines_;
   std::string edit_request_, edit_bytes_;
   std::optional<EditMessage> edit_answer_;
+  std::optional<std::string> saved_text_;
   WaitList changed_;
 };
 

@@ -39,6 +39,10 @@ ExamHost::ExamHost(const Env& env, const std::string& name, const std::string& d
     : machine_(env, directory, [](const std::string&) { return nullptr; }, name), home_(std::move(home)) {
   mirrors_.try_emplace("", kMachineHome, home_, lab::state_folder());
   for (const auto program : split(kProgramsOfNodes, ' ')) machine_.add_program(std::string(program), send_to_node);
+  // A login shell, such as that of `sudo -i`, begins with the variables of the machine.
+  auto variables = machine_.system()->variables.unpacked();
+  variables["KUBECONFIG"] = kMachineKubeconfig;
+  machine_.system()->variables = kubelet_sim::PackedVariables(variables);
   machine_.write_file("/usr/bin/ll", {"#!/bin/bash\nls -al \"$@\"\n", true});
 }
 

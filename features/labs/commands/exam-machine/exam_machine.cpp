@@ -13,6 +13,7 @@
 #include "features/labs/commands/exam-machine/host_commands.hpp"
 #include "features/labs/commands/exam-machine/relays.hpp"
 #include "features/labs/commands/lab_commands.hpp"
+#include "features/toolbox/commands/console_use.hpp"
 #include "features/toolbox/commands/host_terminal.hpp"
 #include "features/toolbox/commands/ssh.hpp"
 #include "features/toolbox/console/tools.hpp"
@@ -34,6 +35,7 @@ using kubelet_sim::UserTerminal;
 using kubelet_sim::Words;
 
 constexpr Duration kMirrorPeriod = 250ms, kLongestHostCommand = 30min;
+constexpr std::size_t kFarewellColumns = 75;
 constexpr const char* kLoginProgram = "kubeloop-login";
 constexpr std::string_view kTaskHostPrefix = "task-";
 
@@ -123,9 +125,24 @@ class ExamMachine {
     for (auto& [cluster, computer] : task_hosts_) computer.machine().system()->kill();
     base_.machine().system()->kill();
     co_await tasks_.stop_and_join();
+    if (!raw_) co_return;
+    raw_.reset();
+    tcflush(STDIN_FILENO, TCIFLUSH);  // what was typed ahead is meant for the simulated machine
+    fmt::print("{}", farewell());
   }
 
  private:
+  // The next command runs on the learner's own computer, so nobody may overlook this.
+  std::string farewell() const {
+    const std::string rule(kFarewellColumns, '=');
+    const std::string way_back = is_at_task() && !lab::is_reopened_task(base_.cluster())
+                                     ? "exam task " + task_of_cluster(base_.cluster())
+                                     : "lab task";
+    const bool can_return = lab::is_attempt(base_.cluster());
+    return fmt::format("\n{0}\nYou have LEFT the simulated machine. Commands now run on your own computer.\n{1}{0}\n",
+                       rule, can_return ? fmt::format("To go back, run: kubeloop {} --shell\n", way_back) : "");
+  }
+
   void add_programs(ExamHost& computer) {
     lab::LearnerMachine& machine = computer.machine();
     machine.add_program("kubeloop", std::bind_front(&ExamMachine::run_kubeloop, this, std::cref(computer)));
@@ -163,7 +180,10 @@ class ExamMachine {
   // Returns false when nobody reads it any more.
   bool show_output() {
     for (auto piece = session_->take_output(); !piece.empty(); piece = session_->take_output()) {
-      if (!print_remote(piece.printed, false) || !print_remote(piece.errors, true)) return false;
+      const auto print = [this](std::string_view bytes, bool is_error) {
+        return raw_ ? raw_->print(bytes, is_error) : print_remote(bytes, is_error);
+      };
+      if (!print(piece.printed, false) || !print(piece.errors, true)) return false;
       std::fflush(stdout);
       if (raw_ && !piece.edit_request.empty()) raw_->take_message(kubelet_sim::kEditChannel, piece.edit_request);
     }
@@ -216,6 +236,7 @@ class ExamMachine {
         console ? relay_session(host_.env, tasks_, shell,
                                 {std::move(console->transport), std::move(console->request), true, has_terminal})
                 : failure(console.error());
+    if (console) note_console_use(console->cluster);
     return code ? *code : shell.fail("ssh: " + code.error().message(), kSshFailed);
   }
 
@@ -329,7 +350,6 @@ class ExamMachine {
     shell.write(2, end.err);
     // In a pipeline, the rest must get the output first; then the shell stays.
     if (!lab::is_attempt(base_.cluster()) && run->gets_terminal) {
-      shell.fail("The simulated machine is switched off; you are back on your own computer.");
       exit_code_ = end.exit_code;
       has_attempt_ended_ = true;
       shell.process().sleep(kMirrorPeriod * 2);

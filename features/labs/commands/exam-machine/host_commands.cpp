@@ -18,12 +18,13 @@ struct HostCommand {
   std::string_view flags;  // as kubectl::Flags lists them
 };
 constexpr HostCommand kHostCommands[] = {
-    {"exam task", 1, "shell no-shell"},
+    {"exam task", 1, "shell no-shell reopen ago="},
     {"exam status", 0, "output,o="},
     {"exam flag", 1, ""},
     {"exam answer", 2, ""},
     {"exam finish", 0, "output,o= learner="},
     {"exam review", 1, "ago="},
+    {"exam standing", 0, "track= output,o="},
     {"exam stop", 0, "force"},
     {"lab task", 0, "shell"},
     {"lab hint", 0, ""},

@@ -96,9 +96,13 @@ int pass_input_to_relay(Shell& shell, Relay& relay, const std::shared_ptr<UserTe
 void pass_edit_request(Shell& shell, Relay& relay, UserTerminal& terminal, std::string& received) {
   const auto request = kubelet_sim::take_edit_message(received);
   if (!request) return;
-  const auto text = terminal.edit(shell.process(), *request);
-  relay.send(kubelet_sim::kEditChannel,
-             kubelet_sim::encode_edit_message({text ? "" : text.error(), "", text.value_or("")}));
+  const auto answer = [&relay](const kubelet_sim::EditMessage& message) {
+    relay.send(kubelet_sim::kEditChannel, kubelet_sim::encode_edit_message(message));
+  };
+  const auto text = terminal.edit(shell.process(), *request, [&answer](const std::string& saved) {
+    answer({"", std::string(kubelet_sim::kEditGoesOn), saved});
+  });
+  answer({text ? "" : text.error(), "", text.value_or("")});
 }
 
 awaitable<void> send_to_port(http::Duplex& socket, kubelet_sim::StreamPointer from) {

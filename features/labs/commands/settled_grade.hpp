@@ -1,0 +1,12 @@
+// Grades a learner's attempt for `lab check` and `exam finish`, once its cluster has acted on their last commands.
+#pragma once
+#include "features/labs/commands/lab_commands.hpp"
+#include "features/labs/grading/settling.hpp"
+
+namespace kubeloop::cli {
+
+// Returns the first grade that settled_at() calls fair, or an error of lab::grade(). Tells the learner if that takes
+// more than a moment. `attempt` must outlive the call.
+awaitable<Result<lab::TaskResult>> grade_when_settled(LabCall& call, lab::Attempt& attempt, lab::Patience patience);
+
+}  // namespace kubeloop::cli
