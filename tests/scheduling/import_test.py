@@ -17,6 +17,7 @@ class Forms(Case):
               "==== END logs for container main of pod default/web ====\n"
         (self.folder / "packed.gz").write_bytes(gzip.compress(self.dump(objects).read_bytes()))
         (self.folder / "tree/default/web").mkdir(parents=True)
+        (self.folder / "tree/cluster_version.json").write_text('{"info": {"major": "1"}}')  # as in a support bundle
         for name, text in (("nodes.json", lists[0]), ("default/pods.json", lists[1]), ("default/web/logs.txt", log)):
             self.write(f"tree/{name}", text)
         for path in (self.write("array", objects), self.write("row", "".join(map(json.dumps, objects))),

@@ -105,6 +105,33 @@ class Upgrades(Managed):
             self.objects[-1]["metadata"]["annotations"] = keep
             self.assertEqual(self.verdict("--upgrade-nodes=general"), verdict)
 
+    def test_a_grace_period_of_the_pool_ends_the_protection_of_pods_but_not_that_of_a_node(self):
+        keep = {"karpenter.sh/do-not-disrupt": "true"}
+        web = deployment("web", 1, "1m")
+        web["spec"]["template"]["metadata"]["annotations"] = keep
+        self.objects = [pool_node("a", KARPENTER), web]
+        self.assertEqual(self.verdict("--upgrade-nodes=general"), "fail")
+        keep["karpenter.sh/do-not-disrupt"] = "4h"
+        self.assertEqual(self.verdict("--upgrade-nodes=general"), "cannot tell")
+        keep["karpenter.sh/do-not-disrupt"] = "true"
+        self.objects += [budget("web", "web", minAvailable=1), {"apiVersion": "karpenter.sh/v1", "kind": "NodePool", "metadata": {
+            "name": "general"}, "spec": {"template": {"spec": {"terminationGracePeriod": "30m"}}}}]
+        self.assertEqual(self.verdict("--upgrade-nodes=general", "--fail-if=missing>0"), "pass")
+        self.objects[0]["metadata"]["annotations"] = keep
+        self.assertEqual(self.verdict("--upgrade-nodes=general", "--fail-if=missing>0"), "fail")
+
+    def test_eks_cordons_all_old_nodes_so_a_pod_moves_once(self):
+        self.objects = [*(pool_node(name, EKS) for name in "abcd"), *running(deployment("web", 1, "1m"), "a")]
+        self.add_to_pods(containers=[{**pod("web", "1m")["spec"]["containers"][0], "readinessProbe": {"initialDelaySeconds": 60}}])
+        self.assertEqual(self.verdict("--upgrade-nodes=general", "--fail-if=downtime>90s"), "pass")
+        self.add_to_pods(tolerations=[{"operator": "Exists"}])
+        self.assertEqual(self.verdict("--upgrade-nodes=general", "--fail-if=missing>0"), "cannot tell")
+
+    def test_the_surge_of_a_large_pool_of_aks_must_be_named(self):
+        self.objects = [pool_node(f"n{number}", AKS) for number in range(11)]
+        self.assertEqual(self.verdict("--upgrade-nodes=general"), "cannot tell")
+        self.assertEqual(self.verdict("--upgrade-nodes=general", "--surge=2"), "pass")
+
     def test_only_a_budget_waits_for_slow_pods(self):
         self.add_to_pods(containers=[{**pod("web", "3")["spec"]["containers"][0], "readinessProbe": {"initialDelaySeconds": 300}}])
         self.assertGreater(self.downtime("--upgrade-nodes=general", "--surge=1"), 60)

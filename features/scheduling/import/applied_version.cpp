@@ -74,6 +74,8 @@ void note_applied_version(json& workload, const KeptFields& kept) {
   }
   if (const std::string claims = claim_templates_digest(workload); !claims.empty()) digests += " " + claims;
   workload["metadata"]["annotations"][kDigestsAnnotation] = digests;
+  const std::string protection = annotation_of(api::member_of(workload["spec"], "template"), kDoNotDisruptAnnotation);
+  if (!protection.empty()) workload["metadata"]["annotations"][kProtectsPodsAnnotation] = protection;
 }
 
 void forget_applied_version(json& object) {

@@ -59,10 +59,16 @@ std::string head_of_dump_file(const std::string& path) {
   return head;
 }
 
-Result<void> read_dump_file(const std::string& path, Dump& dump) {
+Result<void> read_dump_file(const std::string& path, Dump& dump, bool is_found = false) {
   const auto text = read_dump_text(path);
   if (!text) return failure(text.error());
-  if (std::ranges::all_of(*text, is_space)) ++dump.left_out["empty file " + path];  // as a failed kubectl leaves it
+  const bool is_empty = std::ranges::all_of(*text, is_space);
+  if (is_empty) ++dump.left_out["empty file " + path];  // as a failed kubectl leaves it
+  // Every object has metadata. A support bundle has other files too, and what it could not list in *-errors.json.
+  if (is_found && !is_empty && !text->contains("metadata") && !text->contains("items")) {
+    ++dump.left_out[path.ends_with("-errors.json") ? "file with errors " + path : "file without objects"];
+    return {};
+  }
   return parse_dump(*text, path, dump);
 }
 
@@ -87,7 +93,10 @@ Result<void> read_dump(const std::string& path, Dump& dump) {
   const auto files = dump_files_below(path);
   if (!files) return failure(files.error());
   for (const auto& file : *files) {
-    if (auto read = read_dump_file(file, dump); !read) return read;
+    auto read = read_dump_file(file, dump, true);
+    // A support bundle may have definitions without a kind, and its redaction breaks the YAML of custom resources.
+    if (!read && !file.contains("/cluster-resources/custom-resource")) return read;
+    if (!read) ++dump.left_out["file with errors " + file];
   }
   return {};
 }

@@ -36,6 +36,9 @@ inline constexpr const char* kWasUnreadyAnnotation = "kubeloop.dev/was-unready";
 // that was last applied.
 inline constexpr const char* kDigestsAnnotation = "kubeloop.dev/template-digests";
 inline constexpr const char* kAppliedAnnotation = "kubeloop.dev/applied";
+// On a workload: the value of kDoNotDisruptAnnotation in its template, whose annotations are not kept.
+inline constexpr const char* kProtectsPodsAnnotation = "kubeloop.dev/protects-pods";
+inline constexpr const char* kDoNotDisruptAnnotation = "karpenter.sh/do-not-disrupt";
 
 // What reading has found that some release lacks. fit_to_release() turns it into gaps.
 struct NewerFindings {

@@ -19,7 +19,8 @@ $object { apiVersion kind metadata {
     volume.beta.kubernetes.io/storage-class resource.kubernetes.io/pod-claim-name scheduling.k8s.io/group-name
     kubeloop.dev/stand-in-for kubeloop.dev/arrives kubeloop.dev/leaves kubeloop.dev/was-unready
     resource.kubernetes.io/extended-resource-claim kubeloop.dev/template-digests kubeloop.dev/applied
-    kubeloop.dev/immutable-digests kubeloop.dev/probe-delay kubeloop.dev/ready-after karpenter.sh/do-not-disrupt } } }
+    kubeloop.dev/immutable-digests kubeloop.dev/probe-delay kubeloop.dev/ready-after karpenter.sh/do-not-disrupt
+    kubeloop.dev/protects-pods } } }
 $container { name image resources restartPolicy restartPolicyRules ports { containerPort hostPort hostIP protocol } }
 $claim { accessModes resources selector storageClassName volumeAttributesClassName volumeMode volumeName }
 $disk {

@@ -163,7 +163,8 @@ std::vector<std::string> find_gaps(const Dump& dump) {
     if (what == "MutatingAdmissionPolicy") counts["the changes that MutatingAdmissionPolicies make"] = count;
     if (what == "Pod (terminating)") counts["the room that terminating pods still took"] = count;
     if (what == "Pod (its node is missing)") counts["pods whose node is not in the dump"] = count;
-    if (what.contains(" of ") && !what.starts_with("empty file"))
+    if (what.starts_with("file with errors ")) counts["the objects of a " + what + ": listing them failed"] = count;
+    if (what.contains(" of ") && !what.starts_with("empty file") && !what.starts_with("file with errors "))
       counts["objects in a version that is not served: " + what] = count;
     if (what == "ResourceSlice (perDeviceNodeSelection)") counts["ResourceSlices with perDeviceNodeSelection"] = count;
   }

@@ -69,6 +69,7 @@ Result<ManagedCluster> prepare_managed_cluster(Dump& dump, std::vector<Release>&
   if (!upgraded) return failure(upgraded.error());
   ManagedCluster cluster;
   cluster.upgraded = std::move(*upgraded);
+  cluster.grace_periods = grace_periods_of(dump);
   if (!cluster.upgraded.empty() || question.autoscales || !question.node_pools.empty())
     cluster.templates = NodeTemplates(dump);
   cluster.admission = PodAdmission(dump, releases, question);

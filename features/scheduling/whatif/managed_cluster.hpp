@@ -7,6 +7,7 @@
 #include "features/scheduling/whatif/census.hpp"
 #include "features/scheduling/whatif/node_templates.hpp"
 #include "features/scheduling/whatif/pod_admission.hpp"
+#include "features/scheduling/whatif/upgrade_rules.hpp"
 
 namespace kubeloop::simulator {
 
@@ -14,6 +15,7 @@ struct ManagedCluster {
   PodAdmission admission;
   NodeTemplates templates;
   std::vector<std::string> upgraded;  // the nodes of --upgrade-nodes, in order
+  GracePeriods grace_periods;
 };
 
 // `dump` must be settled, and its webhooks prepared. Adds its notes to `answer`, which has the added and the removed

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "clusters/cluster/virtual_cluster.hpp"
+#include "features/scheduling/whatif/node_requests.hpp"
 #include "features/scheduling/whatif/provider.hpp"
 #include "features/scheduling/whatif/upgrade_rules.hpp"
 #include "features/scheduling/whatif/webhooks.hpp"
@@ -86,7 +87,7 @@ class Play {
   bool fails_webhook(const std::string& service, bool has_conditions) {
     if (!census_.has_lost_endpoints(service)) return false;
     const std::string doubt = service + ": its webhook is down, and rejects requests that meet its matchConditions";
-    if (has_conditions && std::ranges::count(answer_.unknowns, doubt) == 0) answer_.unknowns.push_back(doubt);
+    if (has_conditions) add_unknown(doubt);
     return !has_conditions;
   }
 
@@ -339,8 +340,11 @@ class Play {
   // As providers do it: the next nodes follow as soon as these are empty, and only PDBs wait for the evicted pods.
   awaitable<Result<void>> upgrade() {
     const std::span<const std::string> all = cluster_.managed.upgraded;
-    const auto surge =
-        static_cast<std::size_t>(cluster_.question.surge.value_or(upgrade_rules_of(census_, all.front()).surge));
+    const UpgradeRules usual = rules_of(all.front());
+    const auto surge = static_cast<std::size_t>(cluster_.question.surge.value_or(usual.surge));
+    if (!cluster_.question.surge && all.size() > usual.surge_is_sure_up_to)
+      add_unknown(fmt::format("the surge: by default, {} adds 1 node or 10 % at a time; name yours with --surge",
+                              usual.provider));
     answer_.played.back() = upgrade_text(all.size(), surge);
     const std::size_t batch = std::max<std::size_t>(surge, 1);
     provider_.set_upgrading(true);
@@ -350,11 +354,14 @@ class Play {
       for (const auto& name : all.subspan(done, std::min(batch, all.size() - done))) {
         nodes.insert(name);
         successors.push_back(provider_.successor_of(name, "upgraded"));
-        const std::string blocker = upgrade_blocker_of(census_, name, cluster_.manifests.releases);
+        const auto [blocker, doubts] = upgrade_obstacles_of(census_, name, rules_of(name), cluster_.manifests.releases);
         if (!blocker.empty()) answer_.problems.push_back(blocker);
+        for (const std::string& doubt : doubts) add_unknown(doubt);
       }
       if (!answer_.is_fine()) break;
       if (surge > 0) co_await boot(successors);
+      for (const auto& name : all.first(done == 0 && usual.cordons_all ? all.size() : 0))
+        co_await cordon_node(*client_, name);
       const auto removed = co_await take_away(Removal::kDrain, nodes, true);
       if (!removed) co_return removed;
       if (!answer_.is_fine()) break;
@@ -363,6 +370,13 @@ class Play {
     }
     provider_.set_upgrading(false);
     co_return Result<void>();
+  }
+
+  UpgradeRules rules_of(const std::string& node) {
+    return upgrade_rules_of(census_, node, cluster_.managed.grace_periods);
+  }
+  void add_unknown(const std::string& doubt) {
+    if (!std::ranges::contains(answer_.unknowns, doubt)) answer_.unknowns.push_back(doubt);
   }
 
   awaitable<void> boot(const std::vector<Provider::Successor>& successors) {
@@ -409,10 +423,7 @@ class Play {
   awaitable<void> drain(const Nodes& nodes, bool is_upgrade) {
     census_.note_removal(nodes, now(), false);
     std::vector<DrainedBudget> budgets = budgets_on(census_, nodes);
-    for (const auto& name : nodes) {
-      std::ignore = co_await client_->raw("PATCH", api::kNodes.path("", name), "application/merge-patch+json",
-                                          R"({"spec":{"unschedulable":true}})", client::Cause());
-    }
+    for (const auto& name : nodes) co_await cordon_node(*client_, name);
     std::string blocked;
     // A provider drains its nodes side by side, so the time for which a PDB holds them up counts for each.
     const auto slows = [](const DrainedBudget& one) { return one.objection.leaving > one.objection.allowed; };
@@ -420,12 +431,18 @@ class Play {
     for (auto name = nodes.begin(); name != nodes.end() && answer_.is_fine(); ++name) {
       if (census_.is_dead(*name) && !cluster_.managed.upgraded.empty()) continue;  // a provider does not wait for it
       const DrainStep step{.node = *name, .within = kLongestPlay, .forces = true};
-      const UpgradeRules rules = is_upgrade ? upgrade_rules_of(census_, *name) : UpgradeRules();
+      const UpgradeRules rules = is_upgrade ? rules_of(*name) : UpgradeRules();
       const Duration limit = rules.drain_limit.value_or(kLongestPlay);
       const Instant end = (std::ranges::any_of(budgets, slows) ? first : now()) + limit;
       const std::function<awaitable<bool>()> goes_on = std::bind_front(&Play::keeps_draining, this, now(), end);
       const auto drained = co_await drain_node(context_->env, *client_, step, &goes_on);
       if (drained) continue;
+      if (rules.drain_limit && rules.at_limit.empty()) {
+        answer_.notes.push_back(fmt::format("how long the drain of {} waits: after {}, {} deletes the remaining pods",
+                                            *name, format_duration(limit), rules.provider));
+        co_await delete_pods_on(census_, *client_, *name);
+        continue;
+      }
       if (rules.drain_limit && now() >= end) {
         answer_.problems.push_back(fmt::format("the drain of {} takes more than {}, after which {} {}", *name,
                                                format_duration(limit), rules.provider, rules.at_limit));
