@@ -21,11 +21,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool is_working_task(const fs::path& task) {
+// `states` are those letters of /proc/PID/stat that count.
+bool is_working_task(const fs::path& task, std::string_view states) {
   std::string line;
   std::getline(std::ifstream(task / "stat"), line);
   const auto end_of_name = line.rfind(") ");  // the name may contain anything
-  return end_of_name != std::string::npos && (line[end_of_name + 2] == 'R' || line[end_of_name + 2] == 'D');
+  return end_of_name != std::string::npos && states.contains(line[end_of_name + 2]);
 }
 
 // Processes come and go meanwhile, so errors only end the search.
@@ -38,12 +39,12 @@ bool has_task(const fs::path& folder, const auto& is_wanted) {
 }
 
 // Whether a thread of the process, or of one of its descendants, has work to do.
-bool is_working_tree(const fs::path& process) {
-  return has_task(process / "task", [](const fs::path& task) {
-    if (is_working_task(task)) return true;
+bool is_working_tree(const fs::path& process, std::string_view states) {
+  return has_task(process / "task", [states](const fs::path& task) {
+    if (is_working_task(task, states)) return true;
     std::ifstream children(task / "children");
     for (std::string child; children >> child;) {
-      if (is_working_tree("/proc/" + child)) return true;
+      if (is_working_tree("/proc/" + child, states)) return true;
     }
     return false;
   });
@@ -118,10 +119,13 @@ std::string ProgramProcess::how_it_ended() {
 // A replay asks this thousands of times, so it looks at all processes only if the kernel does not list children.
 bool ProgramProcess::is_busy() const {
   static const bool kListsChildren = access("/proc/thread-self/children", R_OK) == 0;
-  if (kListsChildren) return is_working_tree(fmt::format("/proc/{}", process_.pid));
+  // Somebody else may have stopped it, such as a tool that limits its share of the CPU.
+  const std::string_view states = is_frozen_ ? "RD" : "RDT";
+  if (kListsChildren) return is_working_tree(fmt::format("/proc/{}", process_.pid), states);
   return has_task("/proc", [&](const fs::path& process) {
     const auto pid = static_cast<pid_t>(std::strtol(process.filename().c_str(), nullptr, 10));
-    return getsid(pid) == process_.pid && has_task(process / "task", is_working_task);
+    return getsid(pid) == process_.pid &&
+           has_task(process / "task", [states](const fs::path& task) { return is_working_task(task, states); });
   });
 }
 
@@ -141,7 +145,8 @@ std::string ProgramProcess::take_log(std::size_t min_bytes) {
   return text;
 }
 
-void ProgramProcess::freeze(bool is_frozen) const {
+void ProgramProcess::freeze(bool is_frozen) {
+  is_frozen_ = is_frozen;
   signal_all(is_frozen ? SIGSTOP : SIGCONT);
 }
 

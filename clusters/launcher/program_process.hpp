@@ -28,7 +28,7 @@ class ProgramProcess {
   int exit_code() const { return exit_code_; }  // once how_it_ended() has told
   // Whether any thread of it or of its children has work to do.
   bool is_busy() const;
-  void freeze(bool is_frozen) const;
+  void freeze(bool is_frozen);
   void signal_all(int signal) const;
 
   // What it has logged since the last call, at most kMaxLogBytes of it. The file is emptied, which can lose a line
@@ -48,6 +48,7 @@ class ProgramProcess {
   int exit_code_ = 0;
   HostPipe lifeline_;
   ProcessId guard_;  // cleans up when the lifeline closes
+  bool is_frozen_ = false;
 };
 
 }  // namespace kubeloop::simulator

@@ -1,6 +1,7 @@
 """`kubeloop sched check` and the step `scheduling-rules`."""
 import json
 import pathlib
+import socket
 import sys
 from xml.etree import ElementTree
 
@@ -67,6 +68,27 @@ class BuiltIn(Checked):
         self.assertEqual(failure["rule"], "whole-gangs")
         self.assertIn("a gang was placed in part", kubeloop("run", failure["scenario"], codes=(4,)))
 
+    def test_what_is_configured_and_not_reached_does_not_pass(self):
+        with socket.socket() as closed:
+            closed.bind(("127.0.0.1", 0))
+            extender = {"urlPrefix": f"http://127.0.0.1:{closed.getsockname()[1]}", "filterVerb": "filter", "ignorable": True}
+            settings = json.loads(self.config({}).read_text()) | {"extenders": [extender]}
+            report = self.check("--cases", 5, "--scheduler-config", self.write("extender.yaml", settings), code=4)
+        self.assertEqual((report["result"], [one["subject"] for one in report["leftOut"]]), ("CANNOT TELL", ["extender 1"]))
+
+    def test_a_profile_for_one_pool_gets_nodes_of_that_pool(self):
+        term = {"matchExpressions": [{"key": "pool", "operator": "In", "values": ["batch"]}]}
+        args = {"addedAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}}
+        profile = {"pluginConfig": [{"name": "NodeAffinity", "args": args}]}
+        self.assertGreater(self.check("--cases", 10, "--scheduler-config", self.config(profile))["bindings"], 0)
+
+    def test_a_saved_failure_is_never_replaced(self):
+        words = ("--scheduler-config", self.config(without("TaintToleration")))
+        first = pathlib.Path(self.check(*words, code=4)["failure"]["scenario"])
+        first.write_text(first.read_text() + "# my note\n")
+        self.assertNotEqual(self.check(*words, code=4)["failure"]["scenario"], str(first))
+        self.assertIn("my note", first.read_text())
+
     def test_wrong_names_are_refused(self):
         self.assertIn("nothing-waits", kubeloop("sched", "check", "--skip", "waits", codes=(2,)))
         self.assertIn("host-ports", kubeloop("sched", "check", "--without", "ports", codes=(2,)))
@@ -75,6 +97,18 @@ class BuiltIn(Checked):
 class Programs(Checked):
     def test_our_daemon_passes(self):
         self.assertGreater(self.check("--scheduler", DAEMON, "--cases", 4)["bindings"], 0)
+
+    def test_a_tenth_of_the_cpu_changes_no_verdict(self):
+        throttle = f"{sys.executable} {pathlib.Path(__file__).resolve().parent}/throttle.py"
+        broken = f"{DAEMON} --config {self.config(without('TaintToleration'))}"
+        for program, code in ((DAEMON, 0), (broken, 4)):
+            fast, slow = (self.check("--scheduler", f"{lead} {program} --kubeconfig {{kubeconfig}}", "--cases", 4, code=code)
+                          for lead in ("", throttle))
+            self.assertEqual((slow["result"], slow["cases"]), (fast["result"], fast["cases"]))
+
+    def test_a_budget_that_the_time_cuts_short_does_not_pass(self):
+        report = self.check("--scheduler", DAEMON, "--cases", 100_000, "--time", "1s", code=4)
+        self.assertEqual(report["result"], "CANNOT TELL")
 
     def test_one_that_binds_nothing_or_ends_does_not_pass(self):
         report = self.check("--scheduler", f"{CARELESS} idle", "--skip", "nothing-waits", "--cases", 1, "--patience", "50ms",

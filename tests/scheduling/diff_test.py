@@ -193,7 +193,8 @@ class Noise(Case):
         self.assertNotIn(idle, kubeloop(*words, self.config(PACKING), "--fail-if=pending>+0"))
         self.assertIn(idle, kubeloop(*words, self.config(PACKING), "--fail-if=evictions>+0"))
         without = {**PACKING, "plugins": {**PACKING["plugins"], "postFilter": {"disabled": [{"name": "*"}]}}}
-        self.assertIn(idle, kubeloop(*words, self.config(without), "--fail-if=pending>+0"))
+        told = kubeloop(*words, self.config(without), "--fail-if=pending>+0", codes=(4,))
+        self.assertRegex(told, r"^CANNOT TELL: the changed setting .*postFilter.* was not tested")
 
     def test_a_limit_that_nothing_could_break_is_refused(self):
         replay = self.replay([node("a"), node("b", zone="west"), owned(pod("one")), pod("two")])

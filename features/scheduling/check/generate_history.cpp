@@ -115,6 +115,9 @@ HistoryMaker::json HistoryMaker::new_node(const std::string& name) {
   if (uses("extended-resources", 60)) allocatable["example.com/gpu"] = std::to_string(between(1, 2));
   if (chance(90)) node["metadata"]["labels"][kZoneKey] = pick({"a", "b"});
   if (uses("node-affinity", 60)) node["metadata"]["labels"]["disk"] = pick({"ssd", "hdd"});
+  for (const auto& labels : options_.pools) {
+    if (!labels.empty() && chance(70)) node["metadata"]["labels"].update(labels);
+  }
   if (uses("taints", 60)) node["spec"]["taints"] = new_taints();
   if (uses("cordons", 50)) node["spec"]["unschedulable"] = true;
   if (has("volume-limits")) {

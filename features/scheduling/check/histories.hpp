@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <set>
 #include <span>
 #include <string>
@@ -27,6 +28,8 @@ struct HistoryOptions {
   std::vector<std::string> scheduler_names;  // at least one
   std::string gang_group;                    // the API group of the PodGroups; needed for the field "gangs"
   nlohmann::json rest;                       // the step that judges
+  // For each profile that is limited to some nodes, the labels that such a node has.
+  std::vector<std::map<std::string, std::string>> pools{};
 };
 
 struct GeneratedHistory {

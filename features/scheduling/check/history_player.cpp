@@ -295,7 +295,7 @@ Result<PlayedHistory> HistoryPlayer::play(std::span<const Step> steps, const His
   }
   played.reach = judge.reach();
   // Our own scheduler shares it.
-  if (played.violation && played.violation->cause == kEndlessPreemption &&
+  if (played.violation && played.violation->cause == kEndlessPreemption && !cluster_->traits().is_foreign &&
       !rule_choice_of(steps[played.steps - 1])->fails_on_known_bugs) {
     played.reach.known_bugs.insert(kEndlessPreemption);
     played.violation.reset();

@@ -34,7 +34,7 @@ class HistoryPlayer {
   void close() { cluster_.reset(); }
   // After open().
   [[nodiscard]] int scheduler_minor() const { return cluster_->scheduler_minor(); }
-  [[nodiscard]] bool is_kube_scheduler() const { return cluster_->traits().is_kube_scheduler; }
+  [[nodiscard]] SchedulerTraits traits() const { return cluster_->traits(); }
   [[nodiscard]] bool has_program() const { return !setup_.scheduler.program.line.empty(); }
 
   // Fails if the scheduler does not start, and at an interruption.

@@ -16,6 +16,12 @@ constexpr Duration kShortestReaction = 30ms;
 constexpr Duration kInformerSync = 350ms;
 constexpr Duration kSleepLook = 10ms;
 
+// kube-scheduler, also under another name and with plugins, adds the last part to the User-Agent of client-go:
+// "NAME/v1.35.0 (linux/amd64) kubernetes/6645204/scheduler".
+bool is_agent_of_kube_scheduler(std::string_view agent) {
+  return agent.contains(") kubernetes/") && agent.ends_with("/scheduler");
+}
+
 class ProgramCluster final : public BareCluster, private RunningScheduler {
  public:
   ProgramCluster(ProgramLaunch launch, std::unique_ptr<MirrorServer> server, std::function<bool()> has_quit)
@@ -24,7 +30,7 @@ class ProgramCluster final : public BareCluster, private RunningScheduler {
     server_ = std::move(server);
     server_->listen_to_requests([this](const http::Request& request, const std::string& path, auto revision) {
       if (request.method != "GET") requests_.push_back({request.method, path, revision});
-      if (agent_.empty()) agent_ = request.headers.get("User-Agent");
+      if (!is_agent_of_kube_scheduler(agent_)) agent_ = request.headers.get("User-Agent");
     });
   }
   ProgramCluster(const ProgramCluster&) = delete;
@@ -51,7 +57,8 @@ class ProgramCluster final : public BareCluster, private RunningScheduler {
 
   SchedulerTraits traits() const override {
     SchedulerTraits traits = traits_of(launch_.configuration, launch_.names);
-    traits.is_kube_scheduler = launch_.takes_flags;
+    traits.is_kube_scheduler = is_agent_of_kube_scheduler(agent_);
+    traits.is_foreign = !traits.is_kube_scheduler && !agent_.ends_with(" kubernetes/kubeloop");
     traits.lag = kBindingLag;
     return traits;
   }

@@ -175,6 +175,7 @@ void RuleJudge::note_pod(const SeenChange& seen) {
   if (seen.kind == kArrival && is_own(pod)) ++reach_.arrivals;
   if (seen.kind == kEviction) ++reach_.evictions;
   if (seen.kind == kBinding) ++reach_.bindings;
+  if (seen.kind == kBinding) reach_.account.note_binding(*pod.pod);
   if (seen.kind == kBinding && waited_.contains(uid)) ++reach_.late_bindings;
   const bool is_lost = !seen.after && pod.node.empty();
   may_have_lost_decision_ = may_have_lost_decision_ || is_lost;

@@ -5,6 +5,7 @@
 
 #include "clusters/observe/observer.hpp"
 #include "features/scheduling/check/timeline.hpp"
+#include "features/scheduling/reach/reach.hpp"
 #include "features/scheduling/regression/pod_groups.hpp"
 #include "scenario-runner/language/rules_step.hpp"
 
@@ -21,6 +22,7 @@ struct RuleReach {
   std::int64_t gang_pods = 0, gang_bindings = 0;
   std::set<std::string> plugins;     // whose rule has kept a waiting pod off a node
   std::set<std::string> known_bugs;  // for which a waiting pod was excused
+  scheduling::Reach account;         // of the bindings
 };
 
 class RuleJudge final : public Observer {

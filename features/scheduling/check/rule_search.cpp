@@ -31,6 +31,17 @@ std::string group_of_gangs(std::span<const Step> preparation) {
   return "";
 }
 
+// Returns labels with which a node matches the first term, as far as that asks for labels and values.
+std::map<std::string, std::string> labels_to_match(const api::NodeSelector& selector) {
+  std::map<std::string, std::string> labels;
+  if (selector.nodeSelectorTerms.empty()) return labels;
+  for (const auto& wanted : selector.nodeSelectorTerms.front().matchExpressions) {
+    if (wanted.operator_ == "Exists") labels[wanted.key] = "true";
+    if (wanted.operator_ == "In" && !wanted.values.empty()) labels[wanted.key] = wanted.values.front();
+  }
+  return labels;
+}
+
 class RuleSearcher {
  public:
   explicit RuleSearcher(const RuleSearch& search) : search_(search), player_(search.setup, search.preparation) {}
@@ -40,8 +51,7 @@ class RuleSearcher {
     if (const auto chosen = choose_fields(); !chosen) return failure(chosen.error());
     while (!result_.failure && result_.unrepeated.size() < kMaxUnrepeated && result_.cases != search_.cases) {
       if (result_.cases > 0 && search_.time && monotonic_time() - began >= *search_.time) break;
-      show(fmt::format("case {}{}, {} bindings", result_.cases + 1,
-                       search_.cases ? fmt::format(" of {}", *search_.cases) : "", result_.totals.bindings));
+      show(fmt::format("case {} of {}, {} bindings", result_.cases + 1, search_.cases, result_.totals.bindings));
       const auto done = play_case(search_.first_case + result_.cases);
       result_.is_interrupted = has_quit();
       if (result_.is_interrupted) break;
@@ -61,7 +71,10 @@ class RuleSearcher {
     const auto names = served_names(search_.setup.scheduler).value();
     options_ = {search_.setup.seed, {}, {names.begin(), names.end()}, "", search_.rest};
     options_.gang_group = group_of_gangs(search_.preparation);
-    excuses_races_ = player_.is_kube_scheduler() && !search_.rest[kRulesStep].contains("knownBugs");
+    const SchedulerTraits traits = player_.traits();
+    for (const auto& [name, selector] : traits.added_affinity) options_.pools.push_back(labels_to_match(selector));
+    result_.totals.account.served = names;
+    excuses_races_ = traits.is_kube_scheduler && !search_.rest[kRulesStep].contains("knownBugs");
     const int minor = player_.scheduler_minor();
     for (const HistoryField& field : history_fields()) {
       const std::string name = field.name;
@@ -96,6 +109,7 @@ class RuleSearcher {
     totals.evictions += reach.evictions;
     totals.gang_pods += reach.gang_pods;
     totals.gang_bindings += reach.gang_bindings;
+    totals.account.add(reach.account);
     for (const auto& name : history.fields) ++result_.fields[name];
     for (const auto& name : reach.plugins) ++result_.plugins[name];
     for (const auto& name : reach.known_bugs) ++result_.known_bugs[name];

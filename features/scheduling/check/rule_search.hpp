@@ -13,7 +13,7 @@ struct RuleSearch {
   nlohmann::json rest;            // the step that judges
   std::set<std::string> without;  // fields
   std::int64_t first_case = 1;
-  std::optional<std::int64_t> cases;
+  std::int64_t cases = 0;
   std::optional<Duration> time;                            // real; a history that has begun is finished
   std::function<void(const std::string&)> show_progress;  // may be null
 };
@@ -31,7 +31,7 @@ struct SearchResult {
   std::int64_t cases = 0;
   std::optional<Counterexample> failure;
   std::vector<Counterexample> unrepeated;  // they broke a rule once, and never again
-  RuleReach totals;                        // only its numbers
+  RuleReach totals;                        // only its numbers and its account
   std::map<std::string, std::int64_t> plugins, fields, known_bugs;  // in how many cases
   std::map<std::string, std::string> unused_fields;                 // and why
   bool is_interrupted = false;

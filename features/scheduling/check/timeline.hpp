@@ -32,6 +32,7 @@ struct SchedulerTraits {
   std::set<std::string> with_default_spread;                // the names that add DoNotSchedule constraints
   std::set<std::string, std::less<>> ignored_resources;
   bool is_kube_scheduler = false;  // a program that is built on it, and runs its own queue
+  bool is_foreign = false;         // a program that is neither that nor our own scheduler
   Duration lag{};                  // for so long after a change, a binding that was decided before it may arrive
   Duration catch_up{};             // after so long without a change, it has seen all; zero: only at rest
 };

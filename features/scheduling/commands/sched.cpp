@@ -151,6 +151,7 @@ bool print_recorded(const RecordedRun& run, const SchedRecording& all, Terminal&
   for (const auto& line : summarize_untested(run.untested)) {
     if (run.is_imported || is_empty || (run.outcome && run.outcome->batch)) terminal.line("  not tested: " + line);
   }
+  for (const LeftOut& idle : run.idle_extenders) terminal.line("  not tested: " + idle.subject + ": " + idle.text);
   if (!run.queue_difference.untested.empty()) terminal.line("  not tested: " + run.queue_difference.untested);
   if (!run.failure.empty() || is_empty) {
     terminal.error(run.scenario + " fails: " + (run.failure.empty() ? nothing_tested(run) : run.failure));
@@ -189,8 +190,9 @@ int compare_sides(SchedCommand& command, const Reports& reports) {
     if (auto checked = check_result_directory(command.shrunk); !checked) return terminal.fail(checked.error());
   }
   Comparison comparison(command, *sides, *runs, terminal);
-  const auto differences = comparison.run();
+  auto differences = comparison.run();
   if (!differences) return terminal.fail(differences.error());
+  note_idle_parts(*differences);
   const ComparedSides compared{*differences, (*sides)[0].name(),
                                (*sides)[1].name() + (comparison.is_in_lockstep() ? ", in lockstep" : ""),
                                command.lists_all ? SIZE_MAX : kListedPods};

@@ -16,6 +16,7 @@
 #include "kubeloop/version_option.hpp"
 #include "libs/base/printable.hpp"
 #include "libs/base/shell_word.hpp"
+#include "libs/base/whole_files.hpp"
 #include "libs/base/word_wrap.hpp"
 #include "scenario-runner/language/parse.hpp"
 #include "scenario-runner/sweep/shrink.hpp"
@@ -28,7 +29,6 @@ using namespace simulator;
 
 constexpr const char* kSchedCheck = "kubeloop sched check";
 constexpr std::int64_t kBuiltInCases = 1000, kProgramCases = 200;
-constexpr Duration kProgramCheckTime = std::chrono::seconds(90);
 constexpr std::size_t kCheckTextWidth = 100;
 
 struct CheckedScheduler {
@@ -72,12 +72,9 @@ Result<RuleSearch> rule_search_of(const SchedCheckCommand& command) {
   search.rest = rest_step_of(command);
   search.without = {command.without.begin(), command.without.end()};
   search.first_case = command.first_case;
+  search.cases = has_program ? kProgramCases : kBuiltInCases;
   if (command.cases > 0) search.cases = command.cases;
   if (command.time > Duration::zero()) search.time = command.time;
-  if (!search.cases && !search.time) {
-    search.cases = has_program ? kProgramCases : kBuiltInCases;
-    if (has_program) search.time = kProgramCheckTime;
-  }
   for (const std::string& path : command.manifests) {
     const api::YamlDocument document{.value = {{"file", path}}};
     Source source("--apply", document);
@@ -141,12 +138,16 @@ Result<std::string> save_counterexample(const SchedCheckCommand& command, const 
   spec["steps"] = found.steps;
   const std::string comment =
       printable(fmt::format("Fails: {}.\n{}.", found.violation.headline, fmt::join(found.violation.lines, ".\n")));
-  const DirectoryFile file{name + ".yaml", scenario_text(document, comment), DirectoryFile::IfItExists::kReplace};
+  DirectoryFile file{name + ".yaml", scenario_text(document, comment), DirectoryFile::IfItExists::kKeep};
+  const auto path = [&] { return (std::filesystem::path(command.folder) / file.name).string(); };
+  // The user may have edited an earlier one.
+  for (int number = 2; path_exists(path()) && read_file(path()) != file.text; ++number)
+    file.name = fmt::format("{}.{}.yaml", name, number);
   if (const auto written = write_result_directory(command.folder, {file}); !written) return failure(written.error());
-  return (std::filesystem::path(command.folder) / file.name).string();
+  return path();
 }
 
-Judgement judge_search(const SearchResult& found, const std::vector<std::string>& saved) {
+Judgement judge_search(const RuleSearch& search, const SearchResult& found, const std::vector<std::string>& saved) {
   Judgement judgement{.name = kSchedCheck, .is_broken = found.is_interrupted};
   const RuleReach& totals = found.totals;
   if (found.failure) {
@@ -169,14 +170,18 @@ Judgement judge_search(const SearchResult& found, const std::vector<std::string>
   }
   if (found.is_interrupted) {
     left_out.push_back({LeftOut::Stage::kNotRun, "the rest of the budget", "interrupted", "", "it was interrupted"});
-  } else if (totals.bindings == 0) {
-    left_out.push_back({.subject = "the scheduler",
-                        .cause = "no-bindings",
-                        .text = "it has bound no pod",
-                        .remedy = "check its configuration; --scheduler-name says which pods a program serves"});
-  } else if (totals.gang_pods > 0 && totals.gang_bindings == 0) {
-    left_out.push_back({.subject = kWholeGangs, .cause = "no-gangs", .text = "the scheduler has placed no gang"});
+    return judgement;
   }
+  if (found.cases < search.cases && found.unrepeated.empty()) {
+    left_out.push_back({LeftOut::Stage::kNotRun, "the rest of the budget", "out-of-time", "",
+                        fmt::format("--time has ended the check after {} of {} cases", found.cases, search.cases),
+                        "give it more time, or fewer --cases"});
+  }
+  std::ranges::move(scheduling::idle_profiles(totals.account), std::back_inserter(left_out));
+  std::ranges::move(scheduling::idle_extenders(totals.account, configuration_of(search.setup.scheduler).value()),
+                    std::back_inserter(left_out));
+  if (totals.bindings > 0 && totals.gang_pods > 0 && totals.gang_bindings == 0)
+    left_out.push_back({.subject = kWholeGangs, .cause = "no-gangs", .text = "the scheduler has placed no gang"});
   return judgement;
 }
 
@@ -305,7 +310,7 @@ int check_scheduler(const SchedCheckCommand& command, const Reports& reports) {
     if (!path) return terminal.fail(path.error());
     checked.saved.push_back(*path);
   }
-  checked.judgement = judge_search(checked.found, checked.saved);
+  checked.judgement = judge_search(*search, checked.found, checked.saved);
   if (const auto written = reports.write(sched_check_report_table().of(checked)); !written)
     return terminal.fail(written.error());
   return checked.found.is_interrupted ? kInterrupted : checked.judgement.exit_code();
@@ -324,9 +329,9 @@ void define_sched_check(CommandLine& parent, SchedCheckCommand& check) {
   command.add("--skip", check.skipped, "turn this rule off")
       .one_of({kSchedulingRules.begin(), kSchedulingRules.end()})
       .repeatable();
-  command.add("--cases", check.cases, "number of histories (default: 1000; for a program 200, within 90s)")
+  command.add("--cases", check.cases, "number of histories (default: 1000; for a program 200)")
       .in_range(1, 100'000'000);
-  command.add("--time", check.time, "begin no further history after this time");
+  command.add("--time", check.time, "give up after this time, with CANNOT TELL");
   command.add("--seed", check.seed, "the same seed gives the same histories").in_range(0, 1e15).shows_default();
   command.add("--out", check.folder, "directory for the scenario of a failure").named("DIR").shows_default();
   command.add("-o,--output", check.format, "output format").one_of({"text", "json", "junit"}).shows_default();

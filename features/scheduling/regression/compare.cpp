@@ -167,9 +167,6 @@ void add_queue_and_settings(RunDifference& run, const QueueDifference& queue, co
   api::StringMap changed;
   std::ranges::set_symmetric_difference(a, *b, std::inserter(changed, changed.end()));
   for (const auto& name : std::views::keys(changed)) run.settings.push_back(name);
-  if (changed.empty() || run.has_changes()) return;
-  run.untested.insert(run.untested.begin(), fmt::format("changed settings that changed no decision here: {}",
-                                                        fmt::join(run.settings, ", ")));
 }
 
 RunDifference compare_runs(const RecordedRun& a, const RecordedRun& b) {

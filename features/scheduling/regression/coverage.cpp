@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 #include <span>
 
 #include "features/scheduling/regression/recording.hpp"
@@ -28,6 +29,19 @@ constexpr std::string_view kNoGates = "SchedulingGates (preEnqueue): no pod was 
                            kFewNodes = "percentageOfNodesToScore: it needs more than 100 nodes";
 constexpr std::string_view kOfScheduler = " of the scheduler \"", kNoProfile = "\", which has no profile here,";
 constexpr std::array kUnexercised = {kNoGates, kNoOvertaking, kNoVictims, kNoClaims, kNoDevices, kNoRetries, kFewNodes};
+
+// The part of a scheduler that one of those lines is about.
+struct OtherPart {
+  std::string_view line, name, point;
+};
+constexpr OtherPart kOtherParts[] = {{kNoGates, "SchedulingGates", "preEnqueue"},
+                                     {kNoOvertaking, "PrioritySort", "queueSort"},
+                                     {kNoVictims, "DefaultPreemption", "postFilter"},
+                                     {kNoClaims, "VolumeBinding", "reserve"},
+                                     {kNoDevices, "DynamicResources", "reserve"},
+                                     {kNoRetries, scheduling::kBackOffSettings[0], ""},
+                                     {kNoRetries, scheduling::kBackOffSettings[1], ""},
+                                     {kFewNodes, scheduling::kNodeShareSetting, ""}};
 
 // Whether a node that is not among the best would be, without this plugin.
 bool is_decisive(const scheduler::ScoreTable& table, std::size_t column) {
@@ -64,13 +78,9 @@ std::set<std::string> scored_resource_names(const json& configuration) {
 
 }  // namespace
 
-std::vector<std::string> summarize_untested(std::vector<std::string> lines, const std::vector<std::string>& settings) {
-  const auto is_routine = [&settings](const std::string& line) {
-    const auto concerns = [&line](std::string_view setting) {  // "NodePorts (filter)" or "* (postFilter)"
-      const auto words = split(setting, ' ');
-      return line.contains(words[0] == "*" ? trim(words[1], "()") : words[0]);
-    };
-    if (std::ranges::any_of(settings, concerns)) return false;
+std::vector<std::string> summarize_untested(std::vector<std::string> lines, bool keeps_preemption) {
+  const auto is_routine = [keeps_preemption](const std::string& line) {
+    if (keeps_preemption && line.ends_with(kNoVictims)) return false;
     return line.contains(" plugins that ") ||
            std::ranges::any_of(kUnexercised, [&line](std::string_view known) { return line.ends_with(known); });
   };
@@ -98,25 +108,30 @@ void Coverage::note_pod(const std::string& scheduler_name, bool has_node, bool i
 }
 
 void Coverage::note_attempt(const scheduler::PodInfo& pod, const scheduler::Verdict& verdict, bool is_first) {
-  if (is_first) ++by_scheduler_[pod.pod->spec.schedulerName].tried;
+  const std::string profile = pod.pod->spec.schedulerName.str();
+  if (is_first) ++by_scheduler_[profile].tried;
   if (verdict.preemption.chosen() != nullptr) exercised_.insert(kNoVictims);
-  if (!verdict.node.empty() && !pod.claims.empty()) exercised_.insert(kNoClaims);
-  if (!verdict.node.empty() && !pod.pod->spec.resourceClaims.empty()) exercised_.insert(kNoDevices);
+  for (const auto& plugin : verdict.diagnosis.unschedulable_plugins) filters_[profile][std::string(plugin)] = true;
+  if (verdict.node.empty()) return;
+  reach_.note_binding(*pod.pod);
+  if (!pod.claims.empty()) exercised_.insert(kNoClaims);
+  if (!pod.pod->spec.resourceClaims.empty()) exercised_.insert(kNoDevices);
   const auto& table = verdict.scores;
-  for (std::size_t column = 0; !verdict.node.empty() && column < table.columns.size(); ++column) {
-    const std::string_view plugin = table.columns[column].plugin;
-    if (deciding_.contains(plugin)) continue;
-    if (!scoring_.contains(plugin)) scoring_.emplace(plugin);
-    if (is_decisive(table, column)) deciding_.emplace(plugin);
+  auto& scores = scores_[profile];
+  for (std::size_t column = 0; column < table.columns.size(); ++column) {
+    auto known = scores.find(table.columns[column].plugin);
+    if (known == scores.end()) known = scores.emplace(table.columns[column].plugin, false).first;
+    known->second = known->second || is_decisive(table, column);
   }
 }
 
 void Coverage::note_filters(const scheduler::Attempt& attempt, const scheduler::Verdict& own) {
+  const std::string& profile = attempt.profile.scheduler_name;
   if (profiles_.insert(&attempt.profile).second) {
-    for (const auto& entry : attempt.profile.filter) filters_.emplace(entry.plugin->name());
-    for (const auto& entry : attempt.profile.score) scoring_.emplace(entry.plugin->name());
+    for (const auto& entry : attempt.profile.filter) filters_[profile].emplace(entry.plugin->name(), false);
+    for (const auto& entry : attempt.profile.score) scores_[profile].emplace(entry.plugin->name(), false);
   }
-  refusing_.insert(own.diagnosis.unschedulable_plugins.begin(), own.diagnosis.unschedulable_plugins.end());
+  for (const auto& plugin : own.diagnosis.unschedulable_plugins) filters_[profile][std::string(plugin)] = true;
   const std::string_view created = attempt.pod.pod->metadata.creationTimestamp;
   if (created <= last_creation_ && attempt.pod.priority < last_priority_ && !refused_.contains(attempt.pod.uid()))
     exercised_.insert(kNoOvertaking);
@@ -140,8 +155,12 @@ void Coverage::note_configuration(const json& configuration, const scheduler::Ca
     for (const auto& point : member_of(profile, "plugins").items()) {
       for (const json& plugin : member_of(point.value(), "enabled")) {
         const std::string& name = api::text_at(plugin, "name");
-        if (std::ranges::count(scheduler::plugin_names(), name) == 0)
-          point.key() == "score" ? void(scoring_.insert(name)) : void(foreign_.insert(name));
+        if (std::ranges::count(scheduler::plugin_names(), name) > 0) continue;
+        if (point.key() == "score") {
+          scores_[profile.value("schedulerName", "default-scheduler")].emplace(name, false);
+        } else {
+          foreign_.insert(name);
+        }
       }
     }
   }
@@ -177,13 +196,31 @@ std::vector<std::string> Coverage::untested(const std::set<std::string>& served)
   return lines;
 }
 
+scheduling::Reach Coverage::reach() const {
+  scheduling::Reach reach = reach_;
+  for (const auto& [work, point] : {std::pair(&filters_, "filter"), std::pair(&scores_, "score")}) {
+    for (const auto& [profile, plugins] : *work) {
+      for (const auto& [plugin, had_work] : plugins) reach.note_part(profile, plugin, point, had_work);
+    }
+  }
+  for (const auto& [profile, pods] : by_scheduler_) {
+    for (const auto& [line, name, point] : kOtherParts)
+      reach.note_part(profile, name, point, exercised_.contains(line));
+    reach.note_part(profile, "DefaultBinder", "bind", reach.profiles[profile].bindings > 0);
+  }
+  return reach;
+}
+
 void Coverage::add_idle_plugins(std::vector<std::string>& lines) const {
-  std::vector<std::string> idle, silent;
-  std::ranges::set_difference(filters_, refusing_, std::back_inserter(idle));
-  if (!idle.empty()) lines.push_back(fmt::format("Filter plugins that rejected no node: {}", fmt::join(idle, ", ")));
-  std::ranges::set_difference(scoring_, deciding_, std::back_inserter(silent));
-  if (!silent.empty()) {
-    lines.push_back(fmt::format("Score plugins that decided no placement: {}", fmt::join(silent, ", ")));
+  for (const auto& [work, label] : {std::pair(&filters_, "Filter plugins that rejected no node"),
+                                    std::pair(&scores_, "Score plugins that decided no placement")}) {
+    std::map<std::string, bool> in_any_profile;
+    for (const auto& [profile, plugins] : *work) {
+      for (const auto& [plugin, had_work] : plugins) in_any_profile[plugin] |= had_work;
+    }
+    std::erase_if(in_any_profile, [](const auto& plugin) { return plugin.second; });
+    if (in_any_profile.empty()) continue;
+    lines.push_back(fmt::format("{}: {}", label, fmt::join(std::views::keys(in_any_profile), ", ")));
   }
   for (const auto line : kUnexercised) {
     if (!exercised_.contains(line)) lines.emplace_back(line);
@@ -198,12 +235,13 @@ api::StringMap settings_of(const json& configuration) {
   const auto add = [&settings](const std::string& name, const json& value) {
     if (!value.is_null()) settings[name] = fmt::format("{:x}", fnv1a(settings[name] + value.dump()) % UINT32_MAX);
   };
-  for (const char* name : {"percentageOfNodesToScore", "podInitialBackoffSeconds", "podMaxBackoffSeconds", "extenders"})
+  for (const char* name : {scheduling::kNodeShareSetting, scheduling::kExtendersSetting})
     add(name, member_of(configuration, name));
+  for (const char* name : scheduling::kBackOffSettings) add(name, member_of(configuration, name));
   for (const json& profile : member_of(configuration, "profiles")) {
     const std::string& own = api::text_at(profile, "schedulerName");
     const std::string of = own.empty() || own == "default-scheduler" ? "" : " of " + own;
-    add("percentageOfNodesToScore" + of, member_of(profile, "percentageOfNodesToScore"));
+    add(scheduling::kNodeShareSetting + of, member_of(profile, scheduling::kNodeShareSetting));
     for (const json& plugin : member_of(profile, "pluginConfig")) {
       for (const auto& argument : member_of(plugin, "args").items())
         add(fmt::format("{} ({}){}", api::text_at(plugin, "name"), argument.key(), of), argument.value());

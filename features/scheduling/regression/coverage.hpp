@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "features/scheduling/reach/reach.hpp"
 #include "scheduler/review.hpp"
 
 namespace kubeloop::simulator {
@@ -30,6 +31,8 @@ class Coverage {
 
   // `served` are the scheduler names of the run's profiles.
   std::vector<std::string> untested(const std::set<std::string>& served) const;
+  // The same for each profile, as data. Its `served` is empty.
+  [[nodiscard]] scheduling::Reach reach() const;
 
  private:
   void add_idle_plugins(std::vector<std::string>& lines) const;
@@ -40,9 +43,11 @@ class Coverage {
 
   std::map<std::string, Pods> by_scheduler_;
   std::size_t pinned_ = 0;
-  std::set<std::string, std::less<>> scoring_,
-      deciding_;  // plugins; without the latter, another node would have been among the best
-  std::set<std::string> filters_, refusing_, foreign_;
+  // By profile and plugin: whether it had work.
+  using PluginWork = std::map<std::string, std::map<std::string, bool, std::less<>>>;
+  PluginWork filters_, scores_;
+  std::set<std::string> foreign_;
+  scheduling::Reach reach_;  // without those two
   std::set<const scheduler::Profile*> profiles_;
   std::set<std::string_view> exercised_;  // the lines of kUnexercised that do not apply
   std::set<std::string> refused_;         // uids

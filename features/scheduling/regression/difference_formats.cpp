@@ -97,7 +97,10 @@ std::string objection_to_run(const RunDifference& run) {
     return fmt::format("B breaks {}", fmt::join(limit_texts(run, LimitAnswer::kBroken), " and "));
   if (run.worst_limit() == LimitAnswer::kUnclear)
     return fmt::format("B may break {}", fmt::join(limit_texts(run, LimitAnswer::kUnclear), " and "));
-  return run.doubt.empty() ? "" : "the changes may be chance, because " + run.doubt;
+  if (!run.doubt.empty()) return "the changes may be chance, because " + run.doubt;
+  if (run.verdict() != Verdict::kCannotTell) return "";
+  return fmt::format("{} was not tested{}", run.left_out.front().subject,
+                     run.left_out.size() > 1 ? fmt::format(", nor {} more", run.left_out.size() - 1) : "");
 }
 
 std::string remedy_of_doubt(const RunDifference& run) {
@@ -119,12 +122,10 @@ std::string changed_jobs_text(const JobChanges& jobs, std::size_t limit) {
 std::string untested_text(const RunDifference& run, bool lists_all = true) {
   if (!run.a) return "";
   if (run.untested.empty()) return "  not tested: no known gaps\n";
-  std::vector<std::string> in_question = run.settings;
-  for (const LimitResult& result : run.limits) {
-    if (std::string_view(result.limit.figure->name) == "evictions") in_question.emplace_back("DefaultPreemption");
-  }
-  return fmt::format("  not tested:\n    {}\n",
-                     fmt::join(lists_all ? run.untested : summarize_untested(run.untested, in_question), "\n    "));
+  const bool limits_evictions = std::ranges::any_of(
+      run.limits, [](const LimitResult& result) { return std::string_view(result.limit.figure->name) == "evictions"; });
+  const auto lines = lists_all ? run.untested : summarize_untested(run.untested, limits_evictions);
+  return fmt::format("  not tested:\n    {}\n", fmt::join(lines, "\n    "));
 }
 
 // `side` is 0 for A, and 1 for B.
@@ -200,8 +201,7 @@ std::string run_difference_text(const RunDifference& run, std::size_t limit, boo
   const bool lists_all = limit == SIZE_MAX;
   const bool is_brief = is_alone && run.a != nullptr && (run.problem.empty() || !run.changed.empty());
   std::string text = run.scenario + ": " + (is_brief ? decisions_line(run) : run_headline(run)) + "\n";
-  if (!run.settings.empty() && run.has_changes())
-    text += fmt::format("  settings that differ: {}\n", fmt::join(run.settings, ", "));
+  if (!run.settings.empty()) text += fmt::format("  settings that differ: {}\n", fmt::join(run.settings, ", "));
   // With limits, pods may move.
   if (run.limits.empty() || !run.doubt.empty() || lists_all) {
     for (const auto& change : std::span(run.changed).first(std::min(limit, run.changed.size())))
@@ -211,7 +211,9 @@ std::string run_difference_text(const RunDifference& run, std::size_t limit, boo
   }
   text += outcomes_text(run, lists_all);
   if (run.jobs && (run.limits.empty() || lists_all)) text += changed_jobs_text(*run.jobs, limit);
-  if (run.verdict() == Verdict::kCannotTell) text += "  remedy: " + remedy_of_doubt(run) + "\n";
+  const bool has_doubt = !run.doubt.empty() || run.worst_limit() == LimitAnswer::kUnclear;
+  if (run.verdict() == Verdict::kCannotTell && has_doubt) text += "  remedy: " + remedy_of_doubt(run) + "\n";
+  if (run.verdict() == Verdict::kCannotTell) text += left_out_text(run.left_out);
   return text + untested_text(run, lists_all);
 }
 
@@ -301,6 +303,9 @@ std::string differences_json(const std::vector<RunDifference>& runs) {
     if (run.b) entry["outcomes"] = {{"a", outcome_json(run, 0)}, {"b", outcome_json(run, 1)}};
     add_limits_json(run, entry);
     entry["notTested"] = run.untested;
+    entry["leftOut"] = ordered_json::array();
+    for (const LeftOut& idle : run.left_out)
+      entry["leftOut"].push_back({{"subject", idle.subject}, {"cause", idle.cause}, {"text", idle.text}});
     all["runs"].push_back(std::move(entry));
   }
   return all.dump(1, ' ', false, ordered_json::error_handler_t::replace) + "\n";

@@ -221,8 +221,9 @@ std::string run_html(const RunDifference& run) {
                                  escape_markup(run_headline(run)));
   if (run.a == nullptr) return html;
   html += limits_html(run) + (run.jobs ? jobs_html(run) : pods_html(run)) + "<h3>Not tested</h3><ul>";
+  for (const LeftOut& idle : run.left_out) html += "<li>" + escape_markup(idle.sentence());
   for (const auto& line : run.untested) html += "<li>" + escape_markup(line);
-  return html + (run.untested.empty() ? "<li>no known gaps</ul>" : "</ul>");
+  return html + (run.untested.empty() && run.left_out.empty() ? "<li>no known gaps</ul>" : "</ul>");
 }
 
 }  // namespace

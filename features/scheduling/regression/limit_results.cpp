@@ -156,7 +156,7 @@ LimitAnswer RunDifference::worst_limit() const {
 Verdict RunDifference::verdict() const {
   if (!problem.empty() || !illegal.empty() || worst_limit() == LimitAnswer::kBroken) return Verdict::kAssertion;
   if (!doubt.empty() || worst_limit() == LimitAnswer::kUnclear) return Verdict::kCannotTell;
-  return limits.empty() && has_changes() ? Verdict::kAssertion : Verdict::kPassed;
+  return limits.empty() && has_changes() ? Verdict::kAssertion : verdict_with(Verdict::kPassed, left_out);
 }
 
 }  // namespace kubeloop::simulator

@@ -87,6 +87,7 @@ class ScenarioRecording {
     RecordedRun run = recorder_->finish(served_);
     run.failure = failure_;
     note_sides(run);
+    if (!options_.is_further_run) note_reach(run);
     if (auto traced = trace_queues(run); !traced) return failure(traced.error());
     return run;
   }
@@ -122,6 +123,18 @@ class ScenarioRecording {
     for (const auto& name : absent) {
       run.untested.push_back(fmt::format("{}: the program watches them, but they are not simulated", name));
     }
+  }
+
+  void note_reach(RecordedRun& run) {
+    run.reach = recorder_->coverage().reach();
+    for (const auto& configuration : configurations_) {
+      if (run.idle_extenders.empty()) run.idle_extenders = scheduling::idle_extenders(run.reach, configuration);
+    }
+    const auto has_extenders = [](const auto& side) { return side.contains(scheduling::kExtendersSetting); };
+    if (std::ranges::any_of(configurations_, has_extenders))
+      run.reach.note_part(*served_.begin(), scheduling::kExtendersSetting, "", run.idle_extenders.empty());
+    if (options_.leader != nullptr) run.reach.add(options_.leader->reach);
+    run.reach.served = options_.follower ? served_names(*options_.follower).value() : served_;
   }
 
   Result<QueueTrace> trace_queue(const ComponentSetup& setup, KubernetesRelease release, DecidedBy by,

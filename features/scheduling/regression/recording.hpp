@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "clusters/spec/cluster_spec.hpp"
+#include "features/scheduling/reach/reach.hpp"
 #include "features/scheduling/regression/job_changes.hpp"
 #include "features/scheduling/regression/noise.hpp"
 #include "features/scheduling/regression/outcome.hpp"
@@ -95,7 +96,9 @@ struct RecordedRun {
   // Run N of these has the seed plus N, and pods that arrive together in another order. Only its figures and jobs.
   std::vector<RunOutcome> further;
   std::string configuration;  // with which the built-in scheduler may repeat the run; "" = there is none
+  scheduling::Reach reach;    // in lockstep, of both sides; empty in a recording of 0.2.0
   // These are not in the file.
+  std::vector<LeftOut> idle_extenders;
   IllegalBindings illegal, illegal_in_lockstep;        // the latter are B's, on A's state
   std::array<KubernetesRelease, 2> lockstep_releases;  // of A and B
   std::optional<api::StringMap> rival_settings;  // in lockstep
@@ -186,6 +189,7 @@ struct RunDifference {
   std::array<KubernetesRelease, 2> releases;  // of A and B
   std::vector<std::string> settings;          // those of the configurations that differ
   std::size_t without_profile = 0;            // pods that A schedules, and for which B has no profile
+  std::vector<LeftOut> left_out;              // what is configured here, and had work in no scenario of the diff
 
   bool has_changes() const { return !changed.empty() || !queue_change.empty() || (jobs && !jobs->changed.empty()); }
   LimitAnswer worst_limit() const;
@@ -200,6 +204,8 @@ Result<void> check_comparable(const SchedRecording& a, const SchedRecording& b);
 std::vector<RunDifference> compare_recordings(const SchedRecording& a, const SchedRecording& b);
 // The same from the divergences of runs in lockstep.
 std::vector<RunDifference> compare_in_lockstep(const SchedRecording& runs);
+// Fills `left_out` of each.
+void note_idle_parts(std::vector<RunDifference>& runs);
 // Takes what has gone wrong in `a` and `b`, also in their further runs, and which pods B leaves out.
 void note_faults_of_sides(RunDifference& difference);
 // The trace with the members of each gang of `run` under one name, so that their order makes no difference.
@@ -210,10 +216,8 @@ bool tests_nothing(const RecordedRun& run, const SchedRecording& all);
 std::string nothing_tested(const RecordedRun& run);
 // The scheduler names that pods of the run have, but none of its profiles.
 std::set<std::string> unserved_names(const RecordedRun& run);
-// The lines of "not tested", with one line in place of all those about unused plugins and features, except
-// those that concern one of the `settings`, which are named as in RunDifference.
-std::vector<std::string> summarize_untested(std::vector<std::string> lines,
-                                            const std::vector<std::string>& settings = {});
+// The lines of "not tested", with one line in place of all those about unused plugins and features.
+std::vector<std::string> summarize_untested(std::vector<std::string> lines, bool keeps_preemption = false);
 // Null when the decision has no rating of that node.
 const NodeRating* rating_of(const PodDecision& decision, const std::string& node);
 

@@ -120,6 +120,7 @@ void append_method(std::string& out, const RecordedRun& run) {
   append_recorded_member(out, "oneByOne", run.is_one_by_one);
   if (run.is_repeatable) append_recorded_member(out, "repeatable", *run.is_repeatable);
   append_recorded_member(out, "settings", run.settings);
+  if (!run.reach.served.empty()) append_recorded_member(out, "reached", run.reach);
   if (!run.configuration.empty()) append_recorded_member(out, "configuration", json::parse(run.configuration));
   if (!run.queue) return;
   out += ",\"ownQueue\":[";
@@ -139,6 +140,7 @@ void read_method(const json& entry, RecordedRun& run) {
   run.is_one_by_one = entry.value("oneByOne", false);
   if (entry.contains("repeatable")) run.is_repeatable = entry["repeatable"].get<bool>();
   run.settings = entry.value("settings", run.settings);
+  if (entry.contains("reached")) entry["reached"].get_to(run.reach);
   if (entry.contains("configuration")) run.configuration = entry["configuration"].dump();
   if (!entry.contains("ownQueue")) return;
   QueueTrace& trace = run.queue.emplace();
