@@ -12,6 +12,7 @@
 #include "libs/api/quantity.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/schema/custom_groups.hpp"
+#include "libs/api/schema/schema.hpp"
 #include "libs/api/time.hpp"
 #include "libs/base/crypto/encoding.hpp"
 #include "libs/base/noted_texts.hpp"
@@ -50,6 +51,10 @@ constexpr std::string_view kKeysOfSourcePaths[] = {"path",      "chart",   "valu
                                                    "resources", "repoURL", "targetRevision", "server"};
 // In these maps, the keys are the user's own, so that `name` may hold anything.
 constexpr std::string_view kFreeMaps[] = {"data", "binaryData", "annotations", "parameters", "volumeAttributes"};
+// The typed fields of built-in kinds that carry variables, arguments, headers, queries or prose.
+constexpr std::string_view kFieldsOfFreeText[] = {"value",   "command",     "args",       "mountOptions", "path",
+                                                  "message", "description", "expression", "status",       "token"};
+constexpr std::string_view kMapsOfLabels[] = {"labels", "matchLabels", "selector", "nodeSelector"};
 
 // Of texts within texts, such as a manifest in a script in a scenario. It keeps the cost linear.
 constexpr int kDeepestEmbedding = 3;
@@ -102,11 +107,11 @@ bool is_variable_reference(std::string_view text) {
   return std::ranges::all_of(text.substr(1), [](unsigned char c) { return std::isupper(c) != 0 || c == '_'; });
 }
 
-void note_scalar(std::string_view text) {
+void note_scalar(std::string_view text, NotedAs kind = NotedAs::kCredential) {
   text = trim(text);
   if (is_variable_reference(text) || api::parse_time(text)) return;  // an expiry would hide the report's own times
-  note_confidential(text);
-  note_confidential(trim(text, " \"'{}[]!*&,;"));  // where YAML takes these for syntax, its errors quote the rest
+  note_text(kind, text);
+  note_text(kind, trim(text, " \"'{}[]!*&,;"));  // where YAML takes these for syntax, its errors quote the rest
 }
 
 // Of scheme://user:password@host, and of scheme://token@host.
@@ -180,31 +185,31 @@ void note_unparsed_text(std::string_view text, bool may_have_secret) {
   }
 }
 
-void note_value_at(std::string_view text, int embedding);
+void note_value_at(std::string_view text, int embedding, NotedAs kind);
 
-void note_tree(const json& value, bool may_be_base64, int embedding) {
+void note_tree(const json& value, bool may_be_base64, int embedding, NotedAs kind = NotedAs::kCredential) {
   if (value.is_structured()) {
-    for (const json& inner : value) note_tree(inner, may_be_base64, embedding);
+    for (const json& inner : value) note_tree(inner, may_be_base64, embedding, kind);
     return;
   }
   const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
   const std::string decoded = may_be_base64 ? crypto::base64_decode(text).value_or("") : "";
   if (api::parse_time(decoded)) return;
-  note_value_at(text, embedding);
-  note_value_at(decoded, embedding);
+  note_value_at(text, embedding, kind);
+  note_value_at(decoded, embedding, kind);
 }
 
-void note_value_at(std::string_view text, int embedding) {
+void note_value_at(std::string_view text, int embedding, NotedAs kind) {
   if (text.size() < kShortestMaskedValue) return;
-  note_scalar(text);
+  note_scalar(text, kind);
   note_passwords_of_urls(text);
   for (const auto line : split(text, '\n')) {
-    note_scalar(line);
-    note_scalar(after_yaml_key(line));
-    note_scalar(line.substr(line.find('=') + 1));
+    note_scalar(line, kind);
+    note_scalar(after_yaml_key(line), kind);
+    note_scalar(line.substr(line.find('=') + 1), kind);
   }
   if (embedding >= kDeepestEmbedding || trim(text).find_first_of("{[") != 0) return;
-  if (const auto parsed = api::parse_json(text)) note_tree(*parsed, false, embedding + 1);
+  if (const auto parsed = api::parse_json(text)) note_tree(*parsed, false, embedding + 1, kind);
 }
 
 // The words of a script, without their quotes.
@@ -239,9 +244,10 @@ std::string without_backslashes(std::string_view text) {
 }
 
 // Both as it is written, and as a shell or Helm reads it.
-void note_escaped_value(std::string_view text) {
-  note_value(text);
-  note_value(without_backslashes(text));
+void note_escaped_value(std::string_view text, NotedAs kind = NotedAs::kCredential) {
+  if (!is_noting_texts()) return;
+  note_value_at(text, 0, kind);
+  note_value_at(without_backslashes(text), 0, kind);
 }
 
 // A string of a document: it may be a command, a URL, a patch or a manifest.
@@ -310,7 +316,7 @@ bool note_confidential_member(const json& object, const std::string& key, const 
     const std::string& path = api::text_at(object, "path");
     if (path.starts_with("/data") || path.starts_with("/stringData")) note_tree(member, true, place.embedding);
   } else if (lower == "literals") {
-    note_values(member);
+    note_tree(member, false, 0);
   } else if (place.may_have_values && is_listed_key(kKeysOfValues, key) && !member.is_array()) {
     member.is_string() ? note_values_file(member.get_ref<const std::string&>()) : note_values(member);
   } else if (place.may_have_values && is_listed_key(kKeysOfParameters, key) && member.is_array()) {
@@ -323,12 +329,47 @@ bool note_confidential_member(const json& object, const std::string& key, const 
   return true;
 }
 
+// A schedule, a CIDR, a label. A URL, or a text with quotes or braces, may have a password in it.
+bool has_shape_of_setting(std::string_view text) {
+  constexpr std::size_t kLongest = 512;
+  return text.size() <= kLongest && text.find_first_of("\"'{}\n") == std::string_view::npos && !text.contains("://");
+}
+
+// Notes the values in the typed fields of a built-in kind as settings, so that a message can quote a wrong one.
+void note_typed_fields(const json& object, const api::Type& type) {
+  if (!object.is_object()) return;
+  for (const auto& [key, member] : object.get_ref<const json::object_t&>()) {
+    const api::Field* field = type.find(key);
+    if (field == nullptr || field->scalar == api::Scalar::kBytes || field->scalar == api::Scalar::kRaw) continue;
+    const bool is_map = field->shape == api::Shape::kMap;
+    const bool is_typed_map = field->scalar == api::Scalar::kQuantity || is_listed_key(kMapsOfLabels, key);
+    if (is_listed_key(kFieldsOfFreeText, key) || (is_map && !is_typed_map)) continue;
+    const auto note = [field](const json& value) {
+      if (field->type != nullptr) return note_typed_fields(value, *field->type);
+      const std::string text = value.is_string() ? value.get<std::string>() : value.is_number() ? value.dump() : "";
+      if (text.size() >= kShortestMaskedValue && has_shape_of_setting(text)) note_text(NotedAs::kSetting, text);
+    };
+    if (field->shape == api::Shape::kOne) {
+      note(member);
+    } else {
+      std::for_each(member.begin(), member.end(), note);
+    }
+  }
+}
+
+void note_built_in_object(const json& object, std::string_view version, std::string_view kind) {
+  const auto* known =
+      api::Schema::newest().find_kind(api::group_of(version), version.substr(version.find('/') + 1), kind);
+  if (known != nullptr && known->type != nullptr) note_typed_fields(object, *known->type);
+}
+
 void note_members(const json& object, InputPlace place) {
   const std::string& kind = api::text_at(object, "kind");
   const std::string& version = api::text_at(object, "apiVersion");
   if (!version.empty()) place.is_custom = api::is_custom_group(api::group_of(version)) && kind != "Scenario";
   place.is_in_secret = place.is_in_secret || is_about_secret(object);
   place.may_have_values = place.may_have_values || is_listed_key(kKindsWithValues, kind);
+  if (!version.empty() && !place.is_custom && !place.has_no_names) note_built_in_object(object, version, kind);
   for (const auto& [key, member] : object.get_ref<const json::object_t&>()) {
     note_if_name(key);
     if (key == "openAPIV3Schema" || note_confidential_member(object, key, member, place)) continue;
@@ -390,7 +431,7 @@ void note_documents(std::string_view text, const api::YamlReading& reading) {
 }
 
 void note_values(const json& values) {
-  if (is_noting_texts()) note_tree(values, false, 0);
+  if (is_noting_texts()) note_tree(values, false, 0, NotedAs::kValue);
 }
 
 void note_values_file(std::string_view text) {
@@ -402,17 +443,17 @@ void note_values_file(std::string_view text) {
 }
 
 void note_value(std::string_view text) {
-  if (is_noting_texts()) note_value_at(text, 0);
+  if (is_noting_texts()) note_value_at(text, 0, NotedAs::kCredential);
 }
 
 // "a=1,b={x,y},c=p\,q". A comma that was meant as a part of a password begins a key, which Helm's error quotes.
 void note_parameter(std::string_view setting) {
   const std::string_view values = setting.substr(setting.find('=') + 1);
-  note_escaped_value(values);
+  note_escaped_value(values, NotedAs::kValue);
   std::size_t start = 0;
   for (std::size_t at = 0; at <= values.size(); ++at) {
     if (at < values.size() && (values[at] != ',' || (at > 0 && values[at - 1] == '\\'))) continue;
-    note_escaped_value(values.substr(start, at - start));
+    note_escaped_value(values.substr(start, at - start), NotedAs::kValue);
     start = at + 1;
   }
 }

@@ -51,9 +51,7 @@ std::string prose_of_manual() {
 }
 
 struct OutputMask {
-  std::mutex mutex;
   ValueMask mask;
-  std::size_t known_texts = 0;
   bool knows_own_words = false;
   bool knows_own_phrases = false;
 
@@ -65,6 +63,21 @@ struct OutputMask {
     const std::string prose = prose_of_manual();
     const auto all = split(prose, ' ');
     for (const auto word : std::unordered_set(all.begin(), all.end())) mask.declare_public(word);
+  }
+};
+
+// The second mask hides the credentials that the first has let through as parts of settings.
+struct OutputMasks {
+  std::mutex mutex;
+  OutputMask all, credentials;
+  std::size_t known_texts = 0;
+
+  void add(const NotedText& noted) {
+    const bool is_confidential = noted.kind == NotedAs::kCredential || noted.kind == NotedAs::kValue;
+    is_confidential ? all.hide(noted.text) : all.mask.declare_public(noted.text);
+    if (noted.kind == NotedAs::kCredential) credentials.hide(noted.text);
+    if (noted.kind == NotedAs::kName) credentials.mask.declare_public(noted.text);
+    ++known_texts;
   }
 };
 
@@ -93,13 +106,10 @@ void note_public_arguments(const std::vector<std::string>& arguments) {
 }
 
 std::string without_confidential_values(std::string_view output, Syntax syntax) {
-  static auto* const all = new OutputMask();  // never destroyed, because output is masked until the process has ended
-  const std::scoped_lock lock(all->mutex);
-  for (const NotedText& noted : noted_texts_from(all->known_texts)) {
-    noted.is_confidential ? all->hide(noted.text) : all->mask.declare_public(noted.text);
-    ++all->known_texts;
-  }
-  return all->mask.apply(output, syntax);
+  static auto* const masks = new OutputMasks();  // never destroyed, because output is masked until the process ends
+  const std::scoped_lock lock(masks->mutex);
+  for (const NotedText& noted : noted_texts_from(masks->known_texts)) masks->add(noted);
+  return masks->credentials.mask.apply(masks->all.mask.apply(output, syntax), syntax);
 }
 
 }  // namespace kubeloop::cli

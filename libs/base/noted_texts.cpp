@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <deque>
+#include <map>
 #include <mutex>
 #include <unordered_set>
 
@@ -13,15 +14,14 @@ struct NotedTexts {
   std::atomic<bool> is_on = false;
   std::mutex mutex;
   std::deque<NotedText> all;
-  std::unordered_set<std::string_view> values;  // both point into `all`
-  std::unordered_set<std::string_view> names;
+  std::map<NotedAs, std::unordered_set<std::string_view>> by_kind;  // they point into `all`
 
-  void add(bool is_confidential, std::string_view text) {
+  void add(NotedAs kind, std::string_view text) {
     if (!is_on || text.size() < kShortestMaskedValue) return;
     const std::scoped_lock lock(mutex);
-    auto& known = is_confidential ? values : names;
+    auto& known = by_kind[kind];
     if (known.contains(text)) return;
-    all.push_back({is_confidential, std::string(text)});
+    all.push_back({kind, std::string(text)});
     known.insert(all.back().text);
   }
 };
@@ -42,12 +42,8 @@ bool is_noting_texts() {
   return noted_texts().is_on;
 }
 
-void note_confidential(std::string_view value) {
-  noted_texts().add(true, value);
-}
-
-void note_public(std::string_view name) {
-  noted_texts().add(false, name);
+void note_text(NotedAs kind, std::string_view text) {
+  noted_texts().add(kind, text);
 }
 
 std::size_t noted_text_count() {

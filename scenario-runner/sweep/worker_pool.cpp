@@ -18,13 +18,13 @@ namespace {
 constexpr int kQuitPollMs = 200;
 
 // The parent prints what a worker has found, so it must know what the worker has read. The line begins with each text
-// that the job has noted: a sign, Base64 and a comma. A space ends them.
+// that the job has noted: the digit of its kind, Base64 and a comma. A space ends them.
 std::string answer_with_noted_texts(const WorkerJobs& jobs, std::size_t job) {
   const std::size_t known = noted_text_count();
   const std::string answer = jobs.work(job);
   std::string line;
   for (const NotedText& noted : noted_texts_from(known))
-    line += concatenated({noted.is_confidential ? "!" : "=", crypto::base64_encode(noted.text), ","});
+    line += concatenated({std::to_string(static_cast<int>(noted.kind)), crypto::base64_encode(noted.text), ","});
   return concatenated({line, " ", answer});
 }
 
@@ -34,7 +34,7 @@ std::string take_noted_texts(std::string_view line) {
   for (const auto entry : split(line.substr(0, end), ',')) {
     if (entry.empty()) continue;
     const std::string text = crypto::base64_decode(entry.substr(1)).value();
-    entry.starts_with('!') ? note_confidential(text) : note_public(text);
+    note_text(static_cast<NotedAs>(entry.front() - '0'), text);
   }
   return std::string(line.substr(end + 1));
 }
