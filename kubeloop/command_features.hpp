@@ -62,6 +62,8 @@ struct ManifestRuns {
   // The scenario that applies and diagnoses the manifests. Writes it to a file if the command asks for it.
   Result<simulator::Scenario> (*scenario_of)(const RunCommand& command, Terminal& terminal,
                                              std::vector<simulator::FileFinding>& findings);
+  // Adds to that scenario the files in its directories that it leaves out, and gives the JSON report the class of each.
+  void (*account_for_files)(const RunCommand& command, simulator::Scenario& scenario, ReportFiles& reports);
   // --declare: extends the project file by what the scenario's manifests need.
   int (*declare)(const RunCommand& command, const simulator::Scenario& scenario, Terminal& terminal);
   // After a failed run: says what --declare would add, if there is something.

@@ -23,14 +23,17 @@ using ReportTarget = ReportFormat::Target;
 struct RunResults {
   const RunReports& runs;
   const std::vector<SkippedScenario>& skipped;
+  const nlohmann::ordered_json* files = nullptr;
 };
 
 std::string report_of_failed_run(const WantedReport& wanted, const CommandFailure& failure);
 
 std::string results_as_json(const RunResults& all) {
-  if (all.skipped.empty()) return to_json_text(all.runs);
+  const bool has_files = all.files != nullptr && !all.files->is_null();
+  if (all.skipped.empty() && !has_files) return to_json_text(all.runs);
   auto document = nlohmann::ordered_json::parse(to_json_text(all.runs));
   add_skipped_scenarios(document, all.skipped);
+  if (has_files) document["files"] = *all.files;
   return document.dump(2) + "\n";
 }
 
@@ -124,7 +127,7 @@ std::expected<ReportFiles, int> ReportFiles::open(const RunCommand& command) {
 Result<void> ReportFiles::write(std::vector<RunReport> reports, const std::string& why_unfinished) const {
   if (!why_unfinished.empty() && (reports.empty() || reports.back().verdict == Verdict::kPassed))
     reports.push_back({.scenario = "kubeloop run", .verdict = Verdict::kError, .message = why_unfinished});
-  return reports_.write(run_report_table().of({reports, skipped_}));
+  return reports_.write(run_report_table().of({reports, skipped_, &files_}));
 }
 
 Result<void> ReportFiles::write_with(const std::vector<RunReport>& reports, const OwnReport& own) const {

@@ -251,6 +251,8 @@ int select_and_run(const RunCommand& command, ReportFiles& wanted, std::vector<F
   if (!selection) return selection.error();
   std::vector<SelectedRun>& runs = selection->runs;
   wanted.set_skipped(std::move(selection->skipped));
+  if (manifests && !runs.empty() && runs.front().file.empty())
+    manifests->account_for_files(command, runs.front().scenario, wanted);
   if (manifests && command.manifests.declares) return manifests->declare(command, runs.front().scenario, terminal);
   if (command.fails_on_warnings) make_warnings_fail(runs);
   if (command.on.empty() && std::ranges::any_of(runs, &Scenario::is_start_instant, &SelectedRun::scenario))

@@ -49,6 +49,8 @@ class ReportFiles {
   // The JUnit and JSON reports will list them.
   void set_skipped(std::vector<simulator::SkippedScenario> skipped) { skipped_ = std::move(skipped); }
   [[nodiscard]] const std::vector<simulator::SkippedScenario>& skipped() const { return skipped_; }
+  // The member `files` of the JSON report, for manifests.
+  void set_files(nlohmann::ordered_json files) { files_ = std::move(files); }
 
   // Writes all reports, even if one of them fails, and returns the first failure. With `why_unfinished`, they show a
   // failure also if the runs so far have passed.
@@ -70,6 +72,7 @@ class ReportFiles {
 
   Reports reports_;
   std::vector<simulator::SkippedScenario> skipped_;
+  nlohmann::ordered_json files_;
   bool has_text_ = false;
 };
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <optional>
 
 #include "clusters/launcher/credentials.hpp"
@@ -369,7 +370,13 @@ std::expected<RunSelection, int> select_runs(const RunCommand& command, Terminal
     terminal.error(path_advice(*wrong));
     return std::unexpected(kError);
   }
-  if (command.manifests != ManifestOptions() || std::ranges::any_of(given, &PathContents::gives_manifests))
+  // Its kind is unknown, and the reader of scenarios would name its own, lower limit.
+  const auto is_oversized = [](const PathContents& contents) {
+    std::error_code error;
+    return std::filesystem::file_size(contents.path, error) > api::kMaxManifestBytes && !error;
+  };
+  if (command.manifests != ManifestOptions() || std::ranges::any_of(given, &PathContents::gives_manifests) ||
+      std::ranges::any_of(given, is_oversized))
     return select_manifests(command, given, terminal, findings);
   return select_scenarios(command, *paths, given, *selector, terminal);
 }

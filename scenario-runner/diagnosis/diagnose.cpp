@@ -1,9 +1,13 @@
 // Chooses the rules for each object, and has those for the kinds that need only a few.
 #include "scenario-runner/diagnosis/diagnose.hpp"
 
+#include "apiserver/kinds/strategies/strategy.hpp"
+#include "apiserver/kinds/strategies/validation.hpp"
 #include "clusters/spec/object_reference.hpp"
+#include "libs/api/codec/json.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/api/schema/schema.hpp"
+#include "libs/os/shell/text_format.hpp"
 #include "scenario-runner/diagnosis/causes.hpp"
 #include "scenario-runner/diagnosis/workload_state.hpp"
 #include "scenario-runner/language/assumed_secrets.hpp"
@@ -122,6 +126,23 @@ Rules rules_for(const std::string& plural) {
   return kRules.contains(plural) ? kRules.at(plural) : nullptr;
 }
 
+// Why any cluster would refuse a custom resource, whatever its CRD says. A ConfigMap has the same rules for metadata.
+std::optional<Status> metadata_refusal(const Part& manifest) {
+  const api::Schema& schema = api::Schema::newest();
+  const api::KindInfo& kind = *schema.find_kind("", "v1", "ConfigMap");
+  auto decoded = api::decode_document(schema, kind, {{"metadata", *manifest["metadata"]}});
+  if (!decoded)
+    return Status{400, "BadRequest", kubelet_sim::replace_all(decoded.error().message(), kind.kind, manifest.kind())};
+  if (!decoded->warnings.empty())
+    return Status{400, "BadRequest", "strict decoding error: " + decoded->warnings.front()};
+  decoded->object["metadata"].emplace("namespace", "default");
+  const apiserver::Strategy strategy;
+  apiserver::FieldErrors errors;
+  apiserver::check_metadata({kind, kind, strategy, decoded->object}, api::check_dns1123_subdomain, errors);
+  if (errors.empty()) return std::nullopt;
+  return api::invalid(manifest.kind(), manifest.name(), std::move(errors));
+}
+
 // Without a state if there is nothing to say.
 ObjectDiagnosis examine(Evidence& evidence, const Patient& patient, MoreRules more_rules = nullptr) {
   const Part manifest(patient.manifest);
@@ -138,7 +159,9 @@ ObjectDiagnosis examine(Evidence& evidence, const Patient& patient, MoreRules mo
   const auto add_more = [&](const Part& object) {
     if (more_rules != nullptr && (evidence.is_thorough() || !out.is_ready())) more_rules(evidence, object, out);
   };
-  if (is_custom && !is_misspelled && (!patient.refusal || is_unserved)) {
+  const bool lacks_definition = is_custom && !is_misspelled && is_unserved;
+  const auto refusal = lacks_definition ? metadata_refusal(manifest) : patient.refusal;
+  if (is_custom && !is_misspelled && !refusal) {
     out.state = "is not checked";
     out.causes = {as_warning({Rule::kNotChecked,
                               patient.refusal ? "the cluster has no CRD for it in " + version
@@ -148,9 +171,10 @@ ObjectDiagnosis examine(Evidence& evidence, const Patient& patient, MoreRules mo
       out.state += fmt::format("; its Secret {} is assumed to appear", secret->name);
     add_route_warnings(evidence, manifest, out);
     add_more(manifest);
-  } else if (patient.refusal) {
+  } else if (refusal) {
     out.state = "was rejected by the API server";
-    out.causes = {refusal_cause(evidence, manifest, *patient.refusal)};
+    out.causes = {refusal_cause(evidence, manifest, *refusal)};
+    if (lacks_definition && refusal->causes().empty()) out.causes.front().fields = {manifest["metadata"]};
     add_more(manifest);
   } else if (const std::string plural(target ? target->resource.plural : ""); rules_for(plural) != nullptr) {
     const Part object = evidence.find(plural, target->namespace_, out.name);

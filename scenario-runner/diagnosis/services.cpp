@@ -2,6 +2,7 @@
 #include "clusters/spec/object_reference.hpp"
 #include "libs/os/images/catalogue.hpp"
 #include "scenario-runner/diagnosis/causes.hpp"
+#include "scenario-runner/diagnosis/workload_state.hpp"
 #include "scenario-runner/language/did_you_mean.hpp"
 #include "scenario-runner/language/object_state.hpp"
 
@@ -49,14 +50,26 @@ Finding later_selection_note(Evidence& evidence, const Part& selector) {
       split("etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy kube-dns coredns", ' ');
   if (selector.space() == "kube-system" && std::ranges::count(components, component) > 0)
     return as_warning({Rule::kNotChecked, "this cluster does not run " + component + " in pods", ""});
+  const auto is_used_here = [&](const Part& label) {
+    return std::ranges::any_of(evidence.list("pods", selector.space()),
+                               [&label](const Part& pod) { return bool(pod["metadata"]["labels"][label.key()]); });
+  };
   for (const Part& manifest : evidence.inert()) {
-    const auto names_it = [&](const Part& label) { return label.text() == manifest.name(); };
+    const auto names_it = [&](const Part& label) {
+      return label.text() == manifest.name() || label.text().starts_with(manifest.name() + "-");
+    };
     const auto is_of_its_group = [&](const Part& label) {
       return label.key().contains(api::group_of(manifest["apiVersion"].text())) ||
              label.key() == to_lower(manifest.kind());
     };
-    if (find_served_kind(manifest.kind()) != nullptr || std::ranges::none_of(wanted, names_it)) continue;
-    if (!manifest["spec"]["replicas"] && std::ranges::none_of(wanted, is_of_its_group)) continue;
+    if (find_served_kind(manifest.kind()) != nullptr) continue;
+    const bool makes_pods = may_make_pods(*manifest);
+    const bool is_named = std::ranges::any_of(wanted, names_it);
+    const bool is_beside = manifest.space().empty() || manifest.space() == selector.space();
+    // Labels that no pod of the namespace has can only be those of an operator.
+    const bool may_be_its = is_named ? makes_pods || std::ranges::any_of(wanted, is_of_its_group)
+                                     : makes_pods && is_beside && std::ranges::none_of(wanted, is_used_here);
+    if (!may_be_its) continue;
     return as_warning({Rule::kNotChecked,
                        fmt::format("the operator of the {} {} may create its pods", manifest.kind(), manifest.name()),
                        ""});

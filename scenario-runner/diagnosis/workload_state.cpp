@@ -2,13 +2,38 @@
 #include "scenario-runner/diagnosis/workload_state.hpp"
 
 #include "scenario-runner/diagnosis/evidence.hpp"
+#include "libs/api/codec/json_member.hpp"
+#include "libs/api/resource.hpp"
+#include "libs/api/schema/custom_groups.hpp"
+#include "libs/base/text.hpp"
 
 namespace kubeloop::simulator {
+namespace {
+
+bool speaks_of_pods(const nlohmann::json& value) {
+  for (const char* key : {"containers", "image", "imageName", "replicas", "instances", "chart", "chartRef",
+                          "workloadRef", "sourceRef", "repoURL"}) {
+    if (value.contains(key)) return true;
+  }
+  return value.is_structured() && std::any_of(value.begin(), value.end(), speaks_of_pods);
+}
+
+}  // namespace
 
 bool is_workload_resource(std::string_view plural) {
   static const auto kPlurals =
       split("pods deployments replicasets replicationcontrollers statefulsets daemonsets jobs cronjobs", ' ');
   return std::ranges::count(kPlurals, plural) > 0;
+}
+
+bool may_make_pods(const nlohmann::json& object) {
+  const std::string& version = api::text_at(object, "apiVersion");
+  // These only describe pods, or deploy applications that are listed by themselves.
+  const auto is_its_group = [&version](std::string_view group) { return version.contains(group); };
+  const bool is_of_argo_cd = is_its_group("argoproj.io/") && api::text_at(object, "kind").starts_with("Application");
+  return api::is_custom_group(api::group_of(version)) && !is_of_argo_cd &&
+         std::ranges::none_of(split(".toolkit.fluxcd.io/ kyverno.io/ gatekeeper.sh/", ' '), is_its_group) &&
+         speaks_of_pods(api::member_of(object, "spec"));
 }
 
 bool is_queued_job(std::string_view plural, const nlohmann::json& object) {

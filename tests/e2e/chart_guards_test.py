@@ -105,7 +105,7 @@ class ChartGuards(unittest.TestCase):
         }
         for name, files in charts.items():
             self.write(chart(name, {"templates/web.yaml": POD, **files}))
-        self.told("fleet")
+        self.assertEqual(self.told("fleet", code=4).count("left out: values.schema.json"), len(charts))
         self.assertEqual(asked, [])
         self.told("fleet", "--allow-host-access")
         self.assertEqual({path.strip("/") for path in asked}, charts.keys())

@@ -69,7 +69,7 @@ class PathKinds(unittest.TestCase):
         settings = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: chart}\n"
         for number, name in enumerate(("chart.yaml", "Chart.yaml", "kustomization.yaml", "kustomization.yaml.bak")):
             self.write(f"plain-{number}", {name: settings, "web.yaml": pod()})
-            self.assertIn("Pod web is Running", self.told(f"kubeloop run ./plain-{number}"))
+            self.assertIn("Pod web is Running", self.told(f"kubeloop run ./plain-{number}", code=4 if name.endswith(".bak") else 0))
         for name, text, proper in (("Kustomization.yaml", "resources: []", "kustomization.yaml"), ("Chart.yml", CHART, "Chart.yaml")):
             self.write(f"for-{proper}", {name: text, "web.yaml": pod()})
             self.assertIn(f"must be named {proper}", self.told(f"kubeloop run for-{proper}", code=1))

@@ -92,7 +92,7 @@ class Repositories(RepositoryCase):
         self.assertEqual(self.outcomes(".", "--exclude", "ol*", code=4), dict.fromkeys(["charts/shop", "shop/prod", "wiki"], "ready"))
         self.assertLessEqual({"wiki/values.yaml", "kind.yaml", "ansible/play.yaml", "talos/node.yaml", "old"},
                              {one["path"] for one in self.report["skippedFiles"]})
-        self.assertEqual(self.left_out(), {"locked.yaml": "not-read"})
+        self.assertEqual(self.left_out(), dict.fromkeys(["locked.yaml", "charts/common/Chart.yaml", "shop/part/kustomization.yaml"], "not-read"))
         self.assertIn("single application", self.told(".", "--ui", code=2))
 
     def test_one_report_has_each_cause_once_and_the_same_bytes_for_any_number_of_workers(self):
@@ -239,7 +239,7 @@ class Repositories(RepositoryCase):
         self.assertIn("groups: [{name: main, paths: [envs/prod/shop, platform]}]", self.told(".", code=4))
         self.write({".kubeloop.yaml": (TESTS / "released/project-2.yaml").read_text()})
         self.assertEqual(self.outcomes(".", code=4), {"platform": "without a workload", "envs/prod/shop": "ready",
-                                                      "envs/prod/canary": "without a workload", "envs/staging/shop": "failed"})
+                                                      "envs/prod/canary": "cannot tell", "envs/staging/shop": "failed"})
         self.assertNotIn("correct-horse", json.dumps(self.report))
         self.assertEqual(self.outcomes("envs/prod")["envs/prod/shop"], "ready")
 
@@ -366,10 +366,10 @@ class Repositories(RepositoryCase):
     def test_ready_needs_a_workload_that_ran(self):
         self.write({"off/Chart.yaml": CHART, "off/templates/web.yaml": "{{ if .Values.enabled }}a{{ end }}",
                     "none.yaml": deployment(replicas=0), "kafka.yaml": manifest("kafka.strimzi.io/v1", "Kafka", "a")})
-        for path in ("./off", "none.yaml", "kafka.yaml"):
+        for path in ("none.yaml", "kafka.yaml"):
             self.assertIn("no errors, but no workload ran", self.told(path))
-        for path in ("./off", "kafka.yaml"):
-            self.assertIn("no-workload", self.told(path, "--fail-on-warnings", code=4))
+        self.assertIn("no-workload", self.told("kafka.yaml", "--fail-on-warnings", code=4))
+        self.assertIn("the chart renders no object", self.told("./off", code=4))
 
     def test_the_renderers_take_options(self):
         self.write({**chart("shop"), "app/kustomization.yaml": "resources: [../web.yaml]", "web.yaml": deployment()})

@@ -175,7 +175,11 @@ class ArgoCd(Deployments):
     def test_hooks_that_no_sync_runs(self):
         hooks = [{ARGO + "hook": "Skip"}, {ARGO + "hook": "SyncFail"}, {ARGO + "hook": "PostDelete"}, {HOOK: "test"}]
         broken = [annotated(job(f"broken-{number}", container={"command": ["false"]}), hook) for number, hook in enumerate(hooks)]
-        self.passes("argocd", [SETTINGS, *broken])
+        self.passes("argocd", [SETTINGS, broken[0], broken[3]])
+        for hook in broken[1:3]:
+            self.assertEqual(self.found("argocd", [SETTINGS, hook], code=4), [])  # it is left out
+        invalid = annotated(job("invalid", container={"imagePullPolicy": "Sometimes"}), hooks[3])
+        self.fails("argocd", [SETTINGS, invalid], rule="rejected-object")
 
     def test_delete_policies(self):
         def hooks(policy):

@@ -41,6 +41,10 @@ void add_to_contents(json object, const std::string& space, ApplicationContents&
   }
   if (const auto secret = declared_secret(object))
     contents.shared.push_back({"Secret", secret->namespace_, secret->name});
+  if (kind == "CustomResourceDefinition")
+    contents.shared.push_back({kind, "",
+                               text_at(object, {"spec", "group"}) + "/" + text_at(object, {"spec", "names", "kind"}),
+                               compact_text(object)});
   if (kind == "Secret" || kind == "ConfigMap") shared.text = compact_text(object);
   if (std::ranges::count(kSharedKinds, kind) > 0) contents.shared.push_back(std::move(shared));
   if (is_deployer(object)) contents.deployers.push_back(std::move(object));
@@ -377,17 +381,12 @@ class ApplicationSearch {
 
   FoundApplications finish() {
     drop_deployed_roots();
-    used_.clear();
-    for (const auto& found : found_) used_.insert(found.application.inputs.begin(), found.application.inputs.end());
-    FoundApplications result{std::move(found_), repository_.skipped};
-    for (const auto& file : repository_.manifest_files)
-      result.skipped.push_back({file, "no application uses it", true});
-    std::erase_if(result.skipped, [this](const SkippedFile& file) {
-      const auto next = used_.lower_bound(file.path + "/");
-      return !repository_.is_named_or_below(file.path) || used_.contains(file.path) ||
-             (next != used_.end() && is_at_or_below(*next, file.path));
-    });
-    std::ranges::sort(result.skipped, {}, &SkippedFile::path);
+    FileUse use = use_of_values(repository_, request_.manifests.values);
+    for (const FoundApplication& found : found_) {
+      const std::set<std::string>& inputs = found.application.inputs;
+      (found.application.obstacle ? use.unrendered : use.read).insert(inputs.begin(), inputs.end());
+    }
+    FoundApplications result{std::move(found_), classify_files(repository_, use)};
     give_names(result.all);
     return result;
   }

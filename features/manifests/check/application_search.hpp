@@ -6,6 +6,7 @@
 
 #include "features/manifests/check/worker_messages.hpp"
 #include "features/manifests/find/application.hpp"
+#include "features/manifests/find/file_classes.hpp"
 #include "features/manifests/provided/project_file.hpp"
 #include "features/manifests/render/application_rendering.hpp"
 
@@ -13,12 +14,13 @@ namespace kubeloop::simulator {
 
 inline constexpr std::size_t kMaxApplications = 5000;
 
-// An object that other applications may name, or a label of pods, as the kind "Pod" with the name "KEY=VALUE".
+// An object that other applications may name, or a label of pods, as the kind "Pod" with the name "KEY=VALUE". The name
+// of a CRD is that of what it defines: "GROUP/KIND".
 struct SharedObject {
   std::string kind;
   std::string namespace_;
   std::string name;
-  std::string text{};  // of a ConfigMap or Secret: JSON, which takes a tenth of the memory as text
+  std::string text{};  // of a ConfigMap, Secret or CRD: JSON, which takes a tenth of the memory as text
 };
 
 // What a first rendering has shown.
@@ -37,7 +39,7 @@ struct FoundApplication {
 
 struct FoundApplications {
   std::vector<FoundApplication> all;  // in the order of their names, which differ
-  std::vector<SkippedFile> skipped;
+  std::vector<ClassedFile> files;
 };
 
 // The user's request with the namespace and the deployer of this application.

@@ -1,4 +1,4 @@
-// A custom resource is taken to make pods by the names of its fields.
+// Words the entries for objects and checks that are left out, and finds the causes that may be due to them.
 #include "features/manifests/check/left_out.hpp"
 
 #include <fmt/format.h>
@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "clusters/spec/cluster_view.hpp"
+#include "features/manifests/install/install_plan.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/resource.hpp"
 #include "libs/api/schema/custom_groups.hpp"
@@ -16,23 +17,6 @@
 
 namespace kubeloop::simulator {
 namespace {
-
-bool speaks_of_pods(const nlohmann::json& value) {
-  for (const char* key : {"containers", "image", "imageName", "replicas", "instances", "chart", "chartRef",
-                          "workloadRef", "sourceRef", "repoURL"}) {
-    if (value.contains(key)) return true;
-  }
-  return value.is_structured() && std::any_of(value.begin(), value.end(), speaks_of_pods);
-}
-
-bool may_make_pods(const nlohmann::json& object) {
-  const std::string& version = api::text_at(object, "apiVersion");
-  // These only describe pods, or lead to applications that are listed by themselves.
-  const auto is_its_group = [&version](std::string_view group) { return version.contains(group); };
-  return api::is_custom_group(api::group_of(version)) && !is_deployer(object) &&
-         std::ranges::none_of(split("source.toolkit. image.toolkit. kyverno.io/ gatekeeper.sh/", ' '), is_its_group) &&
-         speaks_of_pods(api::member_of(object, "spec"));
-}
 
 bool rests_on_made_up_value(const RenderedApplication& rendered, const ObjectDiagnosis& object,
                             const RootCause& cause) {
@@ -112,6 +96,34 @@ std::vector<LeftOut> objects_left_out(const Manifests& manifests, const std::str
           "check each by itself; for an update, use OLD --then NEW");
   }
   return entries;
+}
+
+std::vector<LeftOut> hooks_left_out(const ApplyStep& step) {
+  std::vector<LeftOut> entries;
+  InstalledCharts none;
+  for (const InstallAction& action : plan_installation(step, none)) {
+    if (action.kind != InstallAction::Kind::kValidate || !is_workload_resource(to_lower(action.object.kind()) + "s"))
+      continue;
+    // A test deploys nothing, and the hooks of an upgrade run with --then.
+    const std::string events = text_at(action.object.manifest(), {"metadata", "annotations", "helm.sh/hook"});
+    if (events.contains("test") || events.contains("upgrade")) continue;
+    const auto [file, line] = origin_of_field(*step.origins[action.object.index], "/kind").written;
+    entries.push_back({LeftOut::Stage::kNotRun, action.object.kind() + " " + action.object.name(), "hook-not-run", "",
+                       "it is a hook that no installation runs, so only its fields are checked",
+                       "accept it with --declare", file, line});
+  }
+  return entries;
+}
+
+LeftOut empty_chart_left_out(const std::string& chart) {
+  return {LeftOut::Stage::kNotRun, chart, "renders-nothing", "", "the chart renders no object with these values",
+          "switch on what you want to check, with -f or --set", chart};
+}
+
+LeftOut schema_left_out(const std::string& chart) {
+  return {LeftOut::Stage::kNotApplied, "values.schema.json", "schema-not-checked", "",
+          "it refers to another file or a URL, so the values are not validated",
+          "if you trust the chart, name it, or add --allow-host-access", chart + "/Chart.yaml"};
 }
 
 // An object that was rejected for a made-up value is missing for all others, so their findings about it go too.

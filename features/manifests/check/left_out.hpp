@@ -8,6 +8,7 @@
 
 #include "features/manifests/render/application_rendering.hpp"
 #include "scenario-runner/diagnosis/diagnosis.hpp"
+#include "scenario-runner/language/scenario.hpp"
 #include "scenario-runner/verdict/verdict.hpp"
 
 namespace kubeloop::simulator {
@@ -21,6 +22,13 @@ using SeenWorkloads = std::map<std::string, std::shared_ptr<const Manifest>>;
 // The custom resources that make pods, and the workloads that one of `manifests` replaces. `space` is the namespace for
 // objects without one.
 std::vector<LeftOut> objects_left_out(const Manifests& manifests, const std::string& space, SeenWorkloads& seen);
+
+// The Jobs and pods that the step's tool runs only for a deletion, a rollback or a failed sync.
+std::vector<LeftOut> hooks_left_out(const ApplyStep& step);
+
+// For a chart that renders no object, and for one whose values are not validated.
+LeftOut empty_chart_left_out(const std::string& chart);
+LeftOut schema_left_out(const std::string& chart);
 
 // What kubeloop does not see of a cluster.
 struct UnseenParts {

@@ -116,6 +116,7 @@ class ManifestRun {
       const bool has_chart = std::ranges::any_of(apply.origins, [](const auto& from) { return !from->chart.empty(); });
       apply.deployer = named_deployer(one.request, project_.deployer).value_or(std::nullopt);
       if (!apply.deployer) apply.deployer = likely_deployer(apply, one.request, has_chart);
+      std::ranges::move(hooks_left_out(apply), std::back_inserter(one.left_out));
       std::ranges::move(warnings_of_kubectl(apply), std::back_inserter(one.findings));
       add_apply(std::move(apply), space, json::object());
     }
@@ -146,17 +147,16 @@ class ManifestRun {
     if (auto read = take_errors(errors, findings_); !read) return read;
     const bool has_chart = std::ranges::any_of(paths, is_chart);
     if (apply.objects.empty() && !has_chart) return failure(400, "BadRequest", paths.front() + ": contains no objects");
-    if (apply.objects.empty()) {
-      is_inline = true;
-      const std::string marker = package_at(*std::ranges::find_if(paths, is_chart))->marker;
-      findings_.push_back({FindingRule::kNoWorkload, marker.empty() ? paths.front() : marker, 1,
-                           "the chart renders no object with these values", "switch on what you want to check"});
-    }
     if (auto idle = no_workload_finding(apply.origins); idle && is_last) findings_.push_back(std::move(*idle));
     SeenWorkloads seen;
     scenario_.left_out = objects_left_out(apply.origins, options_.namespace_, seen);
+    if (apply.objects.empty()) {
+      is_inline = true;
+      scenario_.left_out.push_back(empty_chart_left_out(*std::ranges::find_if(paths, is_chart)));
+    }
     installed_revision_ += has_chart ? 1 : 0;
     apply.deployer = named_deployer_ ? *named_deployer_ : likely_deployer(apply, request_, has_chart);
+    std::ranges::move(hooks_left_out(apply), std::back_inserter(scenario_.left_out));
     if (is_inline || generated_names_ > 0) written = {{"inline", objects_to_save(apply)}};
     written["deployedBy"] = apply.deployer->text();
     if (!options_.namespace_.empty()) written["namespace"] = options_.namespace_;

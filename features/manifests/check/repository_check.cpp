@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <memory>
 #include <utility>
@@ -19,6 +20,7 @@
 #include "features/manifests/render/helm_release.hpp"
 #include "features/manifests/render/origins/written.hpp"
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/printable.hpp"
 #include "scenario-runner/diagnosis/diagnose.hpp"
 
@@ -94,36 +96,96 @@ void declare_optional_flux_accounts(const std::vector<json>& own, ProjectFile& p
   }
 }
 
-// Says how to join them, if an application of another cluster has what `cause` misses.
-void point_next_door(const FoundApplications& found, const Application& own, const std::string& space,
-                     RootCause& cause) {
-  const bool misses_pods = cause.rule == FindingRule::kEmptySelector;
-  if (!misses_pods && cause.missing_name.empty() && cause.rule != FindingRule::kMissingObject) return;
-  const Application* nearest = nullptr;
+struct Neighbour {
+  const Application* application = nullptr;  // null: there is none
+  const SharedObject* object = nullptr;
+};
+
+// The nearest application of another cluster that has such an object.
+Neighbour nearest_with(const FoundApplications& found, const Application& own,
+                       const std::function<bool(const SharedObject&)>& is_it) {
+  Neighbour nearest;
   for (const FoundApplication& other : found.all) {
     const Application& next = other.application;
     if (next.name == own.name || (!own.cluster.empty() && next.cluster == own.cluster)) continue;
-    const bool has_it = std::ranges::any_of(other.contents.shared, [&](const SharedObject& object) {
-      return (misses_pods ? object.kind == "Pod" : cause.text.contains(object.kind + " ")) &&
-             (object.namespace_.empty() || object.namespace_ == space) &&
-             origins::contains_word(cause.text, object.name);
-    });
-    if (has_it && (nearest == nullptr ||
-                   shared_segments(next.place(), own.place()) > shared_segments(nearest->place(), own.place())))
-      nearest = &next;
+    const auto object = std::ranges::find_if(other.contents.shared, is_it);
+    if (object != other.contents.shared.end() &&
+        (nearest.application == nullptr ||
+         shared_segments(next.place(), own.place()) > shared_segments(nearest.application->place(), own.place())))
+      nearest = {&next, &*object};
   }
+  return nearest;
+}
+
+// Says how to join them, if an application of another cluster has such an object; else "".
+std::string advice_to_join(const FoundApplications& found, const Application& own,
+                           const std::function<bool(const SharedObject&)>& is_it) {
+  const Application* nearest = nearest_with(found, own, is_it).application;
   // What lies nearer to a namesake belongs to that environment.
   const auto is_nearer_variant = [&](const FoundApplication& other) {
     const std::string& place = other.application.place();
     return place.ends_with(own.place().substr(own.place().rfind('/'))) &&
            shared_segments(place, nearest->place()) > shared_segments(own.place(), nearest->place());
   };
-  if (nearest == nullptr || std::ranges::any_of(found.all, is_nearer_variant)) return;
+  if (nearest == nullptr || std::ranges::any_of(found.all, is_nearer_variant)) return "";
   const auto root_of = [](const Application& one) { return one.deployer ? one.cluster : shown_path(one.place()); };
-  cause.remedy += printable_line(fmt::format(
-      "; {} has it, but nothing deploys them together. If both go to one cluster, add to {}: groups: [{{name: main, "
-      "paths: [{}, {}]}}]",
-      nearest->name, kProjectFileName, root_of(own), root_of(*nearest)));
+  return printable_line(
+      fmt::format("{} has it, but nothing deploys them together. If both go to one cluster, add to {}: groups: "
+                  "[{{name: main, paths: [{}, {}]}}]",
+                  nearest->name, kProjectFileName, root_of(own), root_of(*nearest)));
+}
+
+void point_next_door(const FoundApplications& found, const Application& own, const std::string& space,
+                     RootCause& cause) {
+  const bool misses_pods = cause.rule == FindingRule::kEmptySelector;
+  if (!misses_pods && cause.missing_name.empty() && cause.rule != FindingRule::kMissingObject) return;
+  const std::string advice = advice_to_join(found, own, [&](const SharedObject& object) {
+    return (misses_pods ? object.kind == "Pod" : cause.text.contains(object.kind + " ")) &&
+           (object.namespace_.empty() || object.namespace_ == space) && origins::contains_word(cause.text, object.name);
+  });
+  if (!advice.empty()) cause.remedy += "; " + advice;
+}
+
+// A declaration would take the place of what the repository itself defines, and hide its mistakes.
+void doubt_what_is_next_door(const FoundApplications& found, const Application& own, Need& need) {
+  if (!need.doubt.empty() || (need.kind != "Service" && need.kind != "ServiceAccount")) return;
+  need.doubt = advice_to_join(found, own, [&need](const SharedObject& object) {
+    return object.kind == need.kind && object.name == need.name &&
+           (object.namespace_.empty() || object.namespace_ == need.namespace_);
+  });
+}
+
+// Gives the cluster the CRDs that its custom resources need and that only other applications have.
+void borrow_definitions(const FoundApplications& found, const std::vector<ClusterApplication>& all,
+                        ProjectFile& project) {
+  std::set<std::string> known;
+  const auto note = [&known](const json& crd) {
+    known.insert(text_at(crd, {"spec", "group"}) + "/" + text_at(crd, {"spec", "names", "kind"}));
+  };
+  std::ranges::for_each(project.objects, note);
+  for (const ClusterApplication& one : all) std::ranges::for_each(one.objects, note);
+  for (const ClusterApplication& one : all) {
+    for (const json& object : one.objects) {
+      const std::string group(api::group_of(api::text_at(object, "apiVersion")));
+      const std::string name = group + "/" + api::text_at(object, "kind");
+      if (!api::is_custom_group(group) || is_deployer(object) || !known.insert(name).second) continue;
+      const Neighbour nearest = nearest_with(found, one.application, [&name](const SharedObject& shared) {
+        return shared.kind == "CustomResourceDefinition" && shared.name == name;
+      });
+      if (nearest.object != nullptr) project.objects.push_back(json::parse(nearest.object->text));
+    }
+  }
+}
+
+// A pod that gets no node never pulls its image, but the name alone can be wrong.
+void add_unpullable_images(const Needs& needs, ObjectDiagnosis& object) {
+  for (const Need& need : needs) {
+    if (need.kind != kDeclaredImage || !need.users.contains(diagnosed_object_name(object))) continue;
+    object.causes.push_back({FindingRule::kImagePull,
+                             fmt::format("its image {} cannot be pulled", need.name),
+                             need.doubt.empty() ? "if it is your own, add --image " + need.name : need.doubt,
+                             {object.place}});
+  }
 }
 
 // The parts of a cluster's diagnosis, by the application that has applied each object last.
@@ -176,6 +238,9 @@ struct ClusterCheck {
     if (!rendered || application.obstacle) return one;
     one.rendered = std::move(*rendered);
     for (const ApplicationSource& source : application.sources) {
+      if (source.skips_schema) one.left_out.push_back(schema_left_out(shown_path(source.path)));
+      if (source.kind == PathKind::kChart && one.rendered.manifests.empty())
+        one.left_out.push_back(empty_chart_left_out(shown_path(source.path)));
       if (source.kind != PathKind::kChart || application.is_deployed_by("Application")) continue;
       if (auto oversize = oversized_release(shown_path(source.path), one.rendered.manifests, request.check))
         warn(std::move(*oversize));
@@ -185,8 +250,8 @@ struct ClusterCheck {
     return one;
   }
 
-  [[nodiscard]] CheckedApplication judge(ClusterApplication& one, Diagnosis diagnosis,
-                                         const UnseenParts& unseen) const {
+  [[nodiscard]] CheckedApplication judge(ClusterApplication& one, Diagnosis diagnosis, const UnseenParts& unseen,
+                                         const Needs& needs) const {
     CheckedApplication checked{.index = one.index, .is_checked = !one.application.obstacle};
     checked.left_out = excuse_doubtful_causes(one.rendered, unseen, diagnosis);
     checked.left_out.insert(checked.left_out.begin(), one.left_out.begin(), one.left_out.end());
@@ -196,6 +261,10 @@ struct ClusterCheck {
       checked.assumptions.push_back(
           fmt::format("made-up values for {}", fmt::join(one.rendered.unknown_variables, ", ")));
     for (ObjectDiagnosis& object : diagnosis.objects) {
+      const auto lacks_nodes = [&object](const LeftOut& entry) {
+        return entry.cause == "needs-nodes" && entry.subject == diagnosed_object_name(object);
+      };
+      if (std::ranges::any_of(checked.left_out, lacks_nodes)) add_unpullable_images(needs, object);
       if (!object.unchecked.empty() && checked.left_out.empty())
         checked.assumptions.push_back(
             fmt::format("cannot tell of {}: {}", diagnosed_object_name(object), object.unchecked[0]));
@@ -226,6 +295,7 @@ struct ClusterCheck {
     follow_references_of_deployers(repository, request.project, all);
     sort_for_installation(all);
     ProjectFile project = request.project;
+    borrow_definitions(found, all, project);
     UnseenParts unseen;
     for (const ClusterApplication& one : all) {
       declare_optional_flux_accounts(one.objects, project);
@@ -249,14 +319,15 @@ struct ClusterCheck {
     auto parts = is_diagnosed ? diagnoses_of_applications(*scenario, *run.steps.back().diagnosis, all)
                               : std::map<std::size_t, Diagnosis>();
     CheckedCluster checked{.seed = run.seed, .history = run.history};
+    if (runs && (options.manifests.declares || run.verdict != Verdict::kPassed)) checked.needs = needs_of(*scenario);
+    std::erase_if(checked.needs, [](const Need& need) { return need.name.contains(kMadeUpValue); });
+    for (Need& need : checked.needs) doubt_what_is_next_door(found, all.front().application, need);
     for (ClusterApplication& one : all) {
       if (!is_diagnosed && one.is_installed())
         one.error = run.message.empty() ? verdict_name(run.verdict) : run.message;
-      checked.applications.push_back(judge(one, std::move(parts[one.index]), unseen));
+      checked.applications.push_back(judge(one, std::move(parts[one.index]), unseen, checked.needs));
       if (has_more_nodes) checked.applications.back().assumptions.emplace_back("its cluster has more than three nodes");
     }
-    if (runs && (options.manifests.declares || run.verdict != Verdict::kPassed)) checked.needs = needs_of(*scenario);
-    std::erase_if(checked.needs, [](const Need& need) { return need.name.contains(kMadeUpValue); });
     return checked;
   }
 };
@@ -298,9 +369,10 @@ bool needs_repository_check(const Repository& repository) {
     const Package package = *package_at(repository.named.front());
     Application application{.sources = {{package.kind, package.path}}};
     inspect_inputs(repository, {true, true}, application);
-    return std::ranges::any_of(repository.deployers, [&application](const WrittenObject& deployer) {
-      return application.inputs.contains(deployer.file);
-    });
+    const auto is_input = [&application](const std::string& path) { return application.inputs.contains(path); };
+    const auto is_another = [&](const Package& other) { return !is_input(other.path) && is_installable(other); };
+    return std::ranges::any_of(repository.deployers, is_input, &WrittenObject::file) ||
+           std::ranges::any_of(repository.packages, is_another);
   }
   const auto is_in_named_package = [&repository](const std::string& path) {
     return std::ranges::any_of(repository.named, [&path](const std::string& named) {
@@ -310,11 +382,11 @@ bool needs_repository_check(const Repository& repository) {
   if (!std::ranges::all_of(repository.packages, is_in_named_package, &Package::path)) return true;
   // Several paths are the parts of one application.
   if (repository.named.size() > 1) return false;
-  const auto is_excluded = [&repository](const SkippedFile& file) { return repository.is_excluded(file.path); };
   const bool is_directory = repository.manifest_files != repository.named && !repository.manifest_files.empty();
   return !repository.deployers.empty() ||
          (is_directory && (repository.has_foreign_files || !repository.with_variants.empty() ||
-                           std::ranges::any_of(repository.skipped, is_excluded)));
+                           std::ranges::contains(repository.entries, std::string_view(kExcluded),
+                                                 &RepositoryEntry::reason)));
 }
 
 Result<RepositoryReport> check_repository(Repository repository, const RepositoryRequest& request) {
@@ -328,12 +400,8 @@ Result<RepositoryReport> check_repository(Repository repository, const Repositor
   RepositoryReport report{printable_line(fmt::format("{}", fmt::join(request.check.files, " ")))};
   const auto clusters = wanted_clusters(*found);
   if (clusters.empty()) return failure(400, "BadRequest", report.name + ": contains no application");
-  for (const SkippedFile& file : found->skipped) {
-    const std::string path = shown_path(file.path);
-    if (!file.is_left_out) report.skipped.push_back({path, file.reason});
-    if (file.is_left_out)
-      report.unread.push_back({LeftOut::Stage::kNotRead, path, "not-read", "", file.reason, "", path});
-  }
+  report.files = found->files;
+  report.unread = files_left_out(report.files);
   accept_left_out(report.unread, request.project.accepted);
 
   const ClusterCheck check{repository, request, target, *found};

@@ -46,6 +46,7 @@ void register_manifests_commands(CommandFeatures& features) {
   features.manifests = ManifestRuns{.define_options = define_manifest_options,
                                     .run_if_repository = run_if_repository,
                                     .scenario_of = scenario_of_manifests,
+                                    .account_for_files = account_for_files,
                                     .declare = declare_what_is_missing,
                                     .point_to_declare = point_to_declare,
                                     .check_project_file = check_project_file};

@@ -114,15 +114,23 @@ int check_applications(const RunCommand& command, simulator::Repository reposito
 
 }  // namespace
 
+Result<simulator::ProjectFile> project_of(const RunCommand& command) {
+  const std::string& named = command.manifests.project_file;
+  if (command.manifests.declares && !named.empty() && !path_exists(named)) return simulator::ProjectFile();
+  return simulator::load_project_file(named, command.allows_host_access);
+}
+
+std::vector<std::string> exclusions_of(const RunCommand& command, const Result<simulator::ProjectFile>& project) {
+  std::vector<std::string> exclusions = command.manifests.excluded;
+  if (project) exclusions.insert(exclusions.end(), project->excluded.begin(), project->excluded.end());
+  return exclusions;
+}
+
 std::optional<int> run_if_repository(const RunCommand& command, const ReportFiles& reports, Terminal& terminal) {
   if (!are_files_or_directories(command.files)) return std::nullopt;
   // Scenarios do not read the project file, so its errors must wait.
-  const std::string& named = command.manifests.project_file;
-  const bool is_new = command.manifests.declares && !named.empty() && !path_exists(named);
-  auto project = is_new ? simulator::ProjectFile() : simulator::load_project_file(named, command.allows_host_access);
-  std::vector<std::string> exclusions = command.manifests.excluded;
-  if (project) exclusions.insert(exclusions.end(), project->excluded.begin(), project->excluded.end());
-  auto repository = simulator::survey_repository(command.files, exclusions);
+  auto project = project_of(command);
+  auto repository = simulator::survey_repository(command.files, exclusions_of(command, project));
   if (!repository || !needs_repository_check(*repository)) return std::nullopt;
   const auto gives_manifests = [](const std::string& path) { return simulator::contents_of(path).gives_manifests(); };
   const bool may_be_scenarios = repository->has_scenarios && command.manifests == simulator::ManifestOptions();

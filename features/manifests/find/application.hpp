@@ -30,6 +30,7 @@ struct ApplicationSource {
   std::vector<std::string> helm_options{};
   std::string release_name{};
   bool drops_default_values = false;  // its values.yaml does not count
+  bool skips_schema = false;          // its values are not validated, because Helm would read outside the chart
 };
 
 // Why an application is not checked.

@@ -253,7 +253,7 @@ class InputSearch {
         refers_outward = refers_outward || is_file_with_outward_schema(path);
       }
     }
-    if (refers_outward && !permissions_.allows_host_access)
+    if (refers_outward && !permissions_.allows_host_access && !std::exchange(source.skips_schema, true))
       source.helm_options.emplace_back("--skip-schema-validation");
     for (const auto& [name, path, is_present] : dependencies_of_chart(chart)) {
       if (is_present && !path.empty()) application_.inputs.insert(path);

@@ -1,11 +1,11 @@
-// Walks the directories, and tells manifests from the files of other tools by their top-level keys.
+// Walks the directories, and notes what each entry is.
 #include "features/manifests/find/repository.hpp"
 
 #include <fmt/format.h>
 #include <fnmatch.h>
+#include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <functional>
 #include <iterator>
@@ -13,83 +13,19 @@
 
 #include "clusters/flow/confidential_inputs.hpp"
 #include "features/manifests/find/deployers.hpp"
+#include "features/manifests/find/file_survey.hpp"
 #include "libs/api/codec/json_member.hpp"
 #include "libs/api/codec/yaml_reader.hpp"
-#include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/noted_texts.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
-#include "scenario-runner/language/scenario_folders.hpp"
+#include "libs/os/archive/gzip.hpp"
 
 namespace kubeloop::simulator {
 namespace {
 
 namespace fs = std::filesystem;
 using nlohmann::json;
-
-// These tools' files have the header of an object, but no API server takes them. "v1alpha1" is Talos.
-constexpr auto kGroupsOfOtherTools = std::to_array<std::string_view>(
-    {"config.k8s.io", "kubeadm.k8s.io", "audit.k8s.io", "kind.x-k8s.io", "k3d.io", "k0sctl.k0sproject.io", "eksctl.io",
-     "skaffold", "backstage.io", "kpt.dev", "builtin", "v1alpha1", "cli.kyverno.io", "chainsaw.kyverno.io", "kuttl.dev",
-     "viaduct.ai", "ctlptl.dev", "score.dev"});
-
-bool belongs_to_another_tool(const json& document) {
-  const std::string& version = api::text_at(document, "apiVersion");
-  const std::string group = version.substr(0, version.find('/'));
-  const auto is_its_group = [&group](std::string_view other) {
-    return group == other || group.ends_with(concatenated({".", other}));
-  };
-  const bool is_kubeconfig = version == "v1" && api::text_at(document, "kind") == "Config";
-  return is_kubeconfig || version.starts_with("ENC[") || std::ranges::any_of(kGroupsOfOtherTools, is_its_group);
-}
-
-// A manifest with one mistake in its header is still meant as one.
-bool is_meant_for_a_cluster(const json& document) {
-  if (!document.is_object() || belongs_to_another_tool(document)) return false;
-  std::set<std::string> keys;
-  for (const auto& member : document.items()) {
-    const std::string key = to_lower(member.key());
-    // Data, such as a search index, may have any word as a key.
-    if (!member.value().is_structured() || (key != "kind" && key != "apiversion")) keys.insert(key);
-  }
-  if (keys.contains("metadata")) return keys.contains("apiversion") || keys.contains("kind");
-  const std::string& version = api::text_at(document, "apiVersion");
-  return keys.contains("kind") && !version.empty() &&
-         (keys.contains("spec") || !api::is_custom_group(api::group_of(version)));
-}
-
-struct SurveyedFile {
-  std::string why_skipped{};  // "" for manifests
-  bool is_foreign = false;
-  bool is_left_out = false;
-  bool is_scenario = false;
-  std::vector<api::YamlDocument> documents{};
-};
-
-SurveyedFile survey_broken_text(const std::string& text, const api::YamlProblem& problem) {
-  const bool has_header = text.contains("apiVersion") && text.contains("kind");
-  const bool has_braces = text.contains("{{") || text.contains("{%");
-  if (!has_header)
-    return {"it has no Kubernetes object", has_braces || problem.kind == api::YamlProblem::Kind::kUnknownTag};
-  return has_braces ? SurveyedFile{"it is a template, or has a syntax error", false, true} : SurveyedFile();
-}
-
-SurveyedFile survey_text(const std::string& text, const std::string& path) {
-  if (text.contains("kubeloop") && kind_of_text(text, path) == PathKind::kScenarios)
-    return {.why_skipped = "it is a scenario; to run it, name it", .is_scenario = true};
-  api::YamlReading reading = api::read_manifest_text(text);
-  if (reading.error) return survey_broken_text(text, *reading.error);
-  if (std::ranges::any_of(reading.documents, is_meant_for_a_cluster, &api::YamlDocument::value))
-    return {.documents = std::move(reading.documents)};
-  const auto is_encrypted = [](const json& value) { return api::text_at(value, "apiVersion").starts_with("ENC["); };
-  if (std::ranges::any_of(reading.documents, is_encrypted, &api::YamlDocument::value))
-    return {"SOPS has encrypted even its kind", true, true};
-  const bool is_values = fs::path(path).filename().string().contains("values");
-  const bool has_header = std::ranges::any_of(reading.documents, [is_values](const api::YamlDocument& document) {
-    return document.value.contains("apiVersion") || (is_values && document.value.contains("kind"));
-  });
-  return {has_header ? "it configures another tool" : "it has no Kubernetes object", has_header};
-}
 
 // Flux refuses undefined variables since 2.9.
 void note_settings_of_deployers(const std::string& text, Repository& repository) {
@@ -103,7 +39,10 @@ void note_settings_of_deployers(const std::string& text, Repository& repository)
 }
 
 SurveyedFile survey_file(Repository& repository, const std::string& path) {
-  if (!repository.contains(path)) return {"it is a link that leads out of the repository", false, true};
+  const bool is_yaml = has_manifest_extension(path);
+  if (std::error_code ignored; (is_yaml || fs::is_symlink(path, ignored)) && !repository.contains(path))
+    return {"it is a link that leads out of the repository", false, is_yaml};
+  if (!is_yaml) return survey_other_file(path);
   const std::string bytes = read_user_bytes(path, {api::kMaxManifestBytes, Pipes::kRefuse}).value_or("");
   if (bytes.find("GITCRYPT") == 1) return {"it is encrypted with git-crypt", true, true};
   note_settings_of_deployers(bytes, repository);
@@ -112,12 +51,7 @@ SurveyedFile survey_file(Repository& repository, const std::string& path) {
   return {"it is too large, or no text file", true, true};
 }
 
-bool has_manifest_extension(const std::string& path) {
-  const std::string name = to_lower(path);
-  return name.ends_with(".yaml") || name.ends_with(".yml") || name.ends_with(".json");
-}
-
-// Visits the entries but Git's own, in order. `visit` returns whether to enter a directory. Returns false if
+// Visits the entries but Git's own and npm's, in order. `visit` returns whether to enter a directory. Returns false if
 // there are more than `budget`.
 using EntryVisitor = std::function<bool(const std::string& path, bool is_directory)>;
 bool walk_entries(const std::string& directory, std::size_t& budget, const EntryVisitor& visit) {
@@ -161,19 +95,23 @@ bool is_copy_from_a_cluster(const json& document) {
   return metadata.contains("resourceVersion") && metadata.contains("uid");
 }
 
-bool has_any_manifest(const Repository& repository, const std::string& hidden, bool is_directory) {
-  constexpr std::size_t kMaxHiddenEntries = 2000;
+bool may_have_manifest(const Repository& repository, const std::string& hidden, bool is_directory) {
   bool has_one = false;
   const auto look = [&](const std::string& path, bool is_folder) {
     if (has_one || repository.is_excluded(path)) return false;
-    if (is_folder || !has_manifest_extension(path) || !repository.contains(path)) return is_folder;
-    const std::string text = text_of_repository_file(path);
-    has_one = package_at(path) || (text.contains("apiVersion") && !survey_text(text, path).documents.empty());
+    if (is_folder || !repository.contains(path)) return is_folder;
+    const bool is_yaml = has_manifest_extension(path);
+    const std::string text = is_yaml ? text_of_repository_file(path) : "";
+    const std::string name = path.substr(directory_above(hidden).size());
+    const bool is_suspect = text.contains("apiVersion") || name.contains("values") || name.contains("helmfile");
+    if (is_yaml && !is_suspect && !package_at(path)) return false;
+    const SurveyedFile file = is_yaml ? survey_text(text, path) : survey_other_file(path);
+    has_one = file.why_skipped.empty() || file.is_left_out || (is_yaml && package_at(path));
     return false;
   };
-  std::size_t budget = kMaxHiddenEntries;
-  if (look(hidden, is_directory)) walk_entries(hidden, budget, look);
-  return has_one;
+  std::size_t budget = kMaxRepositoryEntries;
+  const bool is_whole = !look(hidden, is_directory) || walk_entries(hidden, budget, look);
+  return has_one || !is_whole;
 }
 
 // The first file that has each object, by its kind, namespace and name. Equal settings have the same hash.
@@ -190,47 +128,123 @@ void note_variants(Repository& repository, const std::string& path, const json& 
   versions[deployer_name(object)] = {path, hash};
 }
 
+// A chart that the walk has entered.
+struct SurveyedChart {
+  std::string outermost;   // the chart of which it is a subchart, or itself
+  std::string file_reads;  // the text of those templates that use .Files
+};
+
+struct SurveyState {
+  FirstVersions versions;
+  std::map<std::string, SurveyedChart> charts;  // by their directories
+};
+
+// The innermost chart that has the path; null if none has.
+const std::pair<const std::string, SurveyedChart>* chart_around(const SurveyState& state, const std::string& path) {
+  for (std::string above = directory_above(path); !state.charts.empty() && above.size() > 1;
+       above = directory_above(above)) {
+    if (const auto found = state.charts.find(above); found != state.charts.end()) return &*found;
+  }
+  return nullptr;
+}
+
+void add_package(Repository& repository, const Package& package, SurveyState& state) {
+  const auto* outer = chart_around(state, package.path);
+  const bool is_chart = package.kind == PathKind::kChart;
+  const bool is_subchart = is_chart && outer != nullptr && directory_above(package.path) == outer->first + "/charts";
+  if (!is_subchart) repository.packages.push_back(package);
+  if (!is_chart) return;
+  SurveyedChart chart{is_subchart ? outer->second.outermost : package.path, ""};
+  const auto text_of = [&](const std::string& path) {
+    return repository.contains(path) ? text_of_repository_file(path) : "";
+  };
+  std::size_t budget = kMaxRepositoryEntries;
+  walk_entries(package.path + "/templates", budget, [&](const std::string& path, bool is_directory) {
+    if (const std::string text = is_directory ? "" : text_of(path); text.contains(".Files")) chart.file_reads += text;
+    return true;
+  });
+  const std::string values = package.path + "/values.yaml";
+  for (std::string& key : survey_text(text_of(values), values).keys) repository.value_keys.insert(std::move(key));
+  state.charts.emplace(package.path, std::move(chart));
+}
+
+// Whether Helm reads the entry when it renders the chart. `name` is relative to the chart.
+bool is_read_by_helm(const SurveyedChart& chart, const std::string& name, bool is_real_directory) {
+  static const auto kOwnNames = split(
+      "Chart.yaml Chart.lock values.yaml values.schema.json requirements.yaml requirements.lock templates crds", ' ');
+  const std::string first = name.substr(0, name.find('/'));
+  if (fs::path(name).filename().string().starts_with('.')) return false;
+  if (first == "charts") return !is_real_directory && std::ranges::count(name, '/') <= 1;
+  return std::ranges::contains(kOwnNames, std::string_view(first)) || chart.file_reads.contains('"' + first + '"') ||
+         chart.file_reads.contains('"' + first + '/');
+}
+
+bool is_packed_chart(const Repository& repository, const std::string& path) {
+  constexpr std::size_t kHelmsSizeLimit = 100 << 20;
+  if (!repository.contains(path)) return false;
+  const std::string bytes = read_user_bytes(path, {kHelmsSizeLimit, Pipes::kRefuse}).value_or("");
+  const auto tar = archive::gunzip(bytes, kHelmsSizeLimit);
+  return tar && tar->contains("/Chart.yaml");
+}
+
 // Returns whether to look below it.
-bool add_entry(Repository& repository, const std::string& path, bool is_directory, FirstVersions& versions) {
+bool add_entry(Repository& repository, const std::string& path, bool is_directory, SurveyState& state) {
+  constexpr const char* kUnused = "no application uses it";
   note_public(path);
   std::error_code ignored;
   const bool is_named = std::ranges::count(repository.named, path) > 0;
-  const auto skip = [&](SurveyedFile file) {
+  const bool is_link = is_directory && fs::is_symlink(path, ignored);
+  const auto* chart = chart_around(state, path);
+  const auto note = [&](SurveyedFile file) {
     repository.has_foreign_files |= file.is_foreign;
     repository.has_scenarios |= file.is_scenario;
-    repository.skipped.push_back({path, std::move(file.why_skipped), file.is_left_out});
+    repository.entries.push_back({.path = path,
+                                  .reason = std::move(file.why_skipped),
+                                  .is_left_out = file.is_left_out,
+                                  .is_in_chart = chart != nullptr,
+                                  .is_invalid = file.is_invalid,
+                                  .keys = std::move(file.keys)});
     return false;
   };
-  if (path.ends_with("/.sourceignore") && repository.contains(path))
-    repository.source_ignores[directory_above(path)] = text_of_repository_file(path);
-  if (repository.is_excluded(path)) return (is_directory || has_manifest_extension(path)) && skip({"it is excluded"});
-  if (!is_named && fs::path(path).filename().string().starts_with('.'))
-    return has_any_manifest(repository, path, is_directory) && skip({"it is hidden; to check it, name it", true, true});
-  if (is_directory && fs::is_symlink(path, ignored) && !is_named) {
-    const bool is_elsewhere = !repository.is_named_or_below(fs::weakly_canonical(path, ignored));
-    return skip({"links to directories are not followed; to check it, name it", is_elsewhere, is_elsewhere});
-  }
-  if (is_directory) {
-    const auto package = package_at(path);
-    if (package) repository.packages.push_back(*package);
-    if (!package || package->kind != PathKind::kChart) return true;
-    repository.has_scenarios = repository.has_scenarios || !search_directory(path).scenarios.empty();
+  if (chart != nullptr &&
+      is_read_by_helm(chart->second, path.substr(chart->first.size() + 1), is_directory && !is_link)) {
+    if (is_directory && !is_link) return true;
+    repository.entries.push_back({path, kUnused, true, chart->second.outermost});
     return false;
   }
-  const bool is_marker = std::ranges::count(repository.packages, path, &Package::marker) > 0;
-  if (is_marker) note_settings_of_deployers(repository.contains(path) ? text_of_repository_file(path) : "", repository);
-  if (is_marker || !has_manifest_extension(path)) return false;
+  if (path.ends_with("/.sourceignore") && repository.contains(path))
+    repository.source_ignores[directory_above(path)] = text_of_repository_file(path);
+  if (repository.is_excluded(path))
+    return note({is_directory || has_manifest_extension(path) ? kExcluded : kHasNoObject});
+  if (!is_named && fs::path(path).filename().string().starts_with('.'))
+    return may_have_manifest(repository, path, is_directory) ? note({"it is hidden; to check it, name it", true, true})
+                                                             : note({kHasNoObject});
+  if (is_link && !is_named) {
+    const bool is_elsewhere = !repository.is_named_or_below(fs::weakly_canonical(path, ignored));
+    return note({"links to directories are not followed; to check it, name it", is_elsewhere, is_elsewhere});
+  }
+  if (is_directory) {
+    if (::access(path.c_str(), R_OK | X_OK) != 0) return note({"it cannot be read", true, true});
+    if (const auto package = package_at(path)) add_package(repository, *package, state);
+    return true;
+  }
+  if (std::ranges::count(repository.packages, path, &Package::marker) > 0) {
+    note_settings_of_deployers(repository.contains(path) ? text_of_repository_file(path) : "", repository);
+    return note({kUnused, false, true});
+  }
+  if (path.ends_with(".tgz") && is_packed_chart(repository, path))
+    return note({"it is a packed chart; to check it, name it", false, true});
   SurveyedFile file = survey_file(repository, path);
-  if (!file.why_skipped.empty() && !proper_marker_name(path).empty())
-    return skip({"to be rendered, it must be named " + proper_marker_name(path), false, true});
-  if (!file.why_skipped.empty()) return skip(std::move(file));
+  if (!file.why_skipped.empty() && has_manifest_extension(path) && !proper_marker_name(path).empty())
+    return note({"to be rendered, it must be named " + proper_marker_name(path), false, true});
+  if (!file.why_skipped.empty()) return note(std::move(file));
   if (!file.documents.empty() && !is_named &&
       std::ranges::all_of(file.documents, is_copy_from_a_cluster, &api::YamlDocument::value))
-    return skip({"it is a copy from a cluster, with a resourceVersion", false, true});
+    return note({"it is a copy from a cluster, with a resourceVersion", false, true});
   repository.manifest_files.push_back(path);
-  for (const auto& document : file.documents) note_variants(repository, path, document.value, versions);
+  for (const auto& document : file.documents) note_variants(repository, path, document.value, state.versions);
   index_objects(repository, path, std::move(file.documents));
-  return false;
+  return note({kUnused, false, true});
 }
 
 // One line of a .gitignore, without its "!". It matches a file, or a directory above it.
@@ -299,11 +313,11 @@ Result<Repository> survey_repository(const std::vector<std::string>& paths,
                                      const std::vector<std::string>& exclusions) {
   Repository repository = repository_around(paths);
   std::ranges::transform(exclusions, std::back_inserter(repository.exclusions), normal_path);
-  FirstVersions versions;
+  SurveyState state;
   std::size_t budget = kMaxRepositoryEntries;
   std::set<std::string> seen;  // one named path may lie below another
   const auto add = [&](const std::string& path, bool is_directory) {
-    return seen.insert(path).second && add_entry(repository, path, is_directory, versions);
+    return seen.insert(path).second && add_entry(repository, path, is_directory, state);
   };
   for (const auto& path : repository.named) {
     std::error_code ignored;
@@ -325,10 +339,10 @@ void survey_surroundings(Repository& repository, bool in_any_case) {
     is_needed = text.contains("toolkit.fluxcd.io/") || text.contains("argoproj.io/");
     return is_directory;
   });
-  FirstVersions versions;
+  SurveyState state;
   budget = is_needed ? kMaxRepositoryEntries : 0;
   walk_entries(repository.root, budget, [&](const std::string& path, bool is_directory) {
-    return !repository.is_named_or_below(path) && add_entry(repository, path, is_directory, versions);
+    return !repository.is_named_or_below(path) && add_entry(repository, path, is_directory, state);
   });
 }
 
@@ -350,7 +364,8 @@ bool is_read_by_argo_cd(const Repository& repository, const std::string& path) {
   const std::string text = text_of_repository_file(path);
   if (text.contains("+argocd:skip-file-rendering")) return false;
   const SurveyedFile file = survey_text(text, path);
-  return file.why_skipped.empty() || file.is_left_out || (package_at(path) && text.contains("kind:"));
+  return file.why_skipped.empty() || (file.is_left_out && text.contains("apiVersion")) ||
+         (package_at(path) && text.contains("kind:"));
 }
 
 bool is_ignored_by_flux(const Repository& repository, const std::string& path, const std::string& more_patterns) {

@@ -22,10 +22,17 @@ struct WrittenObject {
   int line = 1;
 };
 
-struct SkippedFile {
+inline constexpr const char* kExcluded = "it is excluded";
+
+// A file, or a directory that is not entered, with what it is if no application reads it.
+struct RepositoryEntry {
   std::string path;
-  std::string reason;
-  bool is_left_out = false;  // it may have manifests, which are then not checked
+  std::string reason;               // why it is not checked then
+  bool is_left_out = false;         // it may have manifests
+  std::string chart{};              // the chart with which Helm reads it; "" if none
+  bool is_in_chart = false;         // it lies below a chart, but Helm does not read it by itself
+  bool is_invalid = false;          // it is no valid YAML, and has no header of an object
+  std::vector<std::string> keys{};  // of valid YAML without an object: those at its top
 };
 
 struct Repository {
@@ -38,7 +45,8 @@ struct Repository {
   // Below the named paths; after survey_surroundings(), perhaps also from the rest of the repository:
   std::vector<Package> packages;  // without subcharts
   std::vector<std::string> manifest_files;
-  std::vector<SkippedFile> skipped;
+  std::vector<RepositoryEntry> entries;
+  std::set<std::string> value_keys;  // at the top of any chart's values.yaml
   bool has_scenarios = false;
   bool has_foreign_files = false;        // which a reader of plain manifests would fail on, or pass over
   std::set<std::string> with_variants;   // directories whose subdirectories have different versions of one object

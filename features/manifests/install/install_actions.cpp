@@ -86,6 +86,7 @@ awaitable<Result<void>> Installation::carry_out(const InstallAction& action) {
   const json& manifest = action.object.manifest();
   if (action.kind == Kind::kApply || action.kind == Kind::kCreate) co_return co_await install(action);
   if (action.kind == Kind::kTryCronJob) co_return co_await start_trial_job(manifest);
+  if (action.kind == Kind::kValidate) co_return co_await validate(action.object);
   if (action.kind == Kind::kLookUpKind || action.kind == Kind::kCheckOwner) co_return co_await check_as_helm(action);
   if (action.kind == Kind::kWarnOfDeletion) {
     tool_findings_.push_back(finding_of_deletion(action.object));
@@ -168,6 +169,18 @@ awaitable<Result<void>> Installation::send(StepObject source, json object, const
   applied = co_await applier_.deploy(object, lenient);
   add_findings(std::move(dropped));
   co_return applied;
+}
+
+// What the hook needs of the cluster may come with other hooks, so only an error in the object itself counts.
+awaitable<Result<void>> Installation::validate(StepObject hook) {
+  const auto target = target_of(hook.manifest());
+  if (!target) co_return Result<void>();
+  const bool is_strict = !apply_method_of(hook, json()).drops_unknown_fields;
+  const std::string path = target->resource.path(target->namespace_, "") + "?dryRun=All&fieldValidation=" +
+                           (is_strict ? "Strict" : "Ignore");
+  const auto tried = co_await client_.raw("POST", path, "application/json", hook.manifest().dump(), client::Cause());
+  if (!tried && (tried.error().code() == 400 || tried.error().code() == 422)) co_return failure(tried.error());
+  co_return Result<void>();
 }
 
 // Helm would stop here. We go on, so that one run finds the other mistakes too.

@@ -49,6 +49,7 @@ class InstallPlanner {
       std::ranges::copy(removal_of_dropped(), std::back_inserter(actions_));
       add_hooks("post-");
     }
+    add_idle_hooks();
     bool has_waited = false;
     for (const StepObject one : objects_) {
       if (one.kind() != "CronJob" || is_hook(one) || one.is_helm_hook()) continue;
@@ -95,6 +96,18 @@ class InstallPlanner {
       const bool is_repeated = !created.insert(text_at(one.manifest(), {"apiVersion"}) + one.key()).second;
       const bool collides = is_repeated && one.tool() == DeployTool::kHelm3 && !is_upgrade && !is_from_crds(one);
       actions_.push_back({collides ? kCreate : kApply, one});
+    }
+  }
+
+  void add_idle_hooks() {
+    std::set<std::size_t> sent;
+    for (const InstallAction& action : actions_) {
+      if (action.kind == kApply || action.kind == kCreate) sent.insert(action.object.index);
+    }
+    for (const StepObject one : objects_) {
+      if (is_hook(one) && !sent.contains(one.index) &&
+          text_at(one.manifest(), {"metadata", "annotations", "argocd.argoproj.io/hook"}) != "Skip")
+        actions_.push_back({kValidate, one});
     }
   }
 

@@ -21,6 +21,7 @@ struct InstallAction {
     kAwaitHook,
     kAwaitWorkloads,  // has no object
     kTryCronJob,
+    kValidate,        // a hook that this installation does not run is only sent as a dry run
     kLookUpKind,      // the API server must serve the object's kind by now
     kCheckOwner,      // the object must not exist outside the release
     kWarnOfDeletion,  // the tool would delete this Namespace or CRD, with all that it holds

@@ -2,6 +2,7 @@
 #include "features/manifests/install/installation.hpp"
 
 #include "clusters/spec/object_reference.hpp"
+#include "features/manifests/install/late_exits.hpp"
 #include "features/manifests/install/pod_storm.hpp"
 #include "features/manifests/provided/stand_ins.hpp"
 #include "features/manifests/references/references.hpp"
@@ -223,7 +224,12 @@ awaitable<Result<Diagnosis>> Installation::settle(const DiagnoseStep& step, cons
   constexpr Duration kPeriod = 1min, kFirstLook = 8s;  // before a Job's first retry
   const Env& env = context_.env;
   Duration reaction{};
-  for (const auto& patient : patients) reaction = std::max(reaction, reaction_time(patient.manifest));
+  for (const auto& patient : patients) {
+    // A tool that waits for readiness goes on at once, and does not see a later exit.
+    const bool is_final = has_diagnosed_ && !awaits_diagnosis_;
+    const Duration exit = is_final ? latest_exit(patient.manifest, behaviours_) : Duration();
+    reaction = std::max({reaction, reaction_time(patient.manifest), exit});
+  }
   const Duration quiet = step.quiet + reaction, patience = std::max(step.within, step.quiet) + reaction;
   const Instant began = std::max(env.clock.now(), context_.wait_policy.healed_at);
   Instant deadline = began + patience;

@@ -25,6 +25,7 @@ class Installation final : public Installer {
   Installation(const StepContext& context, client::ApiClient& client, const Scenario& scenario)
       : context_(context),
         client_(client),
+        behaviours_(scenario.behaviours),
         applier_(context.env, client, scenario.apply_mode.value_or(ApplyMode::kKubectl)) {}
 
   awaitable<Result<void>> apply(const ApplyStep& step) override;
@@ -54,6 +55,7 @@ class Installation final : public Installer {
   [[nodiscard]] nlohmann::json installed_version(std::optional<StepObject> object) const;
   awaitable<Result<void>> install(const InstallAction& action);
   awaitable<Result<void>> send(StepObject source, nlohmann::json object, const ApplyMethod& method);
+  awaitable<Result<void>> validate(StepObject hook);
   awaitable<Result<void>> check_as_helm(const InstallAction& action);
   awaitable<Result<nlohmann::json>> read_stored(const nlohmann::json& manifest);
   awaitable<Result<void>> remove(const nlohmann::json& manifest, bool waits);
@@ -68,6 +70,7 @@ class Installation final : public Installer {
   };
   const StepContext& context_;
   client::ApiClient& client_;
+  const kubelet_sim::ImageRules& behaviours_;
   Applier applier_;
   std::vector<Patient> patients_;
   std::set<std::size_t> forgotten_;  // patients that are not diagnosed any more

@@ -140,6 +140,24 @@ Result<void> add_local_dependencies(const std::string& chart, const std::string&
   return {};
 }
 
+// A template can read any file below its chart, and those of Git can hold credentials.
+Result<void> hide_git_files(const std::string& chart, LinkedCopy& links) {
+  std::vector<std::string> hidden;
+  std::error_code error;
+  std::size_t budget = kMaxRepositoryEntries;
+  const std::string seen = links.path_of(chart);
+  for (fs::recursive_directory_iterator entry(seen, fs::directory_options::follow_directory_symlink, error), end;
+       !error && entry != end && --budget > 0; entry.increment(error)) {
+    if (entry->path().filename() != ".git") continue;
+    entry.disable_recursion_pending();
+    hidden.push_back(chart + entry->path().string().substr(seen.size()));
+  }
+  for (const std::string& path : hidden) {
+    if (auto done = links.replace(path, ""); !done) return done;
+  }
+  return {};
+}
+
 // Whether Helm's output has a built-in kind in a version that the cluster does not serve.
 bool has_unserved_version(const std::string& text, const ChartTarget& target) {
   const auto& kinds = api::Schema::of(target.release)->kinds();
@@ -167,6 +185,7 @@ Result<std::string> rendered_chart(const std::string& path, const CheckRequest& 
   const std::string top = normal_path(path);
   LinkedCopy links(top);
   auto done = add_local_dependencies(top, top, request, links);
+  if (done) done = hide_git_files(top, links);
   if (done && target.drops_default_values) done = links.replace(top + "/values.yaml", "");
   if (!done) return failure(done.error());
   const std::string chart = links.path_of(top) == top ? path : links.path_of(top);

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -140,6 +141,10 @@ std::string open_entries_text(const RepositoryReport& report, bool is_verbose) {
          report_row("note:", fmt::format("--declare accepts what is left out, in .kubeloop.yaml{}", more)) + "\n";
 }
 
+bool is_skipped(const ClassedFile& file) {
+  return file.kind == FileClass::kNoManifest && file.is_told;
+}
+
 std::string remainder_text(const RepositoryReport& report, bool is_verbose) {
   std::string out;
   for (const ApplicationOutcome outcome :
@@ -160,7 +165,8 @@ std::string remainder_text(const RepositoryReport& report, bool is_verbose) {
     assuming = {fmt::format("{} applications rest on a guess or a made-up value; -v lists them", assuming.size())};
   for (const auto& line : assuming) out += report_row("guessed:", line);
   std::map<std::string, std::vector<std::string>> by_reason;
-  for (const SkippedFile& file : report.skipped) by_reason[file.reason].push_back(file.path);
+  for (const ClassedFile& file : report.files | std::views::filter(is_skipped))
+    by_reason[file.reason].push_back(file.path);
   for (const auto& [reason, paths] : by_reason)
     out += report_row("skipped", fmt::format("{} ({})", first_names(paths, is_verbose, kMaxAlikeEntries), reason));
   return out;
@@ -181,7 +187,10 @@ ApplicationOutcome ApplicationReport::outcome() const {
   const Diagnosis* diagnosis = diagnosis_of_application(*this);
   if (diagnosis == nullptr || !diagnosis->passes()) return ApplicationOutcome::kFailed;
   if (!is_checked) return ApplicationOutcome::kNotChecked;
-  if (run.verdict == Verdict::kCannotTell) return ApplicationOutcome::kCannotTell;
+  // What the user has accepted no longer counts against the verdict, but it has still not become ready.
+  const auto is_unproven = [](const LeftOut& entry) { return entry.stage >= LeftOut::Stage::kNotRun; };
+  if (run.verdict == Verdict::kCannotTell || std::ranges::any_of(run.left_out, is_unproven))
+    return ApplicationOutcome::kCannotTell;
   return std::ranges::any_of(diagnosis->objects, &ObjectDiagnosis::has_run) ? ApplicationOutcome::kReady
                                                                             : ApplicationOutcome::kNoWorkload;
 }
@@ -245,8 +254,9 @@ std::string repository_json(const RepositoryReport& report) {
                                         {"cluster", application.cluster},
                                         {"guesses", application.assumptions}});
   }
+  document["files"] = files_json(report.files);
   document["skippedFiles"] = nlohmann::ordered_json::array();
-  for (const SkippedFile& file : report.skipped)
+  for (const ClassedFile& file : report.files | std::views::filter(is_skipped))
     document["skippedFiles"].push_back({{"path", printable_line(file.path)}, {"reason", file.reason}});
   return document.dump(2) + "\n";
 }

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "features/manifests/find/repository.hpp"
+#include "features/manifests/find/file_classes.hpp"
 #include "features/manifests/provided/needs.hpp"
 #include "scenario-runner/views/report/run_report.hpp"
 
@@ -26,9 +26,9 @@ struct ApplicationReport {
 struct RepositoryReport {
   std::string name;
   std::vector<ApplicationReport> applications;
-  std::vector<SkippedFile> skipped;  // which are no manifests, or are excluded; with the paths as they are shown
-  std::vector<LeftOut> unread;       // the other files that were not checked
-  Needs needs{};                     // of the clusters that have failed; with --declare, of all
+  std::vector<ClassedFile> files;
+  std::vector<LeftOut> unread;  // of `files`
+  Needs needs{};                // of the clusters that have failed; with --declare, of all
 
   // Its summary is like "12 applications: 1 failed, 9 ready, 2 not checked".
   [[nodiscard]] Judgement judgement() const;
@@ -40,7 +40,7 @@ struct RepositoryReport {
 std::string repository_text(const RepositoryReport& report, bool is_verbose);
 // Only the applications that cannot be rendered, by their messages.
 std::string errors_text(const RepositoryReport& report, bool is_verbose);
-// That of to_json_text(), with the keys `applications` and `skippedFiles`.
+// That of to_json_text(), with the keys `applications`, `files` and `skippedFiles`.
 std::string repository_json(const RepositoryReport& report);
 std::string repository_html(const RepositoryReport& report);
 
