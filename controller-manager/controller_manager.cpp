@@ -54,7 +54,8 @@ struct ControllerManager::State {
         who.impersonate_user = fmt::format("system:serviceaccount:kube-system:{}", registration.account);
         if (options.creates_service_accounts) accounts.emplace(registration.account);
       }
-      ControllerContext context{*envs.back(), tasks, client::ApiClient(paced, std::move(who)), informers, options};
+      ControllerContext context{*envs.back(), tasks, client::ApiClient(paced, std::move(who)), informers, options,
+                                paced};
       controllers.emplace_back(registration.name, registration.make(context));
     }
     if (!options.election) return;

@@ -12,6 +12,7 @@
 #include "controller-manager/framework/options.hpp"
 #include "libs/base/env.hpp"
 #include "libs/base/task_group.hpp"
+#include "libs/client/pace.hpp"
 #include "libs/client/work_queue.hpp"
 
 namespace kubeloop::controller_manager {
@@ -22,6 +23,7 @@ struct ControllerContext {
   client::ApiClient client;  // sends the controller's actor name, such as "controller-manager/node-lifecycle"
   Informers& informers;
   const Options& options;
+  client::PacedTransport& paced;  // of `client`
 };
 
 // Derive from PlanController (plan_controller.hpp), not from this.

@@ -232,7 +232,13 @@ bool Runner::is_skipped(const Event& event) const {
 }
 
 void Runner::record(const Event& event, client::Cause cause) {
-  if (!is_skipped(event)) events_.event(event.about, event.type, event.reason, event.message, cause);
+  if (!paid_events_.would_drop(event.about, event.type, context_.env.clock.wall()))
+    context_.paced.spend_token(context_.client.identity().actor);
+  if (!is_skipped(event)) record_finding(event, cause);
+}
+
+void Runner::record_finding(const Event& event, client::Cause cause) {
+  events_.event(event.about, event.type, event.reason, event.message, cause);
 }
 
 void Runner::record_events(const Effects& effects, const Turn& turn) {
@@ -246,7 +252,7 @@ void Runner::record_events(const Effects& effects, const Turn& turn) {
   auto& last = last_findings_[turn.key];
   if (last.text == found.text && !effects.changes_anything()) return;
   last = std::move(found);
-  for (const auto& event : last.events) record(event, turn.cause);
+  for (const auto& event : last.events) record_finding(event, turn.cause);
   if (!repeats_ || last.events.empty()) return;
   repeats_->forget(turn.key);
   repeats_->add_rate_limited(turn.key, client::Cause());
@@ -260,7 +266,7 @@ awaitable<void> Runner::repeat_findings() {
     if (found == last_findings_.end() || found->second.events.empty()) {
       repeats_->forget(due.name);
     } else {
-      for (const auto& event : found->second.events) record(event, client::Cause());
+      for (const auto& event : found->second.events) record_finding(event, client::Cause());
       repeats_->add_rate_limited(due.name, client::Cause());
     }
     repeats_->done(due.name);

@@ -10,6 +10,7 @@
 #include "controller-manager/framework/expectations.hpp"
 #include "libs/base/signal.hpp"
 #include "libs/client/decision_log.hpp"
+#include "libs/client/event_correlator.hpp"
 #include "libs/client/event_recorder.hpp"
 
 namespace kubeloop::controller_manager {
@@ -36,6 +37,8 @@ class Runner {
   // Fails unless the hub agrees that the object is alive, or that it is absent.
   awaitable<Result<void>> confirm(const Effects::ObjectAt& object, bool is_alive, client::Cause cause);
   void record(const Event& event, client::Cause cause);
+  // Takes no token of the controller's pace, because a run may leave out the repeats of a finding.
+  void record_finding(const Event& event, client::Cause cause);
   // For decisions that no plan of `key` makes: all that hold for it now.
   void record(const std::string& key, std::vector<Decision> decisions, client::Cause cause);
   client::DecisionLog& decision_log() { return decisions_; }
@@ -63,6 +66,7 @@ class Runner {
   client::ApiClient client_;
   client::WorkQueue& queue_;
   client::EventRecorder events_;
+  client::EventCorrelator paid_events_;  // it sees the skipped ones too, so that skipping keeps the pace
   client::DecisionLog decisions_;
   std::map<std::string, const AnyInformer*> informers_;  // by plural
   std::map<std::string_view, const AnyInformer*> read_;

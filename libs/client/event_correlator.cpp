@@ -63,6 +63,11 @@ EventVerdict EventCorrelator::observe(const EventFacts& facts, WallTime now, con
   return verdict;
 }
 
+bool EventCorrelator::would_drop(const api::ObjectReference& about, std::string_view type, WallTime now) {
+  ++clock_;
+  return is_spam(event_hash({about.kind, about.namespace_, about.name, about.uid, type}), now);
+}
+
 bool EventCorrelator::is_aggregated(Hash group, Hash message, WallTime now) {
   auto& similar = similar_[group];
   if (now - similar.last > kSimilarWindow) similar.messages.clear();

@@ -30,6 +30,8 @@ class EventCorrelator {
  public:
   // `name` is used if this becomes a new event.
   EventVerdict observe(const EventFacts& facts, WallTime now, const std::string& name);
+  // Only counts the event against the limit for its object, and returns whether it would be dropped.
+  bool would_drop(const api::ObjectReference& about, std::string_view type, WallTime now);
 
  private:
   // Texts are remembered by their hashes: thousands of kubelets may share a process.

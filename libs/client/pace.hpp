@@ -45,7 +45,8 @@ class TokenBucket {
 };
 
 // Not lists and watches, which fill the informers at the start. Not Events and Leases, which a run may leave out
-// without changing its course. And not Nodes: ours all register at one moment, where real ones join over days.
+// without changing its course; see spend_token(). And not Nodes: ours all register at one moment, where real ones join
+// over days.
 bool takes_token(const http::Request& request);
 
 // Gives each actor (ClientIdentity::actor) a bucket of its own, as each controller and each kubelet has its own client.
@@ -59,6 +60,8 @@ class PacedTransport final : public http::Transport {
 
   awaitable<Result<http::Response>> send(http::Request request) override;
   [[nodiscard]] bool is_gathering() const override { return hub_.is_gathering(); }
+  // Takes a token without a request. A controller's Event costs one whether it is written or left out.
+  void spend_token(std::string_view actor) { line_of(actor).bucket.take(env_.clock.now()); }
   // Returns when all requests that the actor has made so far have had their turn.
   awaitable<void> wait_for_turns(std::string actor);
 

@@ -44,9 +44,10 @@ constexpr const char* kBinding = R"(
 )";
 
 TEST_CASE("a controller sends 20 requests a second after a burst of 30, unless its flags say otherwise") {
-  check_takes(seconds_of_last_steps("", kCreation), 8.5);
+  // Besides the 200 pods, it writes the 25 Events that the spam filter allows for one ReplicaSet.
+  check_takes(seconds_of_last_steps("", kCreation), 9.75);
   const char* faster = "components: {controller-manager: {flags: {kube-api-qps: 100, kube-api-burst: 50}}}";
-  check_takes(seconds_of_last_steps(faster, kCreation), 1.5);
+  check_takes(seconds_of_last_steps(faster, kCreation), 1.75);
   CHECK(seconds_of_last_steps("pace: unlimited", kCreation) < 0.3);
 }
 
