@@ -95,6 +95,19 @@ MarkdownNode copy_markdown_node(cmark_node* from, std::span<const std::string_vi
   return node;
 }
 
+// cmark-gfm fills up the short rows of a table, so a small text can have columns times rows cells.
+bool may_have_too_many_cells(std::span<const std::string_view> lines) {
+  constexpr std::size_t kMostCells = 50'000;
+  std::size_t cells = 0;
+  std::size_t columns = 0;  // the most since the last blank line
+  for (const std::string_view line : lines) {
+    const auto bars = static_cast<std::size_t>(std::ranges::count(line, '|'));
+    columns = trim(line).empty() ? 0 : std::max(columns, bars);
+    cells += columns * (1 + static_cast<std::size_t>(std::ranges::count(trim(line), '\r')));
+  }
+  return cells > kMostCells;
+}
+
 }  // namespace
 
 std::vector<MarkdownNode> parse_markdown(std::string_view markdown) {
@@ -104,11 +117,12 @@ std::vector<MarkdownNode> parse_markdown(std::string_view markdown) {
   }();
   const std::unique_ptr<cmark_parser, decltype(&cmark_parser_free)> parser(cmark_parser_new(CMARK_OPT_DEFAULT),
                                                                            cmark_parser_free);
-  cmark_parser_attach_syntax_extension(parser.get(), kTables);
+  const auto lines = split(markdown, '\n');
+  if (!may_have_too_many_cells(lines)) cmark_parser_attach_syntax_extension(parser.get(), kTables);
   cmark_parser_feed(parser.get(), markdown.data(), markdown.size());
   const std::unique_ptr<cmark_node, decltype(&cmark_node_free)> root(cmark_parser_finish(parser.get()),
                                                                      cmark_node_free);
-  return copy_markdown_node(root.get(), split(markdown, '\n'), 0).children;
+  return copy_markdown_node(root.get(), lines, 0).children;
 }
 
 }  // namespace kubeloop

@@ -1,9 +1,11 @@
-// Fills lines greedily. fmt knows which characters are wide.
+// Fills lines greedily. fmt knows which characters are wide, and the C library which have no width.
 #include "libs/base/text_width.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <clocale>
+#include <cwchar>
 #include <utility>
 
 #include "libs/base/utf8.hpp"
@@ -21,6 +23,16 @@ struct MeasuredCharacter {
   std::string_view bytes;
   bool is_wide;
 };
+
+// Whether it is a combining mark or a joiner.
+bool has_no_width(std::string_view character) {
+  if (character.size() == 1) return false;
+  static const auto kUnicode = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+  const auto before = ::uselocale(kUnicode);
+  const bool is_so = ::wcwidth(static_cast<wchar_t>(decode_utf8(character).code)) == 0;
+  ::uselocale(before);
+  return is_so;
+}
 
 // Chinese and Japanese lines may end after any character, but punctuation stays with the text that it belongs to.
 bool may_break_between(const MeasuredCharacter& before, const MeasuredCharacter& after) {
@@ -50,7 +62,7 @@ std::size_t text_width(std::string_view text) {
   while (!text.empty()) {
     const MeasuredCharacter character(text);
     if (text.front() == '\033') is_in_color_code = true;
-    if (!is_in_color_code) width += character.is_wide ? 2 : 1;
+    if (!is_in_color_code && !has_no_width(character.bytes)) width += character.is_wide ? 2 : 1;
     if (text.front() == 'm') is_in_color_code = false;
     text.remove_prefix(character.bytes.size());
   }

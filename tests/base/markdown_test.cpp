@@ -41,6 +41,22 @@ TEST_CASE("HTML in Markdown is text") {
   CHECK(all_markdown_text(parse_markdown("<script>a()</script>")) == "<script>a()</script>");
 }
 
+TEST_CASE("a table whose short rows would be filled up to very many cells is text") {
+  const auto table_of = [](int size) {
+    std::string head;
+    std::string rule;
+    std::string rows;
+    for (int i = 0; i < size; ++i) {
+      head += "|a";
+      rule += "|-";
+      rows += "b\n";
+    }
+    return parse_markdown(head + "|\n" + rule + "|\n" + rows).at(0).kind;
+  };
+  CHECK(table_of(20) == MarkdownNode::Kind::kTable);
+  CHECK(table_of(1000) == MarkdownNode::Kind::kParagraph);
+}
+
 TEST_CASE("Markdown that is nested very deeply keeps its text") {
   const auto blocks = parse_markdown(std::string(20'000, '>') + " deep\n");
   CHECK(markdown_depth(blocks) < 40);

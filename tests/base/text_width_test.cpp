@@ -15,6 +15,11 @@ TEST_CASE("the width of text is counted in columns") {
   CHECK(text_width("caf\xe9") == 4);
 }
 
+TEST_CASE("a combining mark has no width") {
+  CHECK(text_width("e\u0301") == 1);
+  CHECK(text_width("\u0e19\u0e49\u0e33") == 2);
+}
+
 TEST_CASE("every script fills the width") {
   CHECK(wrap_words("", "один два три", 0, 8) == "один два\nтри\n");
   CHECK(wrap_words("- ", "节点没有足够的内存", 2, 10) == "- 节点没有\n  足够的内\n  存\n");
