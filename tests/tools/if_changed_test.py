@@ -22,7 +22,7 @@ class IfChanged(unittest.TestCase):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for path in ("labs/a/solutions/right-short.sh", "labs/a/solutions/wrong-all.sh", "labs/b/lab.yaml", ".ci/run",
                      "features/labs/judge.cpp", "scenario-runner/checks/a.cpp", "scenario-runner/language/a.cpp",
-                     "tools/installing/a.sh", "tests/labs/lint_lab"):
+                     "tools/installing/a.sh", "tests/labs/lint_lab", "tests/CMakeLists.txt"):
             self.write(path)
         for path in (".ci/if_changed", "tests/labs/lint_lab"):
             shutil.copy(suite.ROOT / path, self.root / path)
@@ -44,7 +44,8 @@ class IfChanged(unittest.TestCase):
     def test_only_a_change_of_its_inputs_runs_a_part_again(self):
         self.assertEqual(self.code("true"), 0)
         for path, expected in [("controller-manager/a.cpp", SKIPPED), ("labs/b/lab.yaml", SKIPPED),
-                               ("labs/a/new.yaml", 0), ("features/labs/judge.cpp", 0), ("tools/installing/a.sh", 0)]:
+                               ("labs/a/new.yaml", 0), ("features/labs/judge.cpp", 0), ("tools/installing/a.sh", 0),
+                               ("tests/CMakeLists.txt", 0)]:
             self.write(path, "changed")
             self.assertEqual(self.code("true"), expected, path)
 

@@ -86,8 +86,10 @@ class RootScriptsTest(unittest.TestCase):
         self.assertEqual(self.calls("configure "), ["release -DKUBELOOP_TESTS=ON"])
         self.assertCountEqual(self.calls("ran "), [*SUITES, "ci/slow"])
         self.mock("tools/install_packages", code=3)
-        self.assertIn("are left out", self.script("check", "--all").stderr)
+        self.assertIn("skipped: the suites with the label ci", self.script("check", "--all").stdout)
         self.assertCountEqual(self.calls("ran "), SUITES)
+        self.mock("tools/install_packages", code=1)
+        self.script("check", "--all", code=1)
         self.script("check", "--all", "api", code=2)
 
     def test_ci_runs_each_suite_once_and_fails_on_a_warning_or_with_check(self):
