@@ -47,7 +47,7 @@ runs:
       echo "prefix=$RUNNER_TEMP/kubeloop" >>"$GITHUB_OUTPUT"
   - id: restore
     if: inputs.archive == ''
-    uses: actions/cache/restore@v5
+    uses: actions/cache/restore@v6
     with:
       key: ${{ steps.plan.outputs.key }}
       path: ${{ steps.plan.outputs.prefix }}
@@ -78,7 +78,7 @@ runs:
       printf '%s\n' "$KUBELOOP_PREFIX/bin" "$XDG_CACHE_HOME/kubeloop/tools/bin" >>"$GITHUB_PATH"
   # actions/cache would save at the end of the job, and not at all if a check fails.
   - if: inputs.archive == '' && steps.restore.outputs.cache-hit != 'true'
-    uses: actions/cache/save@v5
+    uses: actions/cache/save@v6
     with:
       key: ${{ steps.plan.outputs.key }}
       path: ${{ steps.plan.outputs.prefix }}
