@@ -171,7 +171,7 @@ TEST_CASE("a class's tables flag an edited lab, accuse no older result, and coun
 
 TEST_CASE("two results without a name stay two, and two with the same name are pointed out") {
   const tests::TemporaryFolder folder;
-  for (const auto& [file, learner] : {std::pair{"a", ""}, {"b", ""}, {"c", "ada"}, {"d", "ada"}})
+  for (const auto& [file, learner] : {std::pair{"a", kNoName}, {"b", kNoName}, {"c", "ada"}, {"d", "ada"}})
     REQUIRE(write_file(folder.path() + "/" + file + ".json", to_json_text(result_of(learner, "good", true))));
   const HandedIn found = read_handed_in(folder.path());
   REQUIRE(found.outcomes.size() == 4);

@@ -6,6 +6,7 @@ With CRASH_STEPS, it meets each kind of fault at that many steps; 0 means all, a
 A killed process loses no data that the kernel has, so this does not show a missing fsync.
 """
 import datetime
+import json
 import os
 import random
 import re
@@ -336,9 +337,8 @@ class Labs(Crashes):
                 if mark.stat().st_size > 0:  # it has the grade, so the repeat must not need the work
                     self.box.kill_all()
                     shutil.rmtree(self.box.root / "state/exam-1", ignore_errors=True)
-                else:  # as if the repeat came a second later
-                    second -= 1
-                    mark.rename(mark.with_name(f"exam.finished-{second}.json"))
+                else:  # so that the repeat has another time
+                    time.sleep(max(0, second + 1 - time.time()))
                 handed_in = [second]
             if not has_succeeded:
                 self.box.attempt(*FINISH)
@@ -347,6 +347,18 @@ class Labs(Crashes):
         began = []
         self.solve_exam()
         self.sweep(FINISH, verify, lambda: began.insert(0, int(time.time())))
+
+    def test_work_after_an_interrupted_finish_makes_the_exam_late(self):
+        self.box.kubeloop("exam", "start", "--track=cka")
+        self.box.kubeloop("exam", "task", "1")
+        exam = self.box.read("state/exam.json")
+        exam |= {"started": exam["started"] - 900, "ends": exam["started"] - 300}
+        (self.box.root / "state/exam.json").write_text(json.dumps(exam))
+        (self.box.root / f"state/exam.finished-{exam['ends'] - 1}.json").touch()
+        self.box.ssh("exam-1", "node-1", "mv /root/task /root/done")
+        code, output = self.box.attempt(*FINISH)
+        self.assertEqual((code, self.box.read("result.json")["percent"]), (4, 100), output)
+        self.assertIn("worked on after handing in", output)
 
     def test_exam_finish_twice_at_once(self):
         self.solve_exam()

@@ -109,8 +109,9 @@ awaitable<Result<int>> exam_status(LabCall& call) {
     print_json({{"track", exam->track}, {"secondsLeft", left}, {"tasks", tasks}});
     co_return 0;
   }
-  print_text(fmt::format("{}\n{} `kubeloop exam task N` opens a task, `flag N` marks it, `finish` grades all.\n",
-                         table_text(table), time_left(call, *exam)));
+  const char* next = time_of_hand_in() ? "`kubeloop exam finish` shows its result."
+                                       : "`kubeloop exam task N` opens a task, `flag N` marks it, `finish` grades all.";
+  print_text(fmt::format("{}\n{} {}\n", table_text(table), time_left(call, *exam), next));
   co_return 0;
 }
 

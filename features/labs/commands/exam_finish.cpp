@@ -23,7 +23,8 @@ bool is_passing_error(const Status& error) {
 
 // A task that cannot be graded gets no points and says why, so that the exam can still end. A full disk or another
 // command that holds the cluster is an error instead: that passes, and the work must not be thrown away for it.
-awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& exam, int number) {
+awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& exam, int number,
+                                                   WallTime& last_command) {
   const ExamTask& task = exam.tasks[static_cast<std::size_t>(number - 1)];
   lab::TaskResult result{.id = task.id, .title = task.title, .domain = task.domain, .max_points = task.points};
   if (!exam.weights.empty()) result.weight = exam.weights[static_cast<std::size_t>(number - 1)];
@@ -43,7 +44,7 @@ awaitable<Result<lab::TaskResult>> grade_exam_task(LabCall& call, const Exam& ex
   Result<void> revived;  // if that fails, so does the grading
   if (attempt) revived = co_await lab::revive_attempt(call.host, *attempt);
   if (!revived && is_passing_error(revived.error())) co_return failure(revived.error());
-  if (attempt) graded = co_await grade_when_settled(call, *attempt, lab::Patience::kForAnyEffect);
+  if (attempt) graded = co_await grade_when_settled(call, *attempt, lab::Patience::kForAnyEffect, &last_command);
   if (graded) {
     result.points = graded->points;
     result.checks = graded->checks;
@@ -80,17 +81,23 @@ std::vector<lab::Attempt> attempts_of_exam(const Exam& exam, const lab::Outcome&
 
 awaitable<Result<lab::Outcome>> grade_exam(LabCall& call, Exam exam, std::int64_t handed_in) {
   switch_open_task(exam, 0, handed_in);
-  const auto late = handed_in - exam.ends;
   lab::Outcome outcome{.id = "exam-" + exam.track,
                        .title = "Practice exam: " + exam.title,
                        .seed = exam.seed,
-                       .seconds_late = late > kSecondsToHandIn ? late : 0,
                        .pass_percent = exam.pass_percent};
+  WallTime last_command{};
   for (int number = 1; number <= std::ssize(exam.tasks); ++number) {
-    auto result = co_await grade_exam_task(call, exam, number);
+    auto result = co_await grade_exam_task(call, exam, number, last_command);
     if (!result) co_return failure(result.error());
     outcome.tasks.push_back(std::move(*result));
   }
+  // After an interruption, the clusters still take commands. The grade includes these, so the time must too.
+  const auto worked_until = std::chrono::floor<std::chrono::seconds>(last_command.time_since_epoch()).count();
+  if (worked_until > handed_in + 1) {
+    call.terminal.line("note: you have worked on after handing in, so the time of your last command counts");
+    handed_in = worked_until;
+  }
+  if (const auto late = handed_in - exam.ends; late > kSecondsToHandIn) outcome.seconds_late = late;
   sign_outcome(call, outcome, exam.started, handed_in);
   co_return outcome;
 }

@@ -94,7 +94,8 @@ class ActivityReader {
 
 }  // namespace
 
-awaitable<Result<lab::TaskResult>> grade_when_settled(LabCall& call, lab::Attempt& attempt, lab::Patience patience) {
+awaitable<Result<lab::TaskResult>> grade_when_settled(LabCall& call, lab::Attempt& attempt, lab::Patience patience,
+                                                      WallTime* last_command) {
   const Env& env = call.host.env;
   lab::DaemonLab cluster(call.host, attempt);
   ActivityReader reader(cluster, attempt);
@@ -102,6 +103,7 @@ awaitable<Result<lab::TaskResult>> grade_when_settled(LabCall& call, lab::Attemp
     // The activity comes first, so that the grade has all changes that it shows.
     const WallTime now = env.clock.wall();
     const lab::Activity activity = co_await reader.read();
+    if (last_command != nullptr) *last_command = std::max(*last_command, activity.last_command);
     auto result = co_await lab::grade(cluster);
     if (!result) co_return result;
     const bool is_solved = !result->is_api_down && !lab::find_open_check(attempt.lab, attempt.progress.steps, *result);
