@@ -10,7 +10,7 @@
 
 #include "clusters/spec/object_reference.hpp"
 #include "libs/base/text.hpp"
-#include "scenario-runner/language/path_kind.hpp"
+#include "scenario-runner/language/path_contents.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -111,10 +111,15 @@ std::vector<std::string> with_own_spellings(const CommandHelp& program, const st
   }
   out.insert(out.end(), dashes, arguments.end());
   if (command != program.find("run")) return out;
-  // Beside a chart, -f names values, as for Helm. Otherwise it names manifests, as for kubectl.
+  // -f names values, as for Helm, beside a chart, or beside another path if the file has no object. Otherwise it names
+  // manifests, as for kubectl.
   const bool has_chart = std::ranges::any_of(out, simulator::is_chart);
+  const auto has_values = [&](const std::string& path) {
+    if (has_chart) return !simulator::is_chart(path);
+    return first_positional && simulator::contents_of(path).kind == simulator::PathKind::kOtherYaml;
+  };
   for (auto word = out.begin(); (word = std::find(word, out.end(), "-f")) != out.end();)
-    word = has_chart && word + 1 != out.end() && !simulator::is_chart(word[1]) ? word + 1 : out.erase(word);
+    word = word + 1 != out.end() && has_values(word[1]) ? word + 1 : out.erase(word);
   return out;
 }
 

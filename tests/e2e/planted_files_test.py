@@ -27,6 +27,7 @@ BROKEN = [
     *({f"bad.yaml.{ending}": BAD_POD.replace("nginx", "{{ image }}")} for ending in ("tpl", "j2", "template")),
     *({"hook.yaml": BAD_HOOK % event} for event in ("pre-delete", "post-rollback", "test", "pre-upgrade")),
     {"values-prod.yaml": "tag: [\n"}, {"values/prod.yaml": "tag: a: b\n"}, {"helmfile.yaml": "releases: [{chart: ./none}]\n"},
+    {"values.yaml.gotmpl": "tag: {{ a }}"},
     {"new/kustomization.yaml": "resources: [none.yaml]"}, {"new/Kustomization.yaml": "resources: [none.yaml]"},
     {"new/kustomization.yaml": "{apiVersion: kustomize.config.k8s.io/v1alpha1, kind: Component, resources: [none.yaml]}"},
     {"new/Chart.yaml": CHART.replace("shop", "new"), "new/templates/bad.yaml": "{{ end }}"},
@@ -81,6 +82,19 @@ class DroppedChecks(RepositoryCase):
         self.assertEqual(self.left_out(), dict.fromkeys(["envs/prod.yaml", "shop/values-prod.yaml"], "not-read"))
         self.assertIn("shop/values-prod.yaml was not read", self.told("./shop", code=4))
         self.told("./shop", "-f", "envs/prod.yaml")
+
+    def test_values_can_be_given_to_the_charts_of_a_repository(self):
+        self.write({**chart("shop", VALUES), "prod.yaml": "tag: '1.277'"})
+        self.assertEqual(self.outcomes(".", "-f", "prod.yaml", code=4), {"shop": "failed"})
+
+    def test_parts_of_manifests_are_left_out_and_the_data_of_other_programs_is_not(self):
+        parts = {"a/patch.yaml": "spec: {replicas: 2}", "a/ops.yaml": "- {op: remove, path: /spec}",
+                 "a/kustomisation.yaml": "resources: []", "a/nested.yaml": json.dumps({"web": json.loads(deployment())})}
+        self.write({"k8s/web.yaml": deployment(), "test/a.json": '{"kind": "storage#object"}', "test/b.json": '{"a": '})
+        self.outcomes(".")
+        self.write(parts)
+        self.outcomes(".", code=4)
+        self.assertEqual(self.left_out().keys(), parts.keys())
 
     def test_a_file_that_a_template_reads_is_checked(self):
         self.write({**chart("shop", VALUES), "shop/files/settings.yaml": manifest("v1", "ConfigMap", "a"),

@@ -22,9 +22,13 @@ bool may_be_values(const Repository& repository, const RepositoryEntry& entry) {
   const std::size_t top = is_at_or_below(entry.path, repository.root) ? repository.root.size() : entry.path.rfind('/');
   const bool is_so_named = to_lower(entry.path.substr(top)).contains("values");
   if (entry.is_invalid) return is_so_named;
-  const auto known = static_cast<std::size_t>(
-      std::ranges::count_if(entry.keys, [&](const std::string& key) { return repository.value_keys.contains(key); }));
-  return (is_so_named && entry.is_in_chart) || known >= (is_so_named || entry.is_in_chart ? 1 : entry.keys.size());
+  const auto is_known = [&](const std::string& key) { return repository.value_keys.contains(key); };
+  // Many tools have `image` or `env`, but only a chart has `replicaCount`.
+  const auto is_telling = [&](const std::string& key) {
+    return is_known(key) && (is_so_named || entry.is_in_chart || key != to_lower(key));
+  };
+  return (is_so_named && entry.is_in_chart) || std::ranges::any_of(entry.keys, is_telling) ||
+         std::ranges::all_of(entry.keys, is_known);
 }
 
 ClassedFile class_of(const Repository& repository, const RepositoryEntry& entry, const FileUse& use) {
@@ -44,7 +48,7 @@ ClassedFile class_of(const Repository& repository, const RepositoryEntry& entry,
   const bool is_yaml =
       has_manifest_extension(entry.path) && !entry.path.substr(entry.path.rfind('/')).starts_with("/.");
   return {path, FileClass::kNoManifest, entry.reason,
-          entry.reason != kHasNoObject || (is_yaml && !entry.is_in_chart)};
+          entry.reason == kHasNoObject ? is_yaml && !entry.is_in_chart : entry.reason != kIsNoYaml};
 }
 
 }  // namespace

@@ -51,6 +51,17 @@ bool is_meant_for_a_cluster(const json& document) {
          (keys.contains("spec") || !api::is_custom_group(api::group_of(version)));
 }
 
+bool has_object_as_member(const json& value) {
+  const auto is_object = [](const json& one) { return one.contains("apiVersion") && is_meant_for_a_cluster(one); };
+  return value.is_structured() && !value.contains("apiVersion") && std::any_of(value.begin(), value.end(), is_object);
+}
+
+// A JSON patch, or an object without its header.
+bool is_patch(const json& value) {
+  if (value.is_array()) return !value.empty() && value.front().contains("op") && value.front().contains("path");
+  return api::member_of(value, "spec").is_object() && !value.contains("apiVersion") && value.size() <= 2;
+}
+
 bool is_of_helmfile(const std::string& path) {
   return fs::path(path).filename().string().starts_with("helmfile.y") || path.contains("/helmfile.d/");
 }
@@ -87,8 +98,8 @@ SurveyedFile survey_broken_text(const std::string& text, const std::string& path
   const bool is_other_syntax = has_braces || problem.kind == api::YamlProblem::Kind::kUnknownTag;
   const bool has_part_of_header = text.contains("apiVersion") || (text.contains("kind") && text.contains("metadata"));
   if (has_part_of_header || (!is_other_syntax && !to_lower(path).ends_with(".json")))
-    return {.why_skipped = "it has a syntax error", .is_foreign = is_other_syntax, .is_left_out = true};
-  return {.why_skipped = kHasNoObject, .is_foreign = is_other_syntax, .is_invalid = true};
+    return {"it has a syntax error in line " + std::to_string(problem.position.line), is_other_syntax, true};
+  return {.why_skipped = kHasNoObject, .is_foreign = true, .is_invalid = true};
 }
 
 // Whether the first line that says anything is one of the header of an object.
@@ -122,14 +133,15 @@ SurveyedFile survey_text(const std::string& text, const std::string& path) {
   if (has_document(is_meant_for_a_cluster)) return {.documents = std::move(reading.documents)};
   if (has_document([](const json& value) { return api::text_at(value, "apiVersion").starts_with("ENC["); }))
     return {"SOPS has encrypted even its kind", true, true};
-  const auto is_list_of_objects = [](const json& value) {
-    return value.is_array() && std::any_of(value.begin(), value.end(), is_meant_for_a_cluster);
-  };
-  if (has_document(is_list_of_objects)) return {"it is a plain list of objects, which kubectl refuses", true, true};
+  if (has_document(has_object_as_member)) return {"its objects are in a list or below a key", true, true};
+  if (has_document(is_patch)) return {"it looks like a patch, and no kustomization uses it", true, true};
+  if (to_lower(fs::path(path).filename().string()).starts_with("kustomi"))
+    return {"to be rendered, it must be named kustomization.yaml", false, true};
   const bool is_values = fs::path(path).filename().string().contains("values");
   const bool has_header = has_document(
       [is_values](const json& value) { return value.contains("apiVersion") || (is_values && value.contains("kind")); });
-  SurveyedFile file{has_header ? "it configures another tool" : kHasNoObject, has_header};
+  SurveyedFile file{has_header ? "it configures another tool" : kHasNoObject,
+                    has_header || has_document([](const json& value) { return value.contains("kind"); })};
   if (reading.documents.empty() || !reading.documents.front().value.is_object()) return file;
   for (const auto& member : reading.documents.front().value.items()) file.keys.push_back(member.key());
   return file;
@@ -138,13 +150,16 @@ SurveyedFile survey_text(const std::string& text, const std::string& path) {
 SurveyedFile survey_other_file(const std::string& path) {
   constexpr std::size_t kBeginningBytes = 4096;
   constexpr auto kTemplateEndings = std::to_array<std::string_view>(
-      {".tpl", ".tmpl", ".template", ".gotmpl", ".j2", ".jinja", ".jinja2", ".jsonnet", ".libsonnet", ".cue"});
-  const SurveyedFile nothing{kHasNoObject};
+      {".tpl", ".tftpl", ".tmpl", ".template", ".gotmpl", ".j2", ".jinja", ".jinja2", ".jsonnet", ".libsonnet",
+       ".cue"});
+  const SurveyedFile nothing{kIsNoYaml};
   if (std::error_code ignored; !fs::is_regular_file(path, ignored)) return nothing;
   if (is_of_helmfile(path)) return survey_text("", path);
   const std::string name = to_lower(fs::path(path).filename().string());
-  if (name.contains(".yaml") || name.contains(".yml") ||
-      std::ranges::contains(kTemplateEndings, std::string_view(fs::path(name).extension().native()))) {
+  const bool is_template = std::ranges::contains(kTemplateEndings, fs::path(name).extension().string());
+  if (is_template && (name.contains("values") || name.starts_with("kustomization")))
+    return {"it is a template", false, true};
+  if (is_template || name.contains(".yaml") || name.contains(".yml")) {
     const std::string text = read_user_file(path, {api::kMaxManifestBytes, Pipes::kRefuse}).value_or("");
     const bool has_header = text.contains("apiVersion") && text.contains("kind");
     return has_header ? SurveyedFile{"it is a template or a copy of a manifest", false, true} : nothing;

@@ -19,6 +19,7 @@ struct SurveyedFile {
 };
 
 inline constexpr const char* kHasNoObject = "it has no Kubernetes object";
+inline constexpr const char* kIsNoYaml = "it is no YAML or JSON file";
 
 // Whether the name ends in .yaml, .yml or .json, in any case.
 bool has_manifest_extension(const std::string& path);

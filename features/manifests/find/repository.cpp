@@ -106,7 +106,8 @@ bool may_have_manifest(const Repository& repository, const std::string& hidden, 
     const bool is_suspect = text.contains("apiVersion") || name.contains("values") || name.contains("helmfile");
     if (is_yaml && !is_suspect && !package_at(path)) return false;
     const SurveyedFile file = is_yaml ? survey_text(text, path) : survey_other_file(path);
-    has_one = file.why_skipped.empty() || file.is_left_out || (is_yaml && package_at(path));
+    has_one = file.why_skipped.empty() || file.is_left_out || (is_yaml && package_at(path)) ||
+              (name.contains("values") && !file.keys.empty());
     return false;
   };
   std::size_t budget = kMaxRepositoryEntries;
