@@ -33,7 +33,7 @@ def scenario(event: str, nodes: int, pods: int, zones: int) -> Json:
     failing = range(2, nodes + 1, zones) if zones else range(1, nodes // 4 + 2)
     priority = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "high"}, "value": 9}
     steps: dict[str, list[Json]] = {
-        "rollout": [image("nginx:1.29"), rolled_out("web")],
+        "rollout": [image("nginx:1.29"), rolled_out("web"), {"sleep": "5s"}],  # until the old pods are gone
         "outage": [*({"node": {"stop": f"worker-{number}"}} for number in failing), {"sleep": "8m"}],
         "drain": [{"drain": {"node": "worker-1", "within": "5m"}}, rolled_out("web")],
         "overflow": [scale(pods * 5 // 2), {"sleep": "1m"}],

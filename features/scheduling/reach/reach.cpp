@@ -118,7 +118,9 @@ std::vector<LeftOut> idle_settings(const Reach& reach, const std::vector<std::st
     entries.push_back({.subject = "the changed setting " + setting,
                        .cause = "idle-setting",
                        .text = "no pod here has put it to use",
-                       .remedy = "add a scenario that does; `sched generate` has work for every default plugin"});
+                       .remedy = setting.contains("percentageOfNodesToScore")
+                                     ? "add a scenario with more than 100 nodes"
+                                     : "add a scenario that does; `sched generate` has work for every default plugin"});
   }
   return entries;
 }

@@ -1,6 +1,7 @@
 """Uses a running cluster (KUBECONFIG) through kr8s: objects, logs, exec and port-forward."""
 
 import re
+import socket
 import time
 import urllib.request
 
@@ -30,7 +31,10 @@ def check_exec(pod):
 
 def check_port_forward(pod):
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    with pod.portforward(remote_port=80, local_port="auto") as port:
+    # With "auto", kr8s draws a port, which a connection of another suite may have.
+    with socket.create_server(("127.0.0.1", 0)) as unused:
+        free_port = unused.getsockname()[1]
+    with pod.portforward(remote_port=80, local_port=free_port) as port:
         for _ in range(2):
             assert b"Welcome to nginx" in direct.open(f"http://127.0.0.1:{port}/", timeout=30).read()
 
