@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "scenario-runner/language/loading.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 
 namespace kubeloop::simulator {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "libs/api/codec/json_member.hpp"
+#include "libs/api/resource.hpp"
 #include "libs/api/schema/custom_groups.hpp"
 #include "libs/base/text.hpp"
 #include "libs/base/user_file.hpp"
@@ -152,7 +153,7 @@ SurveyedFile survey_other_file(const std::string& path) {
   constexpr auto kTemplateEndings = std::to_array<std::string_view>(
       {".tpl", ".tftpl", ".tmpl", ".template", ".gotmpl", ".j2", ".jinja", ".jinja2", ".jsonnet", ".libsonnet",
        ".cue"});
-  const SurveyedFile nothing{kIsNoYaml};
+  SurveyedFile nothing{kIsNoYaml};
   if (std::error_code ignored; !fs::is_regular_file(path, ignored)) return nothing;
   if (is_of_helmfile(path)) return survey_text("", path);
   const std::string name = to_lower(fs::path(path).filename().string());
