@@ -113,7 +113,8 @@ class FullDisk(unittest.TestCase):
         """The user's files, and the progress of labs, exams and quizzes."""
         paths = [path for path in self.root.iterdir() if path.is_file()]
         paths += [*self.root.glob("state/*.json"), *self.root.glob("state/*/attempt.json")]
-        return {path: path.read_bytes() for path in paths}
+        # The time of a hand-in needs no room, and is meant to last.
+        return {path: path.read_bytes() for path in paths if not path.match("exam.finished-*") or path.stat().st_size > 0}
 
     def attempt(self, line, **how):
         words, _, typed = line.replace("PORT", str(free_port())).partition(" <")

@@ -38,7 +38,8 @@ class SharedVerbsTest(unittest.TestCase):
         self.assertIn("exam finish", self.kubeloop("exam stop", code=1))
         self.assertIn("opened", self.kubeloop("exam status"))
         self.kubeloop("exam stop --force")
-        self.assertEqual(list(self.home.root.glob("state/exam*")), [])
+        self.assertEqual([path.name for path in self.home.root.glob("state/exam*")], ["exam.reviews"])
+        self.assertEqual([path.name for path in self.home.root.glob("state/exam.reviews/*")], ["lock"])
         self.assertIn("not finished a practice exam", self.kubeloop("exam standing --track kcna"))
 
     def test_quiz_stop_discards_answers_only_with_force(self):

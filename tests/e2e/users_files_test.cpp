@@ -27,7 +27,7 @@ TEST_CASE("scenarios, dumps and recordings may be UTF-16 and come through pipes"
     echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: c}}' | powershell > map.yaml
     scenario 'steps: [{apply: {file: map.yaml}}, {assert: {object: configmap/c}}]' | powershell > s.yaml
     kubeloop run --time virtual - < s.yaml > out && kubeloop run --time virtual <(cat s.yaml) > out && echo ran
-    echo '[{kind: Node, metadata: {name: a}},
+    echo '[{kind: Node, metadata: {name: a}, status: {allocatable: {pods: "9"}}},
            {kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: i}]}}]' \
       | powershell | kubeloop import - --out prod > out
     kubeloop sched record prod/replay.yaml --out - | powershell > GOLDEN.JSON

@@ -102,8 +102,10 @@ bool may_have_manifest(const Repository& repository, const std::string& hidden, 
     if (is_folder || !repository.contains(path)) return is_folder;
     const bool is_yaml = has_manifest_extension(path);
     const std::string text = is_yaml ? text_of_repository_file(path) : "";
-    const std::string name = path.substr(directory_above(hidden).size());
-    const bool is_suspect = text.contains("apiVersion") || name.contains("values") || name.contains("helmfile");
+    const std::string name = to_lower(path.substr(directory_above(hidden).size()));
+    const auto is_in_name = [&name](std::string_view word) { return name.contains(word); };
+    const bool is_suspect =
+        text.contains("apiVersion") || std::ranges::any_of(split("values helmfile kustomi", ' '), is_in_name);
     if (is_yaml && !is_suspect && !package_at(path)) return false;
     const SurveyedFile file = is_yaml ? survey_text(text, path) : survey_other_file(path);
     has_one = file.why_skipped.empty() || file.is_left_out || (is_yaml && package_at(path)) ||
