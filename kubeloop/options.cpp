@@ -363,6 +363,10 @@ CommandOption define_selection(CommandLine& command, RunCommand& run, const std:
   return files;
 }
 
+void add_workers_option(CommandLine& command, int& workers) {
+  command.add("--workers", workers, "number of processes (default: one per core)").in_range(1, 256);
+}
+
 void add_shard_option(CommandLine& command, std::string& shard, const std::string& items) {
   const auto check = [](const std::string& text) {
     return simulator::parse_shard(text)

@@ -60,6 +60,7 @@ CommandOption define_selection(CommandLine& command, RunCommand& run, const std:
 // question_options.cpp: explain, why, reach and capacity.
 void define_questions(CommandLine& line, Commands& commands);
 
+void add_workers_option(CommandLine& command, int& workers);
 // Adds --shard. `items` is what it divides: "seeds".
 void add_shard_option(CommandLine& command, std::string& shard, const std::string& items);
 

@@ -1,4 +1,4 @@
-// `kubeloop run`: runs scenario files one after the other, each on a cluster of its own, and reports the results.
+// `kubeloop run`: runs scenario files, each on a cluster of its own, and reports the results.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -8,6 +8,7 @@
 #include <cstring>
 
 #include "clusters/spec/component_options.hpp"
+#include "clusters/spec/program_launch.hpp"
 #include "kubeloop/command_features.hpp"
 #include "kubeloop/command_runtime.hpp"
 #include "kubeloop/commands.hpp"
@@ -20,6 +21,7 @@
 #include "scenario-runner/language/workload.hpp"
 #include "scenario-runner/run/run_scenario.hpp"
 #include "scenario-runner/views/report/formats.hpp"
+#include "scenario-runner/sweep/parallel_runs.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -30,12 +32,17 @@ bool is_played(const RunCommand& command) {
   return !command.speed.empty() || command.is_paused || !command.break_at.empty();
 }
 
-RunReport run_virtual(const RunCommand& command, const Scenario& scenario, Detail detail, bool has_reports,
-                      Terminal& terminal) {
+VirtualRunOptions options_for_report(const RunCommand& command, const Scenario& scenario, Detail detail,
+                                     const ReportFiles& wanted) {
   VirtualRunOptions options = virtual_options(command, scenario);
-  options.shows_revisions = has_reports || text_verbosity(command) != Verbosity::kPlain;
+  options.shows_revisions = wanted.has_other_than_junit() || text_verbosity(command) != Verbosity::kPlain;
   options.detail = detail;
   options.story_level = story_level(command.verbosity);
+  return options;
+}
+
+RunReport run_virtual(const RunCommand& command, const Scenario& scenario, VirtualRunOptions options,
+                      Terminal& terminal) {
   const Interruption interruption;
   std::optional<Player> player;
   if (is_played(command)) {
@@ -190,37 +197,90 @@ void make_warnings_fail(std::vector<SelectedRun>& runs) {
   }
 }
 
-// Runs them in turn and prints their text. Returns false when the user has interrupted that.
-bool run_each(const RunCommand& command, const std::vector<SelectedRun>& runs, const ReportFiles& wanted,
-              std::vector<RunReport>& reports, Terminal& terminal) {
-  const Duration began = monotonic_time();
-  for (const auto& [file, scenario, is_virtual] : runs) {
-    if (runs.size() > 1) {
-      const std::string left = time_left_text(std::ssize(reports), std::ssize(runs), monotonic_time() - began);
-      terminal.line(fmt::format("[{}/{}{}] {}", reports.size() + 1, runs.size(), terminal.is_interactive() ? left : "",
-                                scenario.name));
+// Runs the selected scenarios, and prints their text in their order.
+class RunList {
+ public:
+  RunList(const RunCommand& command, const std::vector<SelectedRun>& runs, const ReportFiles& wanted,
+          Terminal& terminal)
+      : command_(command), runs_(runs), wanted_(wanted), terminal_(terminal) {}
+
+  // Returns false when the user has interrupted that.
+  Result<bool> run_all() {
+    // Programs may need the same port.
+    const auto is_independent = [](const SelectedRun& run) {
+      return run.is_virtual && run.scenario.programs.empty() &&
+             scheduler_setup(run.scenario.components).program.line.empty();
+    };
+    if (runs_.size() > 1 && !is_played(command_) && std::ranges::all_of(runs_, is_independent)) return run_at_once();
+    for (const SelectedRun& run : runs_) {
+      announce(run);
+      const bool is_live = runs_.size() == 1 && wanted_.has_text() && text_verbosity(command_) == Verbosity::kPlain &&
+                           !is_benchmark(run);
+      bool is_interrupted = false;
+      take(run.is_virtual ? run_virtual(command_, run.scenario, options_of(run), terminal_)
+                          : run_real_time(command_, run.scenario, detail_of(run), is_live, terminal_, is_interrupted));
+      if (is_interrupted || Interruption::is_requested()) return false;
     }
-    // A benchmark would spend most of its time on the story.
-    const bool is_benchmark = is_perf_workload(scenario) && command.reports.empty() && !command.shows_page;
-    const Detail detail = is_benchmark ? Detail::kSteps : detail_of_run(command, wanted, runs.size() == 1, is_virtual);
-    const bool is_live =
-        runs.size() == 1 && wanted.has_text() && text_verbosity(command) == Verbosity::kPlain && !is_benchmark;
-    bool is_interrupted = false;
-    reports.push_back(is_virtual ? run_virtual(command, scenario, detail, wanted.has_other_than_junit(), terminal)
-                                 : run_real_time(command, scenario, detail, is_live, terminal, is_interrupted));
-    RunReport& report = reports.back();
-    report.command = repeating_command(command, file, scenario, report.is_virtual, report.seed, report.shuffle_seed);
-    if (!wanted.has_text()) {
-      terminal.line(verdict_line(report));
-    } else if (is_benchmark) {
+    return true;
+  }
+
+  std::vector<RunReport> reports;
+
+ private:
+  Result<bool> run_at_once() {
+    const Interruption interruption;
+    const auto play = [this](std::size_t index) {
+      return run_and_compare(runs_[index].scenario, options_of(runs_[index]), command_.is_twice);
+    };
+    const auto take_next = [this](RunReport report) {
+      if (report.scenario.empty()) report.scenario = runs_[reports.size()].scenario.name;
+      take(std::move(report));
+      if (reports.size() < runs_.size()) announce(runs_[reports.size()]);
+    };
+    announce(runs_.front());
+    const auto done = run_in_parallel({command_.workers, Interruption::is_requested}, runs_.size(), play, take_next);
+    if (!done) return failure(done.error());
+    return !Interruption::is_requested();
+  }
+
+  // It would spend most of its time on the story.
+  [[nodiscard]] bool is_benchmark(const SelectedRun& run) const {
+    return is_perf_workload(run.scenario) && command_.reports.empty() && !command_.shows_page;
+  }
+  [[nodiscard]] Detail detail_of(const SelectedRun& run) const {
+    return is_benchmark(run) ? Detail::kSteps : detail_of_run(command_, wanted_, runs_.size() == 1, run.is_virtual);
+  }
+  [[nodiscard]] VirtualRunOptions options_of(const SelectedRun& run) const {
+    return options_for_report(command_, run.scenario, detail_of(run), wanted_);
+  }
+
+  void announce(const SelectedRun& run) {
+    if (runs_.size() == 1) return;
+    const std::string left = time_left_text(std::ssize(reports), std::ssize(runs_), monotonic_time() - began_);
+    terminal_.line(fmt::format("[{}/{}{}] {}", reports.size() + 1, runs_.size(), terminal_.is_interactive() ? left : "",
+                               run.scenario.name));
+  }
+
+  void take(RunReport next) {
+    const SelectedRun& run = runs_[reports.size()];
+    RunReport& report = reports.emplace_back(std::move(next));
+    report.command =
+        repeating_command(command_, run.file, run.scenario, report.is_virtual, report.seed, report.shuffle_seed);
+    if (!wanted_.has_text()) {
+      terminal_.line(verdict_line(report));
+    } else if (is_benchmark(run)) {
       print_text(verdict_line(report) + "\n" + measurements(report));
     } else {
-      print_report(command, report, reports.size() == 1, runs.size() == 1);
+      print_report(command_, report, reports.size() == 1, runs_.size() == 1);
     }
-    if (is_interrupted || Interruption::is_requested()) return false;
   }
-  return true;
-}
+
+  const RunCommand& command_;
+  const std::vector<SelectedRun>& runs_;
+  const ReportFiles& wanted_;
+  Terminal& terminal_;
+  Duration began_ = monotonic_time();
+};
 
 int select_and_run(const RunCommand& command, ReportFiles& wanted, std::vector<FileFinding>& findings) {
   Terminal terminal;
@@ -261,8 +321,11 @@ int select_and_run(const RunCommand& command, ReportFiles& wanted, std::vector<F
     return features.each_write->run(command, runs, wanted, terminal);
   if (const auto saved = write_postponed_files(); !saved) return terminal.fail(saved.error());
   if (command.seeds > 0) return run_sweep(command, runs, wanted, terminal);
-  std::vector<RunReport> reports;
-  const bool is_complete = run_each(command, runs, wanted, reports, terminal);
+  RunList list(command, runs, wanted, terminal);
+  const auto ran = list.run_all();
+  if (!ran) return terminal.fail(ran.error());
+  const bool is_complete = *ran;
+  const std::vector<RunReport>& reports = list.reports;
   const Verdict verdict = judgement_of(reports).verdict();
   if (runs.size() > 1 || !wanted.skipped().empty()) {
     const std::size_t unrun = runs.size() - reports.size();

@@ -37,6 +37,10 @@ class BuiltIn(Checked):
         self.assertEqual((len(report["plugins"]), len(report["fields"]), list(report["unusedFields"])), (14, 24, ["gangs"]))
         self.assertEqual(self.check("--cases", 5, "--seed", 7), self.check("--cases", 5, "--seed", 7))
 
+    def test_the_number_of_workers_changes_no_result(self):
+        for words, code in ((("--cases", 45), 0), (("--scheduler-config", self.config(without("NodePorts"))), 4)):
+            self.assertEqual(*(self.check(*words, "--workers", workers, code=code) for workers in (1, 3)))
+
     def test_it_says_that_no_profile_serves_ordinary_pods(self):
         for profile, count in (({"schedulerName": "packer"}, 1), ({}, 0)):
             text = kubeloop("sched", "check", "--cases", 5, "--scheduler-config", self.config(profile))

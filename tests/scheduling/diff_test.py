@@ -196,6 +196,10 @@ class Noise(Case):
         told = kubeloop(*words, self.config(without), "--fail-if=pending>+0", codes=(4,))
         self.assertRegex(told, r"^CANNOT TELL: the changed setting .*postFilter.* was not tested")
 
+    def test_the_number_of_workers_changes_no_recording(self):
+        replay = self.replay([node("a"), node("b"), *(pod(f"p{number}") for number in range(4))])
+        self.assertEqual(*(kubeloop("sched", "record", replay, "--runs", 6, "--workers", workers) for workers in (1, 3)))
+
     def test_a_limit_that_nothing_could_break_is_refused(self):
         replay = self.replay([node("a"), node("b", zone="west"), owned(pod("one")), pod("two")])
         for metric in ("skew", "same-node", "same-zone", "stranded-gpus", "wait"):

@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "features/manifests/check/worker_messages.hpp"
 #include "features/manifests/find/application.hpp"
 #include "features/manifests/find/file_classes.hpp"
 #include "features/manifests/provided/project_file.hpp"
 #include "features/manifests/render/application_rendering.hpp"
+#include "scenario-runner/sweep/worker_messages.hpp"
 
 namespace kubeloop::simulator {
 

@@ -3,10 +3,10 @@
 #pragma once
 #include <functional>
 
-#include "features/manifests/check/worker_messages.hpp"
 #include "features/manifests/provided/project_file.hpp"
 #include "features/manifests/report/repository_report.hpp"
 #include "features/manifests/request.hpp"
+#include "scenario-runner/sweep/worker_messages.hpp"
 
 namespace kubeloop::simulator {
 

@@ -3,9 +3,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <iterator>
+
 #include "clusters/spec/program_launch.hpp"
 #include "libs/base/real_clock.hpp"
 #include "scenario-runner/language/parse.hpp"
+#include "scenario-runner/sweep/worker_messages.hpp"
 
 namespace kubeloop::simulator {
 namespace {
@@ -15,6 +19,7 @@ using nlohmann::json;
 constexpr int kProgramReplays = 3;
 constexpr std::size_t kMaxUnrepeated = 3;
 constexpr std::int64_t kCasesForOneRace = 100;
+constexpr std::int64_t kCasesOfJob = 20;  // each job of a worker starts a scheduler
 constexpr Duration kShrinkingPatience = 150ms;
 constexpr Duration kLongestShrinking = 60s;  // with a program, for each of the two attempts
 
@@ -40,6 +45,27 @@ std::map<std::string, std::string> labels_to_match(const api::NodeSelector& sele
     if (wanted.operator_ == "In" && !wanted.values.empty()) labels[wanted.key] = wanted.values.front();
   }
   return labels;
+}
+
+void add_numbers(const RuleReach& reach, RuleReach& totals) {
+  totals.bindings += reach.bindings;
+  totals.late_bindings += reach.late_bindings;
+  totals.evictions += reach.evictions;
+  totals.gang_pods += reach.gang_pods;
+  totals.gang_bindings += reach.gang_bindings;
+  totals.account.add(reach.account);
+}
+
+void add_later_cases(SearchResult later, SearchResult& all) {
+  all.cases += later.cases;
+  all.failure = std::move(later.failure);
+  std::ranges::move(later.unrepeated, std::back_inserter(all.unrepeated));
+  add_numbers(later.totals, all.totals);
+  all.totals.account.served = std::move(later.totals.account.served);
+  for (const auto counts : {&SearchResult::plugins, &SearchResult::fields, &SearchResult::known_bugs}) {
+    for (const auto& [name, count] : later.*counts) (all.*counts)[name] += count;
+  }
+  all.unused_fields = std::move(later.unused_fields);
 }
 
 class RuleSearcher {
@@ -103,13 +129,7 @@ class RuleSearcher {
 
   void count(const GeneratedHistory& history, const RuleReach& reach) {
     ++result_.cases;
-    RuleReach& totals = result_.totals;
-    totals.bindings += reach.bindings;
-    totals.late_bindings += reach.late_bindings;
-    totals.evictions += reach.evictions;
-    totals.gang_pods += reach.gang_pods;
-    totals.gang_bindings += reach.gang_bindings;
-    totals.account.add(reach.account);
+    add_numbers(reach, result_.totals);
     for (const auto& name : history.fields) ++result_.fields[name];
     for (const auto& name : reach.plugins) ++result_.plugins[name];
     for (const auto& name : reach.known_bugs) ++result_.known_bugs[name];
@@ -211,8 +231,37 @@ class RuleSearcher {
 
 }  // namespace
 
+// One program plays all cases, because a plugin may keep state from one to the next, and two may need the same port.
 Result<SearchResult> search_rules(const RuleSearch& search) {
-  return RuleSearcher(search).run();
+  if (!search.setup.scheduler.program.line.empty()) return RuleSearcher(search).run();
+  const Duration began = monotonic_time();
+  const auto play_job = [&search](std::size_t job) {
+    RuleSearch part = search;
+    const std::int64_t before = static_cast<std::int64_t>(job) * kCasesOfJob;
+    part.first_case += before;
+    part.cases = std::min(kCasesOfJob, search.cases - before);
+    part.time.reset();
+    part.show_progress = nullptr;
+    return RuleSearcher(part).run();
+  };
+  Result<SearchResult> all;
+  const auto take = [&](Result<SearchResult> part) {
+    if (!part) all = failure(part.error());
+    if (!part) return false;
+    add_later_cases(std::move(*part), *all);
+    if (search.show_progress)
+      search.show_progress(fmt::format("case {} of {}, {} bindings", all->cases, search.cases, all->totals.bindings));
+    const bool has_time = !search.time || monotonic_time() - began < *search.time;
+    return has_time && !all->failure && all->unrepeated.size() < kMaxUnrepeated;
+  };
+  const auto jobs = static_cast<std::size_t>((search.cases + kCasesOfJob - 1) / kCasesOfJob);
+  const auto done =
+      take_results_in_order<SearchResult>({search.workers, search.setup.has_quit}, "", jobs, play_job, take);
+  if (!done) return failure(done.error());
+  if (!search.setup.has_quit || !search.setup.has_quit()) return all;
+  SearchResult so_far = all.value_or(SearchResult());
+  so_far.is_interrupted = true;
+  return so_far;
 }
 
 }  // namespace kubeloop::simulator

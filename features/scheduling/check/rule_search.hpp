@@ -14,6 +14,7 @@ struct RuleSearch {
   std::set<std::string> without;  // fields
   std::int64_t first_case = 1;
   std::int64_t cases = 0;
+  int workers = 0;  // for the built-in scheduler; 0: one for each core
   std::optional<Duration> time;                            // real; a history that has begun is finished
   std::function<void(const std::string&)> show_progress;  // may be null
 };
@@ -37,6 +38,7 @@ struct SearchResult {
   bool is_interrupted = false;
 };
 
+// The result does not depend on the number of workers; of several failures, it has that of the first case.
 // Fails if the scheduler does not start, or the API server refuses a generated step.
 Result<SearchResult> search_rules(const RuleSearch& search);
 

@@ -12,6 +12,7 @@
 #include "features/scheduling/check/rule_search.hpp"
 #include "features/scheduling/commands/sched_sides.hpp"
 #include "kubeloop/long_work.hpp"
+#include "kubeloop/options.hpp"
 #include "kubeloop/results/result_file.hpp"
 #include "kubeloop/version_option.hpp"
 #include "libs/base/printable.hpp"
@@ -72,6 +73,7 @@ Result<RuleSearch> rule_search_of(const SchedCheckCommand& command) {
   search.rest = rest_step_of(command);
   search.without = {command.without.begin(), command.without.end()};
   search.first_case = command.first_case;
+  search.workers = command.workers;
   search.cases = has_program ? kProgramCases : kBuiltInCases;
   if (command.cases > 0) search.cases = command.cases;
   if (command.time > Duration::zero()) search.time = command.time;
@@ -349,6 +351,7 @@ void define_sched_check(CommandLine& parent, SchedCheckCommand& check) {
       .named("FILE")
       .repeatable();
   command.add("--first-case", check.first_case, "begin with this history").in_range(1, 1e9).shows_default();
+  add_workers_option(command, check.workers);
   add_version_option(command, check.release, "the version of Kubernetes");
   command.begin_group("Programs");
   command

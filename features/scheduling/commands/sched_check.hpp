@@ -8,7 +8,7 @@ struct SchedCheckCommand {
   std::string scheduler, config, folder = "sched-failures", format = "text";
   std::vector<std::string> scheduler_names, skipped, without, manifests, reports;
   std::uint64_t seed = 1;
-  int cases = 0, first_case = 1;
+  int cases = 0, first_case = 1, workers = 0;
   Duration time{}, patience{};  // zero: the default
   Duration scheduler_timeout = std::chrono::seconds(30);
   bool fails_on_known_bugs = false;

@@ -20,6 +20,7 @@
 #include "kubeloop/results/result_file.hpp"
 #include "libs/base/real_clock.hpp"
 #include "scenario-runner/language/job_trace.hpp"
+#include "scenario-runner/sweep/worker_messages.hpp"
 
 namespace kubeloop::cli {
 namespace {
@@ -107,6 +108,44 @@ Result<simulator::RecordedRun> record_one(simulator::Scenario& scenario, const S
                  scenario.name + ": --lockstep does not work with jobs, which each side starts at its own times");
 }
 
+// What add_further_runs() takes from a run without jobs.
+struct FurtherRun {
+  std::uint64_t seed = 0;
+  std::string failure;
+  simulator::IllegalBindings illegal;
+  std::optional<simulator::RunOutcome> outcome;
+};
+
+Result<void> add_runs_in_workers(simulator::RecordedRun& first, int runs, const SelectedRun& run, const Side& side,
+                                 Terminal& terminal) {
+  const int known = static_cast<int>(first.further.size()) + 1;
+  if (known >= runs || !first.outcome || !first.failure.empty() || first.illegal.count > 0) return {};
+  const auto play = [&](std::size_t job) -> Result<FurtherRun> {
+    simulator::Scenario scenario = run.scenario;
+    auto one = record_one(scenario, side, {.is_repetition = true, .further_run = known + static_cast<int>(job)}, {});
+    if (!one) return failure(one.error());
+    return FurtherRun{one->seed, std::move(one->failure), std::move(one->illegal), std::move(one->outcome)};
+  };
+  Result<void> added;
+  const auto take = [&](Result<FurtherRun> one) {
+    const std::size_t before = first.further.size();
+    added = add_further_runs(first, static_cast<int>(before) + 2, [&one](int) -> Result<simulator::RecordedRun> {
+      if (!one) return failure(one.error());
+      return simulator::RecordedRun{
+          .seed = one->seed, .failure = one->failure, .outcome = std::move(one->outcome), .illegal = one->illegal};
+    });
+    terminal.count(std::ssize(first.further) + 1, runs, "runs");
+    return added && first.further.size() > before;
+  };
+  const Interruption interruption;
+  terminal.begin_briefly(run.scenario.name);
+  const auto done = simulator::take_results_in_order<FurtherRun>({side.workers, Interruption::is_requested}, "",
+                                                                 static_cast<std::size_t>(runs - known), play, take);
+  terminal.done();
+  if (Interruption::is_requested()) return failure(500, kInterruptedReason, "interrupted; nothing was written");
+  return done ? added : done;
+}
+
 // A scenario may come from somebody else.
 void name_programs(const simulator::Scenario& scenario, Terminal& terminal) {
   const std::string note = "note: the scenario runs a program on this machine: ";
@@ -132,6 +171,7 @@ Side side_with(const SchedCommand& command, const std::string& line, const std::
                std::optional<KubernetesRelease> release) {
   Side side{.config = config, .own_queue = command.own_queue, .is_ours = line == kOurScheduler};
   side.release = release;
+  side.workers = command.workers;
   if (side.is_ours) return side;
   side.program.line = line;
   side.program.names.insert(command.scheduler_names.begin(), command.scheduler_names.end());
@@ -232,11 +272,14 @@ Result<SchedRecording> record_here(std::vector<SelectedRun> runs, const Side& si
 Result<void> add_runs_here(simulator::RecordedRun& first, int runs, const SelectedRun& run, Side side,
                            Terminal& terminal) {
   side.own_queue = 0;
-  return simulator::add_further_runs(first, runs, [&](int number) -> Result<simulator::RecordedRun> {
-    auto next = record_here({run}, side, {.is_repetition = true, .further_run = number}, terminal);
-    if (!next) return failure(next.error());
-    return std::move(next->front());
-  });
+  if (first.has_jobs() || runs_programs(side, run.scenario)) {
+    return simulator::add_further_runs(first, runs, [&](int number) -> Result<simulator::RecordedRun> {
+      auto next = record_here({run}, side, {.is_repetition = true, .further_run = number}, terminal);
+      if (!next) return failure(next.error());
+      return std::move(next->front());
+    });
+  }
+  return add_runs_in_workers(first, runs, run, side, terminal);
 }
 
 Result<std::string> make_temporary_directory() {

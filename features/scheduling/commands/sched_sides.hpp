@@ -21,6 +21,7 @@ struct Side {
   simulator::SchedulerCommand program;
   int own_queue = 0;     // see RecordOptions
   bool is_ours = false;  // even if a scenario names a program
+  int workers = 0;       // see SchedCommand
 
   std::string own_programs;  // the file of a replay of jobs that names programs; it stands for them in name()
 

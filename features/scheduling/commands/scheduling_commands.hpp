@@ -34,6 +34,7 @@ struct SchedCommand {
   Duration scheduler_timeout = std::chrono::seconds(30);
   int own_queue = 20;
   int runs = 0;  // of each side, at most; 0 = as many as suit the input
+  int workers = 0;  // for the further runs of the built-in scheduler; 0 = one for each core
   // record
   std::string file = "-", config, against;
   std::optional<KubernetesRelease> release;

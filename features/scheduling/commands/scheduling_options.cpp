@@ -84,6 +84,7 @@ void add_program_options(CommandLine& command, SchedCommand& sched, const std::s
       .in_range(0, 100'000)
       .shows_default();
   command.add("--runs", sched.runs, runs_help).in_range(1, 100);
+  add_workers_option(command, sched.workers);
 }
 
 void define_sched_diff(CommandLine& parent, SchedCommand& sched) {
@@ -200,7 +201,7 @@ void add_rare_what_if_options(CommandLine& command, WhatIfCommand& what_if, std:
            "number of runs with different tie-breaks and timing (default: 16, fewer for large clusters)")
       .in_range(1, 1000);
   add_shard_option(command, what_if.shard, "failures of --each-node and --each-zone");
-  command.add("--workers", what_if.workers, "number of processes (default: one per core)").in_range(1, 256);
+  add_workers_option(command, what_if.workers);
   command.begin_group("Web UI");
   const auto page = command.add("--ui", what_if.shows_page, "show the simulation in the web UI");
   add_page_options(command, what_if.page);

@@ -5,9 +5,12 @@
 
 #include <cstring>
 #include <functional>
+#include <map>
+#include <optional>
 #include <string>
 #include <type_traits>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -17,7 +20,8 @@
 
 namespace kubeloop::simulator {
 
-// Writes values to `bytes`, or reads them from there. A struct must be an aggregate; all its fields travel.
+// Writes values to `bytes`, or reads them from there. All fields of an aggregate travel. Any other struct needs a
+// function carry_fields(WorkerMessage&, T&) in its namespace.
 struct WorkerMessage {
   std::string bytes;
   bool is_read = false;
@@ -27,12 +31,19 @@ struct WorkerMessage {
   void carry(T& value) {
     if constexpr (std::is_trivially_copyable_v<T>) {
       carry_bytes(&value, sizeof value);
+    } else if constexpr (requires { carry_fields(*this, value); }) {
+      carry_fields(*this, value);
+    } else if constexpr (requires { value.valueless_by_exception(); }) {
+      carry_alternative(value, carried(value.index()));
     } else if constexpr (std::is_same_v<T, std::string>) {
       value.resize(carried(value.size()));
       carry_bytes(value.data(), value.size());
     } else if constexpr (std::is_same_v<T, nlohmann::json>) {
       std::string text = carried(is_read ? "" : value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
       if (is_read) value = nlohmann::json::parse(text);
+    } else if constexpr (std::is_same_v<T, Status>) {
+      value = Status{carried(value.code()), carried(std::string(value.reason())),
+                     carried(std::string(value.message()))};
     } else if constexpr (requires { value.use_count(); }) {
       if (!carried(value != nullptr)) return;
       using Target = std::remove_const_t<typename T::element_type>;
@@ -64,6 +75,12 @@ struct WorkerMessage {
     return value;
   }
 
+  template <std::size_t kIndex = 0, class Variant>
+  void carry_alternative(Variant& value, std::size_t index) {
+    if (index == kIndex) return carry(is_read ? value.template emplace<kIndex>() : std::get<kIndex>(value));
+    if constexpr (kIndex + 1 < std::variant_size_v<Variant>) carry_alternative<kIndex + 1>(value, index);
+  }
+
   void carry_bytes(void* data, std::size_t size) {
     if (!is_read) {
       bytes.append(static_cast<const char*>(data), size);
@@ -86,21 +103,48 @@ Result<void> run_message_jobs(const WorkerSettings& settings, const std::string&
                               const std::function<void(std::size_t, WorkerMessage&)>& work,
                               const std::function<void(std::size_t, Result<WorkerMessage>)>& on_result);
 
-// The results in the order of the jobs. A job that has not run, because the user has quit, has an error.
+// Gives `take` the results in the order of the jobs, until it returns false or the user quits. So what it gets does not
+// depend on the number of workers.
+template <class Value>
+Result<void> take_results_in_order(WorkerSettings settings, const std::string& what, std::size_t count,
+                                   const std::function<Result<Value>(std::size_t)>& work,
+                                   const std::function<bool(Result<Value>)>& take) {
+  struct Answer {
+    Value value{};
+    std::optional<Status> error{};
+  };
+  std::map<std::size_t, Answer> early;
+  std::size_t next = 0;
+  bool goes_on = true;
+  settings.has_quit = [&goes_on, has_quit = settings.has_quit] { return !goes_on || (has_quit && has_quit()); };
+  const auto write = [&work](std::size_t job, WorkerMessage& message) {
+    Result<Value> result = work(job);
+    Answer answer = result ? Answer{std::move(*result)} : Answer{.error = result.error()};
+    message.carry(answer);
+  };
+  const auto read = [&](std::size_t job, Result<WorkerMessage> message) {
+    if (message) message->carry(early[job]);
+    if (!message) early[job].error = message.error();
+    for (; goes_on && early.contains(next); early.erase(next++)) {
+      Answer& answer = early[next];
+      goes_on = take(answer.error ? Result<Value>(failure(*answer.error)) : std::move(answer.value));
+    }
+  };
+  return run_message_jobs(settings, what, count, write, read);
+}
+
+// Returns the results in the order of the jobs. A job that has not run, because the user has quit, has an error.
 template <class Value>
 Result<std::vector<Result<Value>>> results_of_workers(const WorkerSettings& settings, const std::string& what,
                                                       std::size_t count,
-                                                      const std::function<Value(std::size_t)>& work) {
-  std::vector<Result<Value>> results(count, Result<Value>(failure(500, "Interrupted", "interrupted")));
-  const auto write = [&work](std::size_t job, WorkerMessage& message) {
-    Value value = work(job);
-    message.carry(value);
-  };
-  const auto read = [&results](std::size_t job, Result<WorkerMessage> message) {
-    results[job] = message ? Result<Value>(Value()) : failure(message.error());
-    if (message) message->carry(*results[job]);
-  };
-  if (auto done = run_message_jobs(settings, what, count, write, read); !done) return failure(done.error());
+                                                      const std::function<Result<Value>(std::size_t)>& work) {
+  std::vector<Result<Value>> results;
+  const auto done = take_results_in_order<Value>(settings, what, count, work, [&results](Result<Value> result) {
+    results.push_back(std::move(result));
+    return true;
+  });
+  if (!done) return failure(done.error());
+  results.resize(count, Result<Value>(failure(500, "Interrupted", "interrupted")));
   return results;
 }
 

@@ -1,5 +1,5 @@
 // A worker's line is its message in Base64.
-#include "features/manifests/check/worker_messages.hpp"
+#include "scenario-runner/sweep/worker_messages.hpp"
 
 #include "libs/base/crypto/encoding.hpp"
 #include "scenario-runner/sweep/worker_pool.hpp"
