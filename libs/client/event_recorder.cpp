@@ -117,7 +117,6 @@ struct EventRecorder::State {
   std::uint64_t mark;
   std::uint64_t last_number = 0;
   EventCorrelator correlator;
-  bool drops_spam = true;
   std::deque<Pending> waiting;
   bool is_writing = false;
   Signal filled;
@@ -125,10 +124,8 @@ struct EventRecorder::State {
   EventLine line;
 };
 
-EventRecorder::EventRecorder(Env env, TaskGroup& tasks, ApiClient client, std::string component, std::string host,
-                             bool drops_spam)
+EventRecorder::EventRecorder(Env env, TaskGroup& tasks, ApiClient client, std::string component, std::string host)
     : state_(std::make_shared<State>(std::move(env), std::move(client), std::move(component), std::move(host))) {
-  state_->drops_spam = drops_spam;
   tasks.spawn("events", write_all(state_, &tasks));
 }
 
@@ -170,7 +167,7 @@ awaitable<void> EventRecorder::write_all(std::shared_ptr<State> state, TaskGroup
     state->waiting.pop_front();
     std::string name = state->next_name(pending.facts.about.name, pending.at);
     EventVerdict verdict = state->correlator.observe(pending.facts, pending.at, name);
-    if (verdict.is_dropped && state->drops_spam) continue;
+    if (verdict.is_dropped) continue;
     const bool is_repeat = verdict.is_repeat;
     auto write = State::write_with_retries(state, std::move(pending), std::move(verdict));
     co_await state->line.add(*tasks, state->client, std::move(write), is_repeat);

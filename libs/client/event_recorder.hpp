@@ -14,10 +14,9 @@ namespace kubeloop::client {
 
 class EventRecorder {
  public:
-  // `component` and `host` become the event's source and its reportingComponent and reportingInstance. `drops_spam`:
-  // after 25 events about an object, only one in 5 minutes is recorded.
-  EventRecorder(Env env, TaskGroup& tasks, ApiClient client, std::string component, std::string host,
-                bool drops_spam = true);
+  // `component` and `host` become the event's source and its reportingComponent and reportingInstance. After 25
+  // events of one type about an object, only one in 5 minutes is recorded.
+  EventRecorder(Env env, TaskGroup& tasks, ApiClient client, std::string component, std::string host);
   ~EventRecorder();
 
   // `type` is Normal or Warning. The event is created in the object's namespace, or in `default` for cluster-scoped

@@ -40,8 +40,7 @@ struct NodeContext {
         client(process_client.as(node_identity(p.name))),
         write_slots(std::move(slots)),
         tasks(env, TaskGroup::OnException::kEnd),
-        // A real kubelet records 32 events about a crashing pod within 45 s.
-        events(env.child("events"), tasks, client, "kubelet", p.name, false) {
+        events(env.child("events"), tasks, client, "kubelet", p.name) {
     runtime.set_release(p.name, p.release());
     // Spread the nodes' relists over the period.
     auto spread = std::chrono::duration_cast<std::chrono::milliseconds>(timings.relist).count();
