@@ -3,6 +3,9 @@
 
 #include <algorithm>
 #include <stdexcept>
+#include <tuple>
+
+#include "libs/base/ticks.hpp"
 
 namespace kubeloop::simulator {
 
@@ -92,6 +95,7 @@ Task SimLoop::remove_timer(std::uint32_t position) {
   Task task = std::move(slots_[index].task);
   slots_[index].task = nullptr;
   slots_[index].id = 0;
+  slots_[index].idle = nullptr;
   free_slots_.push_back(index);
   Due last = heap_.back();
   heap_.pop_back();
@@ -100,6 +104,48 @@ Task SimLoop::remove_timer(std::uint32_t position) {
     is_earlier ? move_up(position, last) : move_down(position, last);
   }
   return task;
+}
+
+void SimLoop::note_idle(TimerId next, IdleTimer& timer) {
+  Slot& slot = slots_[next & ((1U << kSlotBits) - 1)];
+  slot.idle = &timer;
+  slot.idle_at = changes_;
+  is_ring_idle_ = true;
+}
+
+void SimLoop::note_change() {
+  ++changes_;
+  idle_rings_ = 0;
+}
+
+// An idle timer that has not rung since the last change may yet find work, like any other.
+Instant SimLoop::quiet_until(Instant horizon) const {
+  Instant end = horizon;
+  for (const Due& due : heap_) {
+    const Slot& slot = slots_[due.id & ((1U << kSlotBits) - 1)];
+    if (due.at >= end) continue;
+    end = slot.idle != nullptr && slot.idle_at == changes_ ? std::min(end, std::max(due.at, slot.idle->idle_until()))
+                                                           : due.at;
+  }
+  return end;
+}
+
+// Timers of one instant run in the order in which they were armed, so the skipped ones follow that of their last rings.
+void SimLoop::skip_rings_before(Instant end) {
+  if (end <= heap_.front().at || end == Instant::max()) return;
+  std::vector<std::tuple<Instant, Instant, Due, Instant>> skipped;  // the two last rings, what was due, the next ring
+  std::erase_if(heap_, [&](const Due& due) {
+    if (due.at >= end) return false;
+    const SkippedRings rings = slots_[due.id & ((1U << kSlotBits) - 1)].idle->skip_before(end);
+    skipped.emplace_back(rings.last, rings.last_but_one, due, rings.next);
+    steps_ += static_cast<std::uint64_t>(rings.count);
+    skipped_steps_ += static_cast<std::uint64_t>(rings.count);
+    return true;
+  });
+  std::sort(skipped.begin(), skipped.end());
+  for (const auto& [last, last_but_one, due, next] : skipped)
+    heap_.push_back({next, (++armed_ << kSlotBits) | (due.id & ((1U << kSlotBits) - 1))});
+  for (std::uint32_t position = 0; position < heap_.size(); ++position) move_up(position, heap_[position]);
 }
 
 bool SimLoop::step(Instant horizon) {
@@ -114,25 +160,36 @@ bool SimLoop::step(Instant horizon) {
     Task task = std::move(ready_.front());
     ready_.pop_front();
     ++steps_;
+    note_change();
     task();
     return true;
+  }
+  // A look at all timers costs as much as a ring of each.
+  if (skips_rings_ && !heap_.empty() && idle_rings_ >= heap_.size() && heap_.front().at > now_) {
+    idle_rings_ = 0;
+    skip_rings_before(quiet_until(horizon));
   }
   if (heap_.empty() || heap_.front().at > horizon) return false;
   if (on_jump_ && heap_.front().at > now_) on_jump_(heap_.front().at - now_);
   now_ = heap_.front().at;
   ++steps_;
   Task task = remove_timer(0);
+  is_ring_idle_ = false;
   task();
+  ++idle_rings_;
+  if (!is_ring_idle_) note_change();
   return true;
 }
 
 void SimLoop::run_until(Instant horizon) {
+  note_change();  // the caller may have made one
   while (step(horizon)) {
   }
   now_ = std::max(now_, horizon);
 }
 
 bool SimLoop::run_until(Instant horizon, const std::function<bool()>& done) {
+  note_change();
   while (!done()) {
     if (!step(horizon)) {
       now_ = std::max(now_, horizon);

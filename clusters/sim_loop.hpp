@@ -1,7 +1,7 @@
 // The event loop and clock of virtual time: an Asio execution context with a queue of ready tasks and timers ordered by
-// (instant, id). When no task is ready, the clock jumps to the next timer. The same seed gives the same history; a
-// shuffle seed runs the ready tasks in another order, reproducibly. Single-threaded, and nothing on this context may
-// start a thread: no Asio timers, TLS or Beast WebSocket streams.
+// (instant, id). When no task is ready, the clock jumps to the next timer, over the rings of idle ones.
+// The same seed gives the same history; a shuffle seed runs the ready tasks in another order, reproducibly.
+// Single-threaded, and nothing on this context may start a thread: no Asio timers, TLS or Beast WebSocket streams.
 #pragma once
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/execution/blocking.hpp>
@@ -64,6 +64,10 @@ class SimLoop final : public boost::asio::execution_context, public Clock {
   void begin_at(WallTime wall) { first_wall_ = wall; }
   TimerId arm(Instant at, Task task) override;
   bool disarm(TimerId id) override;
+  void note_idle(TimerId next, IdleTimer& timer) override;
+  [[nodiscard]] std::uint64_t changes() const override { return changes_; }
+  // From now on every idle timer rings. That changes neither the history nor steps().
+  void skip_no_rings() { skips_rings_ = false; }
 
   // Called before the clock moves, with the length of the jump, so that a viewer can slow the run down.
   void on_jump(std::function<void(Duration)> listener) { on_jump_ = std::move(listener); }
@@ -77,6 +81,8 @@ class SimLoop final : public boost::asio::execution_context, public Clock {
   void run_ready() { run_until(now_); }
 
   std::uint64_t steps() const { return steps_; }
+  // Those of steps() that were rings of idle timers, and were skipped.
+  [[nodiscard]] std::uint64_t skipped_steps() const { return skipped_steps_; }
 
  private:
   // A slot holds a timer's task and its position in the heap. The low bits of a TimerId are the slot's index, the
@@ -85,15 +91,21 @@ class SimLoop final : public boost::asio::execution_context, public Clock {
     Task task;
     TimerId id = 0;  // 0: the slot is free
     std::uint32_t position = 0;
+    IdleTimer* idle = nullptr;  // it is known to be idle while changes() is `idle_at`
+    std::uint64_t idle_at = 0;
   };
   struct Due {
     Instant at;
-    TimerId id;
+    TimerId id;  // a timer whose rings were skipped gets a new count here, as if it had been armed again
     bool operator<(const Due& other) const { return at != other.at ? at < other.at : id < other.id; }
   };
   static constexpr int kSlotBits = 24;
 
   bool step(Instant horizon);  // runs one task or timer; false when none is due by the horizon
+  void note_change();
+  // The time before which only idle timers would ring, and find nothing to do.
+  [[nodiscard]] Instant quiet_until(Instant horizon) const;
+  void skip_rings_before(Instant end);
   Task remove_timer(std::uint32_t position);
   void set_due(std::uint32_t position, Due due);
   void move_up(std::uint32_t position, Due due);
@@ -105,7 +117,9 @@ class SimLoop final : public boost::asio::execution_context, public Clock {
   Instant now_{};
   WallTime first_wall_ = std::chrono::sys_days(std::chrono::year(2026) / 1 / 1);
   std::uint64_t armed_ = 0;  // timers armed so far
-  std::uint64_t steps_ = 0;
+  std::uint64_t steps_ = 0, skipped_steps_ = 0, changes_ = 0;
+  std::size_t idle_rings_ = 0;  // since the last change, or the last attempt to skip
+  bool is_ring_idle_ = false, skips_rings_ = true;
   std::deque<Task> ready_;
   // A heap with four children per node. Ids grow, so timers of the same instant run in the order they were armed.
   std::vector<Due> heap_;

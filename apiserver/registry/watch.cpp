@@ -147,7 +147,7 @@ class WatchStream final : public ClosableStream {
         heartbeats_(hold_watched_heartbeats(*hub_, *ctx_)) {
     if (!plan_.changes || !is_from_own_component(*hub_, *ctx_)) return;
     plan_.end = Instant::max();  // it would only begin again at once
-    plan_.changes->wait_on_while([this] { return skip_bookmark(); }, kBookmarkInterval);
+    plan_.changes->wait_on_while([this](Instant due) { return skip_bookmark(due); }, kBookmarkInterval);
   }
 
   awaitable<Result<http::Body>> next() override {
@@ -187,9 +187,9 @@ class WatchStream final : public ClosableStream {
   }
 
   // While nothing at all is written, a component learns nothing from a bookmark.
-  bool skip_bookmark() {
+  bool skip_bookmark(Instant due) {
     if (plan_.changes->progress() != bookmarked_) return false;
-    next_bookmark_ = hub_->env.clock.now() + kBookmarkInterval;
+    next_bookmark_ = due + kBookmarkInterval;
     return true;
   }
 

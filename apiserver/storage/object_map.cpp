@@ -296,6 +296,10 @@ void ObjectMap::compact(Revision revision) {
   }
 }
 
+std::optional<std::int64_t> ObjectMap::next_expiry_ms() const {
+  return state_->expiries.empty() ? std::nullopt : std::optional(state_->expiries.begin()->first);
+}
+
 std::vector<StoredObjectPtr> ObjectMap::expired(std::int64_t now_ms, std::size_t limit) const {
   std::vector<StoredObjectPtr> out;
   for (const auto& [at, key] : state_->expiries) {

@@ -62,7 +62,7 @@ struct WatchHub::Subscription::State {
   Revision position = 0;  // all changes of the prefix up to here have been returned
   bool is_waiting = false;
   Signal wake;
-  std::function<bool()> is_idle;  // may be null
+  std::function<bool(Instant)> is_idle;  // may be null
   Duration idle_period{};
 };
 
@@ -285,7 +285,7 @@ void WatchHub::Subscription::close() {
   state_->wake.notify();
 }
 
-void WatchHub::Subscription::wait_on_while(std::function<bool()> is_idle, Duration period) {
+void WatchHub::Subscription::wait_on_while(std::function<bool(Instant)> is_idle, Duration period) {
   state_->is_idle = std::move(is_idle);
   state_->idle_period = period;
 }
@@ -335,11 +335,13 @@ awaitable<Result<std::vector<WatchChangePtr>>> WatchHub::Subscription::next(cons
       co_await watch.wake.wait_until(env, deadline);
       continue;
     }
-    const Ticks ticks(env.clock, deadline, watch.idle_period, [&watch] {
-      const bool is_idle = watch.is_idle();
+    const auto on_tick = [&watch, &env] {
+      const bool is_idle = watch.is_idle(env.clock.now());
       if (!is_idle) watch.wake.notify();
       return is_idle;
-    });
+    };
+    Ticks ticks(env.clock, deadline, watch.idle_period, on_tick,
+                Idleness{.catch_up = [&watch](const SkippedRings& rings) { watch.is_idle(rings.last); }});
     co_await watch.wake.wait();
   }
 }

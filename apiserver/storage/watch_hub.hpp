@@ -61,8 +61,8 @@ class WatchHub {
     // those of one revision. Waits for the first one until `deadline`, then returns none. 410 Expired when the window
     // has moved past this watch. After WatchHub::close() it returns none, and is_closed() is true.
     awaitable<Result<std::vector<WatchChangePtr>>> next(const Env& env, std::size_t limit, Instant deadline);
-    // At the deadline, next() asks `is_idle`. While that is true, it goes on waiting, for `period` each time.
-    void wait_on_while(std::function<bool()> is_idle, Duration period);
+    // At the deadline, next() asks `is_idle` about that time. While that is true, it waits for another `period`.
+    void wait_on_while(std::function<bool(Instant)> is_idle, Duration period);
     // The revision up to which next() has returned all changes of this prefix. A bookmark may contain it.
     Revision progress() const;
     void close();

@@ -39,7 +39,11 @@ awaitable<void> expire_objects(HubPtr hub) {
   const auto expired = [&](std::size_t limit) {
     return hub->objects.expired(hub->env.clock.wall().time_since_epoch() / 1ms, limit);
   };
-  IdleTicks ticks(hub->env.clock, kExpiryInterval, [&] { return expired(1).empty(); });
+  IdleTicks ticks(hub->env.clock, kExpiryInterval, [&] { return expired(1).empty(); }, {.until = [&] {
+    const auto next = hub->objects.next_expiry_ms();
+    const Clock& clock = hub->env.clock;
+    return next ? clock.now() + (WallTime(std::chrono::milliseconds(*next)) - clock.wall()) : Instant::max();
+  }});
   for (;;) {
     co_await ticks.sleep();
     auto objects = expired(kExpiredPerTask * kMostExpiryTasks);
@@ -60,8 +64,10 @@ awaitable<void> compact_store(HubPtr hub) {
   const bool compacts_store = hub->options.compaction_interval > Duration::zero();
   const Duration interval = compacts_store ? hub->options.compaction_interval : HubOptions().compaction_interval;
   Revision seen = hub->objects.revision();
+  IdleTicks ticks(hub->env.clock, interval,
+                  [&] { return seen == hub->objects.revision() && seen <= hub->objects.compacted(); });
   for (;;) {
-    co_await sleep_for(hub->env, interval);
+    co_await ticks.sleep();
     // Readers have had a whole interval to use the revisions dropped here.
     Revision target = seen;
     seen = hub->objects.revision();

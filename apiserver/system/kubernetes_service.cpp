@@ -177,10 +177,12 @@ awaitable<void> maintain_kubernetes_service(HubPtr hub) {
   std::vector<Revision> flow_control_revisions;
   std::int64_t round = 0;
   Revision repaired = 0, restored = 0;  // the revisions at which the last short and the last long round began
-  IdleTicks ticks(hub->env.clock, kInterval, [&] {
+  const auto is_idle = [&] {
     const bool is_long = ++round % kRoundsPerMinute == 0;
     return !hub->store.shared() && hub->objects.revision() == (is_long ? restored : repaired);
-  });
+  };
+  const auto until = [&] { return restored == repaired ? Instant::max() : Instant::min(); };
+  IdleTicks ticks(hub->env.clock, kInterval, is_idle, {until, [&](const auto& rings) { round += rings.count; }});
   for (;;) {
     co_await ticks.sleep();
     const Revision began = hub->objects.revision();

@@ -52,6 +52,8 @@ class ComponentGate final : public Clock {
   WallTime wall() const override { return loop_.wall() + skew_; }
   TimerId arm(Instant at, Task task) override;
   bool disarm(TimerId id) override { return loop_.disarm(id); }
+  void note_idle(TimerId next, IdleTimer& timer) override { loop_.note_idle(next, timer); }
+  [[nodiscard]] std::uint64_t changes() const override { return loop_.changes(); }
 
   void freeze() { is_frozen_ = true; }
   void thaw();

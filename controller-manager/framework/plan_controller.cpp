@@ -43,13 +43,15 @@ awaitable<void> PlanController::run() {
   co_await runner_.expire_expectations();
 }
 
-void PlanController::again_unless_idle(std::string key, Duration period, std::function<bool()> is_idle) {
+void PlanController::again_unless_idle(std::string key, Duration period, std::function<bool()> is_idle,
+                                       Idleness idleness) {
   Clock& clock = context_.env.clock;
-  ticks_.emplace(clock, clock.now() + period, period, [this, key = std::move(key), is_idle = std::move(is_idle)] {
+  auto on_tick = [this, key = std::move(key), is_idle = std::move(is_idle)] {
     if (is_idle()) return true;
     queue_.add(key, client::Cause());
     return false;
-  });
+  };
+  ticks_.emplace(clock, clock.now() + period, period, std::move(on_tick), std::move(idleness));
 }
 
 Effects PlanController::plan(const std::string&) {

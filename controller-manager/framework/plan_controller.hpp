@@ -80,7 +80,7 @@ class PlanController : public Controller, private client::Reconciler {
   void queue_owner(const std::string& key, client::Cause cause);
 
   // For the one key that is planned once per period: queues it at the next of those times at which it is not idle.
-  void again_unless_idle(std::string key, Duration period, std::function<bool()> is_idle);
+  void again_unless_idle(std::string key, Duration period, std::function<bool()> is_idle, Idleness idleness = {});
 
   // For a controller with a second queue: `other` runs beside this one.
   void run_beside(std::unique_ptr<Controller> other) { others_.push_back(std::move(other)); }

@@ -17,8 +17,12 @@ void Heartbeat::note_success(Duration round_trip) {
   settled_object_.clear();
 }
 
+bool Heartbeat::can_skip() const {
+  return state_ == State::kProven && interruptions_ == all_.interruptions() && !all_.is_held(kind_);
+}
+
 bool Heartbeat::skip(WallTime now) {
-  if (state_ != State::kProven || interruptions_ != all_.interruptions() || all_.is_held(kind_)) return false;
+  if (!can_skip()) return false;
   owed_ = now;
   last_arrival_ = now + round_trip_;
   return true;

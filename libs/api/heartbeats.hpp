@@ -30,6 +30,9 @@ class Heartbeat {
   void note_success(Duration round_trip);
   // Notes the one that is due, and returns true, if sending it could do nothing but succeed.
   bool skip(WallTime now);
+  [[nodiscard]] bool can_skip() const;
+  // Its sender has skipped one, and goes on so once per `period` until Clock::changes() is no longer `changes`.
+  void note_steady(std::uint64_t changes, Duration period) { steady_ = {changes, period}; }
   // The object as the API server has last written it, once; else "".
   std::string take_settled_object() { return std::exchange(settled_object_, ""); }
   [[nodiscard]] Duration round_trip() const { return round_trip_; }
@@ -37,6 +40,10 @@ class Heartbeat {
   // For a monitor: when a watch would have brought the last one that was skipped, and the timestamp that the API server
   // has last written, which is no news.
   [[nodiscard]] WallTime last_arrival() const { return last_arrival_; }
+  // Whether they will keep arriving at most `gap` apart, as long as Clock::changes() stays `changes`.
+  [[nodiscard]] bool is_steady(std::uint64_t changes, Duration gap) const {
+    return steady_.first == changes && steady_.second < gap;
+  }
   [[nodiscard]] const std::string& settled_time() const { return settled_time_; }
 
   // For the API server. After an interruption, the next one is sent.
@@ -59,6 +66,7 @@ class Heartbeat {
   Duration round_trip_{};
   std::optional<WallTime> owed_;
   WallTime last_arrival_{};
+  std::pair<std::uint64_t, Duration> steady_{0, Duration::max()};
   std::string settled_time_, settled_object_;
 };
 

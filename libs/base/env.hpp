@@ -21,6 +21,8 @@ namespace kubeloop {
 using Task = std::move_only_function<void()>;
 using TimerId = std::uint64_t;
 
+class IdleTimer;  // ticks.hpp
+
 // The current time, and timers. Implemented by RealClock and by the simulator's virtual clock.
 class Clock {
  public:
@@ -32,6 +34,12 @@ class Clock {
   virtual TimerId arm(Instant at, Task task) = 0;
   // Returns false when the timer has already run.
   virtual bool disarm(TimerId id) = 0;
+  // Called by a timer that has rung, has found nothing to do, and has armed `next`. The virtual clock may skip that.
+  virtual void note_idle(TimerId /*next*/, IdleTimer& /*timer*/) {}
+  // In virtual time, it grows whenever anything but an idle timer runs.
+  [[nodiscard]] virtual std::uint64_t changes() const { return 0; }
+  // The wall time at an instant, if nobody sets the clock until then.
+  [[nodiscard]] WallTime wall_at(Instant at) const { return wall() + (at - now()); }
 };
 
 // Named fault points in the code, at which a test or a scenario can make the component fail: `co_await

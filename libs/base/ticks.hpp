@@ -1,19 +1,48 @@
-// Periodic work that mostly finds nothing to do. Such a tick costs one timer, and resumes no coroutine
-// (docs/decisions/0018-skipped-heartbeats.md).
+// Periodic work that mostly finds nothing to do. Such a tick resumes no coroutine, and in virtual time it is skipped
+// while nothing else happens (docs/decisions/0018-skipped-heartbeats.md).
 #pragma once
+#include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 
 #include "libs/base/env.hpp"
 #include "libs/base/signal.hpp"
 
 namespace kubeloop {
 
-// Calls a function at `first` and then once per period, until that returns false or this is destroyed. Ticks that a
-// frozen process has missed are not made up for.
-class Ticks {
+// Rings of a timer that the virtual clock has skipped.
+struct SkippedRings {
+  std::int64_t count = 0;
+  Instant last{};
+  Instant last_but_one = Instant::min();  // with `last`, it gives the timer its place among those of one instant
+  Instant next{};
+};
+
+// A periodic timer whose rings can be skipped while only such timers run. See Clock::note_idle().
+class IdleTimer {
  public:
-  Ticks(Clock& clock, Instant first, Duration period, std::function<bool()> on_tick);
+  // Returns the time from which it may have work, even if nothing else happens until then.
+  [[nodiscard]] virtual Instant idle_until() const = 0;
+  // Leaves behind what its rings before `end` would have left, of which there is at least one. It arms nothing.
+  virtual SkippedRings skip_before(Instant end) = 0;
+
+ protected:
+  ~IdleTimer() = default;
+};
+
+// How idle ticks depend on the time, and what they leave behind. Without either function, they do neither.
+struct Idleness {
+  std::function<Instant()> until{};  // see IdleTimer::idle_until()
+  std::function<void(const SkippedRings&)> catch_up{};
+};
+
+// Calls a function at `first` and then once per period, until that returns false or this is destroyed. Ticks that a
+// frozen process has missed are not made up for. With `idleness`, a tick that returns true has found nothing to do.
+class Ticks final : private IdleTimer {
+ public:
+  Ticks(Clock& clock, Instant first, Duration period, std::function<bool()> on_tick,
+        std::optional<Idleness> idleness = std::nullopt);
   Ticks(const Ticks&) = delete;
   Ticks& operator=(const Ticks&) = delete;
   ~Ticks();
@@ -24,11 +53,14 @@ class Ticks {
  private:
   void arm();
   void tick();
+  [[nodiscard]] Instant idle_until() const override;
+  SkippedRings skip_before(Instant end) override;
 
   Clock& clock_;
   Instant due_;
   Duration period_;
   std::function<bool()> on_tick_;
+  std::optional<Idleness> idleness_;
   TimerId timer_ = 0;
   // Null after the destruction. The clock of a frozen process may still call a timer that it has held back.
   std::shared_ptr<Ticks*> self_;
@@ -37,8 +69,8 @@ class Ticks {
 // Lets a periodic loop sleep through the ticks at which it has nothing to do.
 class IdleTicks {
  public:
-  // `is_idle` is called at each tick.
-  IdleTicks(Clock& clock, Duration period, std::function<bool()> is_idle);
+  // `is_idle` is called at each tick that is not skipped.
+  IdleTicks(Clock& clock, Duration period, std::function<bool()> is_idle, Idleness idleness = {});
 
   // Returns at the first tick that is not idle, with the time at which it was due. The first tick is at `first`.
   awaitable<Instant> sleep_from(Instant first);
@@ -49,6 +81,7 @@ class IdleTicks {
   Clock& clock_;
   Duration period_;
   std::function<bool()> is_idle_;
+  Idleness idleness_;
   Signal has_work_;
 };
 

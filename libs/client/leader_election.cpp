@@ -182,10 +182,9 @@ struct LeaderElector::State {
     co_return co_await claim(std::move(decision.record));
   }
 
-  bool skip_renewal() {
-    if (heartbeat == nullptr || !is_leading() || !heartbeat->skip(env.clock.wall())) return false;
-    const Instant now = env.clock.now();
-    view.leads_until = end_of_lead(options.timing, now, now + heartbeat->round_trip());
+  bool skip_renewal(Instant due) {
+    if (heartbeat == nullptr || !heartbeat->skip(env.clock.wall_at(due))) return false;
+    view.leads_until = end_of_lead(options.timing, due, due + heartbeat->round_trip());
     return true;
   }
 
@@ -252,7 +251,9 @@ awaitable<void> LeaderElector::hold(TaskGroup& acting) {
   auto& clock = state->env.clock;
   state->tasks.report_to(acting);
   if (state->heartbeat != nullptr) state->heartbeat->interrupt();  // it may be that of the leader before
-  IdleTicks ticks(clock, state->options.timing.retry_period, [&] { return state->skip_renewal(); });
+  IdleTicks ticks(clock, state->options.timing.retry_period,
+                  [&] { return state->is_leading() && state->skip_renewal(clock.now()); },
+                  {.catch_up = [&](const SkippedRings& rings) { state->skip_renewal(rings.last); }});
   for (Instant began = clock.now();;) {
     const Instant next = std::min(next_renewal(state->options.timing, began, clock.now()), *state->view.leads_until);
     began = co_await ticks.sleep_from(next);

@@ -127,13 +127,18 @@ void start_from(StartState& start, const Spectator& spectator, VirtualClusterOpt
   if (spectator.on_progress && cluster.steering.review) count_decisions(cluster, spectator.on_progress);
 }
 
-bool needs_all_heartbeats(const Scenario& scenario, const VirtualRunOptions& options) {
-  if (options.skips_all_heartbeats) return false;
-  const bool is_shown = options.detail == Detail::kObjects || options.spectator.on_event;
-  const bool is_inspected = options.observer || options.commit_observer || options.before_jump || options.begins_at;
-  // A failure that a sweep finds must come again in the run that shows it, with the same order and revisions.
-  const bool is_drawn = options.shuffle_seed || options.draws_faults || options.faults;
-  return options.plays_all_heartbeats || is_shown || is_inspected || is_drawn || reads_history(scenario);
+// For how long after its start a run sends all heartbeats.
+Duration time_with_all_heartbeats(const Scenario& scenario, const VirtualRunOptions& options) {
+  // Most scenarios act within this time, and the drawn order or faults should meet heartbeats there.
+  constexpr Duration kStartOfDrawnRun = std::chrono::minutes(2);
+  if (options.skips_all_heartbeats) return {};
+  if (options.plays_all_heartbeats || options.before_jump || options.begins_at || reads_history(scenario))
+    return Duration::max();
+  // A failure that a sweep finds must come again in the run that shows it, so here it does not matter who looks.
+  if (options.shuffle_seed || options.draws_faults || options.faults) return kStartOfDrawnRun;
+  if (options.spectator.on_event || options.observer != nullptr || options.commit_observer != nullptr)
+    return Duration::max();
+  return options.shows_revisions || options.detail == Detail::kObjects ? kShortRun : Duration();
 }
 
 RunReport empty_report(const Scenario& scenario, const VirtualRunOptions& options) {
@@ -196,9 +201,14 @@ struct PausableRun::Running {
     start_from(start, options.spectator, chosen);
     const auto heartbeats = chosen.heartbeats = std::make_shared<api::Heartbeats>();
     heartbeats->are_ignored = options.skips_all_heartbeats;
-    if (needs_all_heartbeats(scenario, options)) all_heartbeats = heartbeats->hold_all();
+    const Duration sending = time_with_all_heartbeats(scenario, options);
+    if (sending == Duration::max()) {
+      all_heartbeats = heartbeats->hold_all();
+    } else if (sending > Duration()) {
+      loop.arm(Instant(sending), [held = heartbeats->hold_all()] {});
+    }
+    if (options.plays_all_heartbeats || options.before_jump) loop.skip_no_rings();
     chosen.runs_all_probes = options.plays_all_heartbeats || options.shuffle_seed;
-    if (options.shows_revisions) loop.arm(Instant(kShortRun), [held = heartbeats->hold_all()] {});
     chosen.observer = &observers;
     chosen.observes_requests = options.observer != nullptr || options.has_checkers || options.detail != Detail::kSteps;
     cluster = std::make_unique<VirtualCluster>(loop, env.child("cluster"), std::move(chosen));

@@ -102,7 +102,12 @@ Autoscaler::Autoscaler(const Env& env, const client::ApiClient& client, TaskGrou
 awaitable<void> Autoscaler::run() {
   tasks_.spawn("daemon sets", daemon_sets_.run());
   co_await daemon_sets_.wait_until_synced();
-  IdleTicks ticks(env_.clock, kScanInterval, [this] { return coming_.empty() && unneeded_.empty() && !needs_scan(); });
+  const auto until = [this] {
+    const WallTime* deadline = inputs_.next_deadline();
+    return deadline != nullptr ? env_.clock.now() + (*deadline - env_.clock.wall()) : Instant::max();
+  };
+  IdleTicks ticks(env_.clock, kScanInterval, [this] { return coming_.empty() && unneeded_.empty() && !needs_scan(); },
+                  {.until = until});
   for (;;) {
     co_await ticks.sleep();
     const auto no_longer_awaited = std::erase_if(coming_, [this](const auto& one) {

@@ -20,6 +20,8 @@ class ScanInputs {
   void note_scan(const Cache& cache, WallTime now);
 
   [[nodiscard]] bool have_changed(const Cache& cache, WallTime now) const;
+  // When they change by the time alone; null if they never do.
+  [[nodiscard]] const WallTime* next_deadline() const { return deadlines_.empty() ? nullptr : &*deadlines_.begin(); }
 
  private:
   bool has_changed_ = true;

@@ -130,8 +130,12 @@ class AllHeartbeats(unittest.TestCase):
         self.assertGreater(compared, 5)
         self.assertTrue(has_skipped(*self.compare_reports("node-autoscaling")))  # long enough for its JSON run to skip some
 
-    def test_a_shuffled_run_keeps_its_order(self):
-        self.assertFalse(has_skipped(*self.compare_reports("node-autoscaling", "--shuffle")))
+    def test_a_shuffled_run_has_the_same_history_with_any_report(self):
+        plain, with_page, sending = (self.run_scenario("node-autoscaling", "--shuffle", *more)
+                                     for more in ([], ["--report=html=page.html"], ["--all-heartbeats"]))
+        self.assertEqual(plain.reports[0]["history"], with_page.reports[0]["history"])
+        self.assertEqual(plain.story, self.run_scenario("node-autoscaling", "--shuffle", with_report=False).story)
+        self.assertTrue(has_skipped(plain, sending))
 
     def test_random_scenarios(self):
         skipped = 0

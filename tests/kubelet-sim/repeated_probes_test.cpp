@@ -27,7 +27,7 @@ struct ProbedPod : PodBench {
   bool succeeds(ProbeKind kind) {
     const auto last = record().probe_runs.find(kind);
     if (last != record().probe_runs.end() && last->second->can_repeat()) {
-      last->second->repeat(static_cast<int>(kind));
+      last->second->repeat({.first = loop.now(), .rank = static_cast<int>(kind)});
       ++skipped;
     } else {
       apply(RunHandler{.container = name(), .kind = kind});

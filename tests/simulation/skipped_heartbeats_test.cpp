@@ -63,6 +63,23 @@ TEST_CASE("without the heartbeats of an idle hour, a stopped node is noticed at 
   }
 }
 
+TEST_CASE("in a quiet month with a probed pod, the clock stops no more often than in a quiet day") {
+  const auto jumps_in = [](const std::string& time) {
+    Scenario scenario = heartbeat_scenario(R"(
+  - apply: {inline: {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [
+      {name: web, image: nginx, readinessProbe: {httpGet: {port: 80}, periodSeconds: 3}}]}}}
+  - sleep: )" + time);
+    scenario.horizon = 1000h;
+    std::uint64_t jumps = 0;
+    VirtualRunOptions options;
+    options.detail = Detail::kSteps;
+    options.spectator.on_jump = [&jumps](Duration /*length*/) { ++jumps; };
+    CHECK(run_in_virtual_time(scenario, options).verdict == Verdict::kPassed);
+    return jumps;
+  };
+  CHECK(jumps_in("720h") < jumps_in("24h") * 11 / 10);
+}
+
 TEST_CASE("a kubelet that stops while heartbeats are left out is noticed at the same time") {
   const std::string steps = R"(
   - apply: {inline: {apiVersion: v1, kind: Node, metadata: {name: own}}}

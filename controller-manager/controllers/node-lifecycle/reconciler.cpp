@@ -137,7 +137,8 @@ class NodeLifecycle final : public PlanController {
     }
     // By then the informer shows the new conditions, and the NoSchedule taints have been written.
     if (is_any_zone_open()) queue_.add_after("zones", kZonePoll, client::Cause());
-    again_unless_idle("check", context_.options.node_monitor_period, [this] { return are_all_as_checked(); });
+    again_unless_idle("check", context_.options.node_monitor_period, [this] { return are_all_as_checked(); },
+                      {.until = [this] { return are_all_fresh_until(); }});
     return {};
   }
 
@@ -177,6 +178,19 @@ class NodeLifecycle final : public PlanController {
       if (now > watched.health->fresh_until) take_skipped_heartbeats(watched);
       return now <= watched.health->fresh_until;
     });
+  }
+
+  // A node whose kubelet keeps skipping its renewals stays fresh.
+  [[nodiscard]] Instant are_all_fresh_until() const {
+    const Clock& clock = context_.env.clock;
+    Instant until = Instant::max();
+    for (const Watched& watched : watched_ | std::views::values) {
+      if (!watched.node || !watched.health) continue;
+      const Duration grace = watched.health->fresh_until - watched.health->probe;
+      if (watched.renewal != nullptr && watched.renewal->is_steady(clock.changes(), grace)) continue;
+      until = std::min(until, clock.now() + (watched.health->fresh_until - wall()));
+    }
+    return until;
   }
 
   // They count when they would have arrived, and not when the API server writes them for somebody who looks.

@@ -256,7 +256,8 @@ Effects ResourceQuotas::plan(const std::string& key) {
       count(name, *quota);
       queue_.add(name, client::Cause());
     }
-    return Effects().again_within(context_.options.quota_recount_period);
+    again_unless_idle(kRecountKey, context_.options.quota_recount_period, [this] { return quotas_.objects().empty(); });
+    return {};
   }
   const auto quota = quotas_.find(key);
   if (!quota) return {};

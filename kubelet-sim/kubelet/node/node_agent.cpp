@@ -144,7 +144,9 @@ awaitable<void> NodeAgent::keep_status() {
   Rng rng = context_.env.rng.fork("status");
   Instant next =
       context_.env.clock.now() + std::chrono::milliseconds(rng.below(static_cast<std::uint64_t>(period_ms) + 1));
-  IdleTicks ticks(context_.env.clock, timings.node_status_update, [this] { return !needs_status_sync(); });
+  IdleTicks ticks(context_.env.clock, timings.node_status_update, [this] { return !needs_status_sync(); },
+                  {[this] { return status_is_settled_until(); },
+                   [this](const SkippedRings& checks) { skip_reports_among(checks); }});
   for (;;) {
     next = co_await ticks.sleep_from(next);
     co_await sync_status();
@@ -160,12 +162,36 @@ bool NodeAgent::needs_status_sync() {
   if (!is_settled) return true;
   const Instant now = context_.env.clock.now();
   if (now - reported_at_ < context_.timings.node_status_report) return false;
-  return !skip_report();
+  return !skip_report(now);
 }
 
-bool NodeAgent::skip_report() {
-  if (report_ == nullptr || !report_->skip(context_.env.clock.wall())) return false;
-  reported_at_ = context_.env.clock.now() + report_->round_trip();
+Instant NodeAgent::status_is_settled_until() const {
+  const bool can_skip = report_ != nullptr && report_->can_skip();
+  Instant until = can_skip ? Instant::max() : reported_at_ + context_.timings.node_status_report;
+  std::size_t present = 0;
+  for (const auto& [name, image] : images_) {
+    const bool is_present = image.present_from <= context_.env.clock.now();
+    present += is_present ? 1 : 0;
+    if (!is_present) until = std::min(until, image.present_from);
+  }
+  return present == settled_images_ ? until : Instant::min();
+}
+
+// A report is made at the first check at which it is due.
+void NodeAgent::skip_reports_among(const SkippedRings& checks) {
+  const Duration period = context_.timings.node_status_update;
+  const Instant due = std::max(reported_at_ + context_.timings.node_status_report,
+                               checks.next - (period * checks.count));
+  if (due > checks.last) return;
+  const Instant first = checks.last - (period * ((checks.last - due) / period));
+  const Duration apart = context_.timings.node_status_report + report_->round_trip();
+  const Duration stride = period * std::max<std::int64_t>(1, (apart + period - Duration(1)) / period);
+  skip_report(first + (stride * ((checks.last - first) / stride)));
+}
+
+bool NodeAgent::skip_report(Instant due) {
+  if (report_ == nullptr || !report_->skip(context_.env.clock.wall_at(due))) return false;
+  reported_at_ = due + report_->round_trip();
   return true;
 }
 
@@ -189,7 +215,7 @@ awaitable<void> NodeAgent::sync_status() {
     std::string facts = facts_;
     bool has_changed = facts != reported_facts_ || have_conditions_changed(before, conditions);
     bool is_report_due = clock.now() - reported_at_ >= context_.timings.node_status_report;
-    if (was_ready_ && !has_changed && (!is_report_due || skip_report())) {
+    if (was_ready_ && !has_changed && (!is_report_due || skip_report(clock.now()))) {
       settled_node_ = node_;
       settled_images_ = images;
       settled_health_ = health;

@@ -10,6 +10,7 @@
 #include "kubelet-sim/kubelet/node/static_pods.hpp"
 #include "libs/api/heartbeats.hpp"
 #include "libs/api/views/node.hpp"
+#include "libs/base/ticks.hpp"
 
 namespace kubeloop::kubelet_sim {
 
@@ -61,7 +62,9 @@ class NodeAgent {
   awaitable<bool> try_register();
   awaitable<void> keep_status();
   bool needs_status_sync();
-  bool skip_report();
+  bool skip_report(Instant due);
+  [[nodiscard]] Instant status_is_settled_until() const;
+  void skip_reports_among(const SkippedRings& checks);
   awaitable<void> sync_status();
   awaitable<void> sync_allocatable();
   awaitable<void> sync_served_at();

@@ -70,7 +70,8 @@ awaitable<void> NodeAgent::keep_lease() {
   Rng rng = context_.env.rng.fork("lease");
   Instant next = context_.env.clock.now() + step * (1 + static_cast<int>(rng.below(kRenewalSteps)));
   next -= next.time_since_epoch() % step;
-  IdleTicks ticks(context_.env.clock, context_.timings.lease_renew, [this] { return skip_renewal(); });
+  IdleTicks ticks(context_.env.clock, context_.timings.lease_renew, [this] { return skip_renewal(); },
+                  {.catch_up = [this](const auto& rings) { renewal_->skip(context_.env.clock.wall_at(rings.last)); }});
   for (;;) {
     next = co_await ticks.sleep_from(next);
     const Instant began = context_.env.clock.now();
@@ -85,7 +86,9 @@ awaitable<void> NodeAgent::keep_lease() {
 }
 
 bool NodeAgent::skip_renewal() {
-  return renewal_ != nullptr && renewal_->skip(context_.env.clock.wall());
+  if (renewal_ == nullptr || !renewal_->skip(context_.env.clock.wall())) return false;
+  renewal_->note_steady(context_.env.clock.changes(), context_.timings.lease_renew);
+  return true;
 }
 
 void NodeAgent::skip_heartbeats(api::Heartbeats& heartbeats) {

@@ -260,7 +260,7 @@ awaitable<void> PodWorker::run(std::shared_ptr<PodWorker> self) {
     if (self->has_news_) continue;
     share_statuses(self->state_, pod);
     if (!turn.wake_at && turn.steady_probes.empty()) break;
-    const PodTimer timer(self->context_.env.clock, turn, self->changed_.emplace());
+    PodTimer timer(self->context_.env.clock, turn, self->changed_.emplace());
     co_await self->changed_->wait();
     self->changed_.reset();
     record_probes_skipped(self->state_, turn.steady_probes);

@@ -28,7 +28,9 @@ class LogStream final : public Stream {
     if (run == nullptr) return;
     const std::size_t bytes = text_at(clock.wall()).size();
     const auto line = std::make_shared<const DatedLine>(std::move(text_at), bytes, is_error_);
-    run->note_trace([&log = log_, &clock, line](int rank) { log.repeat(line, clock.wall(), rank); });
+    run->note_trace([&log = log_, &clock, line](const Repeats& repeats) {
+      log.repeat(line, clock.wall_at(repeats.first), repeats.rank, repeats.count, repeats.period);
+    });
   }
 
  private:
@@ -86,7 +88,9 @@ ProcessPointer Container::spawn(Process::Body body) {
   if (RepeatableRun* run = RepeatableRun::current()) {
     process->session->run = run->shared_from_this();
     run->note_process_start();
-    run->note_trace([this](int /*rank*/) { take_process_id(); });
+    run->note_trace([this](const Repeats& repeats) {
+      for (std::int64_t i = 0; i < repeats.count; ++i) take_process_id();
+    });
   }
   process->run_at(kernel.clock.now());
   return process;
@@ -105,7 +109,8 @@ void Container::remove(Process& process) {
   if (network) network->close_listeners(process);
   if (RepeatableRun* run = RepeatableRun::current()) {
     run->note_process_end();
-    if (files) run->note_trace([own = files.get(), left = files->unpaid_names](int) { own->unpaid_names = left; });
+    if (files)
+      run->note_trace([own = files.get(), left = files->unpaid_names](const Repeats&) { own->unpaid_names = left; });
   }
   if (&process != main_.get()) return;
   has_ended_ = true;
@@ -146,10 +151,14 @@ void Container::guess(std::string_view text) {
 }
 
 void Container::pretend_work(Duration time) {
-  constexpr int kMostCores = 64;
-  if (RepeatableRun* run = RepeatableRun::current()) run->note_trace([this, time](int) { pretend_work(time); });
-  const Instant now = kernel.clock.now();
-  pretended_ = std::min(faded(pretended_, now - std::exchange(pretended_until_, now)) + time, kBusyWindow * kMostCores);
+  const auto work = [this, time](const Repeats& repeats) {
+    constexpr int kMostCores = 64;
+    if (repeats.count > 1) return;
+    const Duration passed = std::max(repeats.first - std::exchange(pretended_until_, repeats.first), Duration());
+    pretended_ = std::min(faded(pretended_, passed) + time, kBusyWindow * kMostCores);
+  };
+  if (RepeatableRun* run = RepeatableRun::current()) run->note_trace(work);
+  work({.first = kernel.clock.now()});
 }
 
 std::int64_t Container::memory_bytes() const {

@@ -14,9 +14,10 @@ void ContainerLog::append(std::string_view text, bool is_error, WallTime at) {
   changed.notify();
 }
 
-void ContainerLog::repeat(const std::shared_ptr<const DatedLine>& line, WallTime at, int rank) {
+void ContainerLog::repeat(const std::shared_ptr<const DatedLine>& line, WallTime at, int rank, std::int64_t count,
+                          Duration period) {
   if (!owed_) owed_ = std::make_unique<OwedOutput>();
-  owed_->add_line(line, at, rank);
+  owed_->add_lines(line, at, rank, count, period);
   if (owed_->is_full()) settle();
   changed.notify();
 }

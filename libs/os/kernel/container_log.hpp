@@ -26,8 +26,9 @@ class ContainerLog {
 
   explicit ContainerLog(std::shared_ptr<Space> all_logs) : allocation_(std::move(all_logs)) {}
   void append(std::string_view text, bool is_error, WallTime at);
-  // Like append(), but the text is only made when somebody reads the log. See OwedOutput::add_line.
-  void repeat(const std::shared_ptr<const DatedLine>& line, WallTime at, int rank);
+  // Like append(), but the text is only made when somebody reads the log. See OwedOutput::add_lines.
+  void repeat(const std::shared_ptr<const DatedLine>& line, WallTime at, int rank, std::int64_t count = 1,
+              Duration period = {});
   void clear() {
     settle();
     pieces_.clear();

@@ -8,18 +8,20 @@
 
 namespace kubeloop::kubelet_sim {
 
-void OwedOutput::add_line(const std::shared_ptr<const DatedLine>& line, WallTime at, int rank) {
-  bytes_ += line->bytes;
+void OwedOutput::add_lines(const std::shared_ptr<const DatedLine>& line, WallTime at, int rank, std::int64_t count,
+                           Duration period) {
+  bytes_ += line->bytes * static_cast<std::size_t>(count);
   auto& all = parts_.back().series;
   if (const auto own = std::ranges::find(all, line, &Series::line); own != all.end()) {
     if (own->count == 1) own->period = at - own->first;
-    if (own->period > Duration(0) && own->time_of(own->count) == at && own->rank == rank) {
-      ++own->count;
+    const bool has_same_period = count == 1 || own->period == period;
+    if (own->period > Duration(0) && has_same_period && own->time_of(own->count) == at && own->rank == rank) {
+      own->count += count;
       return;
     }
     parts_.emplace_back();
   }
-  parts_.back().series.push_back({.line = line, .first = at, .rank = rank});
+  parts_.back().series.push_back({.line = line, .first = at, .period = period, .count = count, .rank = rank});
 }
 
 void OwedOutput::add_text(std::string_view text, bool is_error, WallTime at) {

@@ -23,8 +23,9 @@ class OwedOutput {
  public:
   using Print = std::function<void(std::string_view text, bool is_error, WallTime at)>;
 
-  // Lines of the same instant are printed in the order of their ranks.
-  void add_line(const std::shared_ptr<const DatedLine>& line, WallTime at, int rank);
+  // Adds `count` lines, `period` apart. Lines of the same instant are printed in the order of their ranks.
+  void add_lines(const std::shared_ptr<const DatedLine>& line, WallTime at, int rank, std::int64_t count,
+                 Duration period);
   void add_text(std::string_view text, bool is_error, WallTime at);
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
   // Whether it is time to print, because it takes memory as a log does.

@@ -38,8 +38,8 @@ bool RepeatableRun::can_repeat() const {
          std::ranges::all_of(inputs_, [](const Input& input) { return *input.uses == input.seen; });
 }
 
-void RepeatableRun::repeat(int rank) const {
-  for (const Trace& trace : traces_) trace(rank);
+void RepeatableRun::repeat(const Repeats& repeats) const {
+  for (const Trace& trace : traces_) trace(repeats);
 }
 
 void RepeatableRun::note_input(std::shared_ptr<std::uint64_t> uses) {

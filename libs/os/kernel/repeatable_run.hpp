@@ -13,10 +13,20 @@ namespace kubeloop::kubelet_sim {
 
 struct Kernel;
 
+// The times at which a run is repeated.
+struct Repeats {
+  Instant first{};
+  int rank = 0;  // orders the log lines of runs that are repeated at the same instant
+  std::int64_t count = 1;
+  Duration period{};
+};
+
 class RepeatableRun : public std::enable_shared_from_this<RepeatableRun> {
  public:
-  // Its argument orders the log lines of runs that are repeated at the same instant.
-  using Trace = std::function<void(int rank)>;
+  using Trace = std::function<void(const Repeats&)>;
+  // What a run leaves behind for only a while, such as the use of a CPU, has faded after this time. Several repeats at
+  // once leave none of that.
+  static constexpr Duration kFadingTime = 30s;
 
   // While it exists, what the kernel does belongs to `run`; with null, to none.
   class Scope {
@@ -39,7 +49,7 @@ class RepeatableRun : public std::enable_shared_from_this<RepeatableRun> {
   // Whether all its processes have ended at the instant at which it began, and nothing that they used has changed.
   [[nodiscard]] bool can_repeat() const;
   // Only if can_repeat(), which implies that its containers still exist.
-  void repeat(int rank) const;
+  void repeat(const Repeats& repeats) const;
 
   void note_process_start() { ++processes_; }
   void note_process_end() { --processes_; }
