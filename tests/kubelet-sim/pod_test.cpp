@@ -29,6 +29,19 @@ void write_unseen(KubeletWorld& world, const std::string& text, const Json& stat
 
 }  // namespace
 
+TEST_CASE("after a burst, a pod that lacks its Secret gets one Event of each type in five minutes") {
+  KubeletWorld world;
+  make_ready(world);
+  auto body = world.pod_body("web", "nginx", "node-1");
+  body["spec"]["containers"][0]["envFrom"] = Json::array({{{"secretRef", {{"name", "missing"}}}}});
+  world.create_pod(body);
+  world.run_for(30min);
+  const auto before = world.count_sent("PATCH", "/events/web.");
+  CHECK(before > 45);
+  world.run_for(30min);
+  CHECK(world.count_sent("PATCH", "/events/web.") - before == 2 * 6);
+}
+
 TEST_CASE("a bound pod starts to run: two status writes, five conditions, and the events in order") {
   KubeletWorld world;
   make_ready(world);

@@ -19,12 +19,18 @@ namespace {
 
 // A kubelet sends an Event a moment after the fact.
 constexpr Duration kEventDelay = 250ms;
+// It reports a failed pull at the next sync of the pod, which is retried after 10 s, and up to half as much again.
+constexpr Duration kStatusDelay = 15s + kEventDelay;
+constexpr int kEventBurst = 25;  // about one object; the spam filter drops most of the later ones
 
 struct EventWrites final : Observer {
   void committed(const apiserver::Change& change, Instant /*at*/) override {
     if (change.object && change.key.starts_with("/registry/events/"))
       by_revision[change.revision] = nlohmann::json::parse(change.object->text());
+    if (change.object && change.key.starts_with("/registry/pods/") && change.object->text().contains("ErrImagePull"))
+      failed_pulls.push_back(change.revision);
   }
+  std::vector<std::uint64_t> failed_pulls;  // revisions of pods
   std::map<std::uint64_t, nlohmann::json> by_revision;
 };
 
@@ -63,11 +69,28 @@ class ToldRun {
     });
   }
 
+  // The status of a pod is the witness only if its Events are being dropped.
+  [[nodiscard]] bool has_failed_pull_at_beginning(const Sentence& sentence) const {
+    return has_event_at_beginning(sentence, "Failed") ||
+           std::ranges::any_of(events_.failed_pulls, [&](std::uint64_t revision) {
+             const FlowEvent& commit = commits_.at(revision);
+             return commit.time >= sentence.time && commit.time - sentence.time <= kStatusDelay &&
+                    count_warnings(commit.object_name(), revision) >= kEventBurst;
+           });
+  }
+
   [[nodiscard]] bool has_wait_at_beginning(const Sentence& sentence) const {
     return waits_.contains(sentence.time);
   }
 
  private:
+  [[nodiscard]] std::ptrdiff_t count_warnings(std::string_view pod, std::uint64_t before) const {
+    return std::ranges::count_if(events_.by_revision, [&](const auto& one) {
+      return one.first < before && api::member_of(one.second, "type") == "Warning" &&
+             pod.contains(one.second.value("/involvedObject/name"_json_pointer, "?"));
+    });
+  }
+
   EventWrites events_;
   std::map<std::uint64_t, FlowEvent> commits_;
   std::set<WallTime> waits_;  // when a component has decided to wait
@@ -100,7 +123,7 @@ void check_beginnings(const ToldRun& run, Counts& counts) {
     INFO(sentence_text(sentence));
     if (sentence.predicate.contains("(ImagePullBackOff)")) {
       ++counts["back-off"];
-      CHECK(run.has_event_at_beginning(sentence, "Failed"));
+      CHECK(run.has_failed_pull_at_beginning(sentence));
     } else if (sentence.predicate.contains("pull the image") && sentence.end > sentence.time) {
       ++counts["pull"];
       CHECK(run.has_event_at_beginning(sentence, "Pulling"));
