@@ -30,7 +30,7 @@ struct WorkerMessage {
   template <class T>
   void carry(T& value) {
     if constexpr (std::is_trivially_copyable_v<T>) {
-      carry_bytes(&value, sizeof value);
+      carry_bytes(static_cast<void*>(&value), sizeof value);
     } else if constexpr (requires { carry_fields(*this, value); }) {
       carry_fields(*this, value);
     } else if constexpr (requires { value.valueless_by_exception(); }) {
