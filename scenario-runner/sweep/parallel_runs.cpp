@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "scenario-runner/diagnosis/diagnosis.hpp"
+#include "scenario-runner/views/moments/moment.hpp"
 
 namespace kubeloop::simulator {
 
