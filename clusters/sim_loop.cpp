@@ -118,7 +118,7 @@ void SimLoop::note_change() {
   idle_rings_ = 0;
 }
 
-// An idle timer that has not rung since the last change may yet find work, like any other.
+// A timer counts as idle only if it has fired since other work last ran, because that work may have changed its input.
 Instant SimLoop::quiet_until(Instant horizon) const {
   Instant end = horizon;
   for (const Due& due : heap_) {

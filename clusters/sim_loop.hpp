@@ -66,7 +66,7 @@ class SimLoop final : public boost::asio::execution_context, public Clock {
   bool disarm(TimerId id) override;
   void note_idle(TimerId next, IdleTimer& timer) override;
   [[nodiscard]] std::uint64_t changes() const override { return changes_; }
-  // From now on every idle timer rings. That changes neither the history nor steps().
+  // Makes the loop run every firing of an idle timer. That changes neither the history nor steps().
   void skip_no_rings() { skips_rings_ = false; }
 
   // Called before the clock moves, with the length of the jump, so that a viewer can slow the run down.
@@ -81,7 +81,7 @@ class SimLoop final : public boost::asio::execution_context, public Clock {
   void run_ready() { run_until(now_); }
 
   std::uint64_t steps() const { return steps_; }
-  // Those of steps() that were rings of idle timers, and were skipped.
+  // How many of steps() were firings of idle timers that the loop has counted, but not run.
   [[nodiscard]] std::uint64_t skipped_steps() const { return skipped_steps_; }
 
  private:
@@ -103,7 +103,7 @@ class SimLoop final : public boost::asio::execution_context, public Clock {
 
   bool step(Instant horizon);  // runs one task or timer; false when none is due by the horizon
   void note_change();
-  // The time before which only idle timers would ring, and find nothing to do.
+  // Returns the earliest time at which any timer may have work to do, but at most `horizon`.
   [[nodiscard]] Instant quiet_until(Instant horizon) const;
   void skip_rings_before(Instant end);
   Task remove_timer(std::uint32_t position);

@@ -65,7 +65,7 @@ class ObjectMap {
   Revision compacted() const;
   // The objects that have expired, at most `limit`.
   std::vector<StoredObjectPtr> expired(std::int64_t now_ms, std::size_t limit) const;
-  // When the first object expires; nothing if none does.
+  // The earliest expiry of any object, in milliseconds since 1970; empty if no object has one.
   [[nodiscard]] std::optional<std::int64_t> next_expiry_ms() const;
 
  private:

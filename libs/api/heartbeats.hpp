@@ -31,7 +31,8 @@ class Heartbeat {
   // Notes the one that is due, and returns true, if sending it could do nothing but succeed.
   bool skip(WallTime now);
   [[nodiscard]] bool can_skip() const;
-  // Its sender has skipped one, and goes on so once per `period` until Clock::changes() is no longer `changes`.
+  // Notes that the sender will skip a heartbeat every `period` until other work runs. `changes` is the current value
+  // of Clock::changes(), which such work increases.
   void note_steady(std::uint64_t changes, Duration period) { steady_ = {changes, period}; }
   // The object as the API server has last written it, once; else "".
   std::string take_settled_object() { return std::exchange(settled_object_, ""); }
@@ -40,7 +41,7 @@ class Heartbeat {
   // For a monitor: when a watch would have brought the last one that was skipped, and the timestamp that the API server
   // has last written, which is no news.
   [[nodiscard]] WallTime last_arrival() const { return last_arrival_; }
-  // Whether they will keep arriving at most `gap` apart, as long as Clock::changes() stays `changes`.
+  // Whether the skipped heartbeats are less than `gap` apart, and no other work has run since note_steady().
   [[nodiscard]] bool is_steady(std::uint64_t changes, Duration gap) const {
     return steady_.first == changes && steady_.second < gap;
   }

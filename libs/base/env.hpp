@@ -36,7 +36,7 @@ class Clock {
   virtual bool disarm(TimerId id) = 0;
   // Called by a timer that has rung, has found nothing to do, and has armed `next`. The virtual clock may skip that.
   virtual void note_idle(TimerId /*next*/, IdleTimer& /*timer*/) {}
-  // In virtual time, it grows whenever anything but an idle timer runs.
+  // In virtual time, a counter that grows with each task or timer that runs, except idle timers. In real time, 0.
   [[nodiscard]] virtual std::uint64_t changes() const { return 0; }
   // The wall time at an instant, if nobody sets the clock until then.
   [[nodiscard]] WallTime wall_at(Instant at) const { return wall() + (at - now()); }

@@ -11,7 +11,7 @@
 
 namespace kubeloop {
 
-// Rings of a timer that the virtual clock has skipped.
+// The times at which a timer would have fired ("rung"), if the virtual clock had not skipped it.
 struct SkippedRings {
   std::int64_t count = 0;
   Instant last{};
@@ -24,14 +24,15 @@ class IdleTimer {
  public:
   // Returns the time from which it may have work, even if nothing else happens until then.
   [[nodiscard]] virtual Instant idle_until() const = 0;
-  // Leaves behind what its rings before `end` would have left, of which there is at least one. It arms nothing.
+  // Applies the effects of all firings before `end`, of which there is at least one. It does not arm the next one.
   virtual SkippedRings skip_before(Instant end) = 0;
 
  protected:
   ~IdleTimer() = default;
 };
 
-// How idle ticks depend on the time, and what they leave behind. Without either function, they do neither.
+// What the clock needs to skip idle ticks. `until` returns when time alone may bring work (default: never), and
+// `catch_up` applies the effects of the skipped ticks (default: none).
 struct Idleness {
   std::function<Instant()> until{};  // see IdleTimer::idle_until()
   std::function<void(const SkippedRings&)> catch_up{};

@@ -69,7 +69,8 @@ Instant PodTimer::idle_until() const {
   return until;
 }
 
-// The rounds of all probes recur after a common period. Whole cycles are repeated at once, the rest one by one.
+// Records the effects of all probes that are due before `end`, such as log lines, without running them. Their schedule
+// repeats with the least common multiple of their periods, so most are recorded in one step for each probe.
 SkippedRings PodTimer::skip_before(Instant end) {
   constexpr Duration kLongestCycle = 24h;
   Duration cycle(1);
